@@ -1,11 +1,24 @@
 /** How the tests run: those of test/ on the sources, in one process per core; nothing sleeps and nothing depends on the order. */
 import { defineConfig } from 'vitest/config'
 
+/** They put another module in the place of one of the sources. */
+const withMocks = ['test/findings/failed-rule.test.ts']
+const common = { testTimeout: 60_000, hookTimeout: 60_000 }
+
 export default defineConfig({
   test: {
-    include: ['test/**/*.test.ts'],
-    exclude: ['test/e2e/**', '**/node_modules/**'],
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    projects: [
+      {
+        test: {
+          ...common,
+          name: 'sources',
+          include: ['test/**/*.test.ts'],
+          exclude: ['test/e2e/**', '**/node_modules/**', ...withMocks],
+          // The core is pure, and loading it for each file took longer than all tests.
+          isolate: false,
+        },
+      },
+      { test: { ...common, name: 'mocked', include: withMocks } },
+    ],
   },
 })

@@ -49,13 +49,7 @@ const lanes = [
   [
     {
       name: 'suites',
-      words: [
-        bin('vitest/vitest.mjs'),
-        'run',
-        '--no-isolate',
-        '--no-file-parallelism',
-        ...suites.map(suite => `test/${suite}`),
-      ],
+      words: [bin('vitest/vitest.mjs'), 'run', '--no-file-parallelism', ...suites.map(suite => `test/${suite}`)],
     },
   ],
 ]
