@@ -61,7 +61,7 @@ function treesOf(corpus) {
 
 /** The findings of a tree; an empty list and a complaint when the command line fails. */
 function judge(cli, { folder, words }) {
-  const args = [cli, 'check', '--format', 'json', '--fail-on', 'never', ...words]
+  const args = [cli, 'check', '--format', 'json', '--fail-on', 'never', '--allow-empty', ...words]
   return new Promise(done => {
     const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] })
     const [output, complaint] = [[], []]
