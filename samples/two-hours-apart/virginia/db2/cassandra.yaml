@@ -29,6 +29,6 @@ role_manager: CassandraRoleManager
 phi_convict_threshold: 12
 server_encryption_options:
   internode_encryption: all
-  keystore: conf/.keystore
+  keystore: conf/internode.keystore
   keystore_password: ${KEYSTORE_PASSWORD}   # filled in when the file is rolled out
-  truststore: conf/.truststore
+  truststore: conf/internode.truststore

@@ -8,7 +8,7 @@ import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 type Snippet = readonly string[] | ((line: ReleaseLine, seeds: string) => readonly string[])
 
 const stores = (first: number): readonly string[] => [
-  `  keystore: \${${first}:conf/.keystore}`,
+  `  keystore: \${${first}:conf/node.keystore}`,
   `  keystore_password: \${${first + 1}:changeit}`,
   `  truststore: \${${first + 2}:conf/.truststore}`,
   `  truststore_password: \${${first + 3}:changeit}`,
@@ -61,7 +61,7 @@ const snippets: { readonly [key: string]: Snippet } = {
     '  key_provider:',
     '    - class_name: org.apache.cassandra.security.JKSKeyProvider',
     '      parameters:',
-    '        - keystore: ${3:conf/.keystore}',
+    '        - keystore: ${3:conf/data.keystore}',
     '          keystore_password: ${4:changeit}',
     '          store_type: JCEKS',
   ],

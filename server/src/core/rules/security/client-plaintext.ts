@@ -37,11 +37,13 @@ export default rule({
   alsoBad: [
     exampleCluster('2x1', {
       'dc1/db1': {
-        client_encryption_options: '\n  enabled: true\n  keystore_password: none',
+        client_encryption_options: '\n  enabled: true\n  keystore: conf/node.keystore\n  keystore_password: none',
         native_transport_port_ssl:
           '9142\n#                          ^^^^ info[security/client-plaintext]: native_transport_port_ssl',
       },
-      'dc2/db2': { client_encryption_options: '\n  enabled: true\n  keystore_password: none' },
+      'dc2/db2': {
+        client_encryption_options: '\n  enabled: true\n  keystore: conf/node.keystore\n  keystore_password: none',
+      },
     }),
   ],
   good: exampleCluster('2x1', {

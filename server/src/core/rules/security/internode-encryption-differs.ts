@@ -9,7 +9,7 @@ import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
-const strict = '\n  internode_encryption: all\n  keystore_password: none'
+const strict = '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: none'
 
 export default rule({
   id: 'security/internode-encryption-differs',

@@ -21,13 +21,13 @@ export default rule({
   bad: exampleCluster('1x1', {
     'dc1/db1': {
       server_encryption_options:
-        '\n  internode_encryption: all\n#                       ^^^ info[security/mutual-tls-off]: require_client_auth\n  require_client_auth: false\n  keystore_password: none',
+        '\n  internode_encryption: all\n#                       ^^^ info[security/mutual-tls-off]: require_client_auth\n  require_client_auth: false\n  keystore: conf/node.keystore\n  keystore_password: none',
     },
   }),
   good: exampleCluster('1x1', {
     'dc1/db1': {
       server_encryption_options:
-        '\n  internode_encryption: all\n  require_client_auth: true\n  keystore_password: none',
+        '\n  internode_encryption: all\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
     },
   }),
   *check(node) {

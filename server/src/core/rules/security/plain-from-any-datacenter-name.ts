@@ -24,19 +24,22 @@ export default rule({
   bad: exampleCluster('1x1', {
     'dc1/db1': {
       server_encryption_options:
-        '\n  internode_encryption: dc\n#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter\n  keystore_password: none',
+        '\n  internode_encryption: dc\n#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter\n  keystore: conf/node.keystore\n  keystore_password: none',
     },
   }),
   alsoBad: [
     exampleCluster('1x1', {
       'dc1/db1': {
         server_encryption_options:
-          '\n  internode_encryption: rack\n#                       ^^^^ warning[security/plain-from-any-datacenter-name]: certificate\n  require_client_auth: true\n  keystore_password: none',
+          '\n  internode_encryption: rack\n#                       ^^^^ warning[security/plain-from-any-datacenter-name]: certificate\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
       },
     }),
   ],
   good: exampleCluster('1x1', {
-    'dc1/db1': { server_encryption_options: '\n  internode_encryption: all\n  keystore_password: none' },
+    'dc1/db1': {
+      server_encryption_options:
+        '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: none',
+    },
   }),
   *check(node) {
     const mode = internodeEncryption(node)

@@ -22,7 +22,7 @@ export default rule({
   bad: exampleCluster('1x1', {
     'dc1/db1': {
       server_encryption_options:
-        '\n  internode_encryption: all\n  keystore: conf/.keystore\n  keystore_password: s3cret-of-db1\n#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password',
+        '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: s3cret-of-db1\n#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password',
     },
   }),
   good: exampleCluster('1x1', {

@@ -37,6 +37,8 @@ const words: { readonly [check: string]: Words } = {
     'The legacy TLS storage port needs TLS between nodes, and `internode_encryption` is none.',
   'tls-without-keystore-password': (a, b) =>
     `\`${b}\` switches TLS on, which needs a \`${a.split('.').at(-1)}\`. Before 4.1 it was cassandra where none was written.`,
+  'shared-keystore-without-password': (a, b) =>
+    `\`${a.split('.')[0]}\` opens the keystore of \`${b.split('.')[0]}\` too, and has no password for it. Write \`optional: false\` there.`,
   'factory-repeats-option': (a, _b, r) =>
     `${found(r)} is an option of the block itself and cannot stand among \`${blockOf(a)}.parameters\`.`,
   'authorizer-without-login': (a, b, r) => `\`${a}: ${r.found}\` needs a login, and \`${b}\` lets everybody in.`,

@@ -31,11 +31,28 @@ export function* encryptionRefusals(config: StartConfig): Iterable<StartRefusal>
 function* contextOfTls(config: StartConfig, block: string): Iterable<StartRefusal> {
   const at = switchOfTls(config, block)
   if (at === undefined) return
+  if (lacksPassword(config, block))
+    yield conflict(config, 'tls-without-keystore-password', [`${block}.keystore_password`, at])
+  else if (blocks.includes(block)) yield* sharedKeystore(config, block, at)
+  yield* unknownProtocols(config, block)
+}
+
+function lacksPassword(config: StartConfig, block: string): boolean {
   const isMissing = (key: string) => ['absent', 'null'].includes(stateOf(config, `${block}.${key}`))
   const passwords = ['keystore_password', ...(isSince(config.line, '6.0') ? ['keystore_password_file'] : [])]
-  if (isSince(config.line, '4.1') && isFileBased(config, block) && passwords.every(isMissing))
-    yield conflict(config, 'tls-without-keystore-password', [`${block}.keystore_password`, at])
-  yield* unknownProtocols(config, block)
+  return isSince(config.line, '4.1') && isFileBased(config, block) && passwords.every(isMissing)
+}
+
+/**
+ * The side that is switched off takes TLS all the same where its keystore exists, and one that the side in use names
+ * has to exist. Source: EncryptionOptions.applyConfig.
+ */
+function* sharedKeystore(config: StartConfig, inUse: string, at: string): Iterable<StartRefusal> {
+  const other = blocks.find(block => block !== inUse)!
+  const [path, otherPath] = [inUse, other].map(block => knownValue(textOf(config, `${block}.keystore`)))
+  if (path === undefined || path !== otherPath || !isFileBased(config, inUse)) return
+  if (isSwitchedOff(config, other) && stateOf(config, `${other}.optional`) === 'absent' && lacksPassword(config, other))
+    yield conflict(config, 'shared-keystore-without-password', [`${other}.keystore_password`, at])
 }
 
 /** Not set and without a default; set to nothing; anything else. */
