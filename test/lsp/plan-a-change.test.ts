@@ -29,7 +29,7 @@ test('lists procedures, says what is missing, and edits the files of the next st
   expect(changes).toHaveLength(answer.next!.files)
   for (const { textDocument, edits } of changes) {
     expect(textDocument.uri).toMatch(/cassandra\.yaml$/)
-    expect((edits as TextEdit[]).map(({ newText }) => newText).join('')).toContain('keystore: conf/.keystore')
+    expect((edits as TextEdit[]).map(({ newText }) => newText).join('')).toContain('keystore: conf/internode.keystore')
   }
 })
 

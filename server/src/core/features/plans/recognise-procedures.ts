@@ -110,8 +110,8 @@ function whyOf(steps: readonly RecognisedStep[], all: readonly Step[], isOutOfOr
       done[0]!.step.outOfOrder,
     )
   const follows = next && `Next: ${next.step.do}.`
-  const place = steps.length === 1 ? 'This edit is' : `This edit is ${number} of ${total}`
-  return sentences(`${place}: ${done[0]!.step.do}.`, follows)
+  if (steps.length === 1) return 'This edit is its only step.'
+  return sentences(`This edit is ${number} of ${total}: ${done[0]!.step.do}.`, follows)
 }
 
 /** `step 2`, `steps 2 and 3`, `steps 2 to 7`. */

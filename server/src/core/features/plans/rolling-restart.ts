@@ -38,18 +38,15 @@ export function restartConditions({ cluster }: Situation): readonly Condition[] 
 }
 
 /** What differs between steps that write settings of nodes and restart them batch by batch. */
-export interface RollingChange {
-  readonly do: string
-  readonly outOfOrder: string
+export interface RollingChange extends Pick<Step, 'do' | 'outOfOrder' | 'isPart'> {
   readonly holds?: readonly Condition[]
   readonly write: (drafts: Drafts, now: Situation) => void
   /** After the restarts. */
   readonly afterwards?: readonly Action[]
 }
 
-export const rollingStep = ({ do: title, outOfOrder, holds = [], write, afterwards = [] }: RollingChange): Step => ({
-  do: title,
-  outOfOrder,
+export const rollingStep = ({ holds = [], write, afterwards = [], ...step }: RollingChange): Step => ({
+  ...step,
   promise: 'as before',
   restarts: true,
   holds: () => holds,

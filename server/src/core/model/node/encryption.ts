@@ -41,3 +41,9 @@ export const clientEncryption: (node: Node) => Fact<ClientEncryption> = factOfNo
   if (optional.kind !== 'known') return optional
   return known(optional.value ? 'optional' : 'on', enabled.span)
 })
+
+/**
+ * With `optional: true` it dials again without TLS where a peer refuses that. Source: OutboundConnection,
+ * SslFallbackConnectionType; measured with 5.0.9, and not so with 4.1.10.
+ */
+export const fallsBackFromTls = ({ release }: Node): boolean => isCertainlySince(release, '5.0')

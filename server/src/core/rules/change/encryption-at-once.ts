@@ -1,6 +1,6 @@
 /** During a rolling restart nodes of both kinds have to talk to each other. */
 import { isCertainlyBefore } from '../../catalog/release.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
+import { fallsBackFromTls, internodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
@@ -26,16 +26,16 @@ export default rule({
   certainty: 'proven',
   releases: 'all',
   title: 'encryption between nodes that is switched in one step',
-  why: 'A node that was restarted with encryption dials its peers by TLS, and those that were not restarted yet do not take it: it finds no peer and refuses to start. `optional: true` helps only the side that accepts a connection, so it must be there before anybody dials.',
+  why: 'A node that was restarted with encryption dials its peers by TLS, and those that were not restarted yet do not take it: it finds no peer and refuses to start. Before 5.0 `optional: true` helps only the side that accepts a connection; from 5.0 on a node that has it dials again without TLS.',
   remedy:
     'From 4.0 on three rolling restarts: keystores with `internode_encryption: none`; then `all` with `optional: true`; then `optional: false`. Back in the reverse order. 3.11 needs a planned stop of all nodes, or a new datacenter.',
   sources: [
     'Cassandra: OutboundConnectionSettings',
     'cassandra.yaml: server_encryption_options',
-    'Measured: a rolling restart of two nodes of 4.1.10',
+    'Measured: a rolling restart of two nodes of 4.1.10 and 5.0.9',
   ],
   yieldsTo: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
-  bad: exampleEdit('1x2', both(options('all', mark))),
+  bad: exampleEdit('1x2', both(options('all', mark)), { given: '#- foretell.yaml\ncassandra: "4.1"\n' }),
   good: exampleEdit('1x2', both(options('all')), { before: both(options('none')) }),
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
@@ -66,23 +66,27 @@ export default rule({
 /** How a node talks to others, and what it takes from them. */
 interface Speech {
   readonly dialsTls: boolean
+  readonly dialsPlain: boolean
   readonly takesTls: boolean
   readonly takesPlain: boolean
 }
 
-const understands = (listener: Speech, caller: Speech) => (caller.dialsTls ? listener.takesTls : listener.takesPlain)
+const understands = (listener: Speech, caller: Speech) =>
+  (caller.dialsTls && listener.takesTls) || (caller.dialsPlain && listener.takesPlain)
 
 function speechOf(node: Node): Speech | undefined {
   const encryption = internodeEncryption(node)
   if (encryption.kind !== 'known') return undefined
   const dialsTls = encryption.value !== 'none'
-  if (isCertainlyBefore(node.release, '4.0')) return { dialsTls, takesTls: dialsTls, takesPlain: !dialsTls }
+  if (isCertainlyBefore(node.release, '4.0'))
+    return { dialsTls, dialsPlain: !dialsTls, takesTls: dialsTls, takesPlain: !dialsTls }
   const optional = knownValue(booleanSetting(node, 'server_encryption_options.optional'))
   const keystore = setting(node, 'server_encryption_options.keystore')
   // With a keystore of its own a node without encryption takes both, unless it is told not to.
   const hasStores = keystore.kind === 'known' && keystore.span !== undefined
   return {
     dialsTls,
+    dialsPlain: !dialsTls || (optional === true && fallsBackFromTls(node)),
     takesTls: dialsTls || (hasStores && optional !== false),
     takesPlain: !dialsTls || optional === true,
   }

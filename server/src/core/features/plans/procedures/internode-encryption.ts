@@ -1,15 +1,15 @@
 /**
  * TLS between nodes, switched on or off while the cluster serves: three rolling restarts from 4.0 on. A node that dials
- * TLS needs every other one to accept it already, and `optional` only helps the side that is dialled.
+ * TLS needs every other one to accept it already, unless it falls back.
  */
 import { isCertainlySince } from '../../../catalog/release.ts'
-import { type InternodeEncryption, internodeEncryption } from '../../../model/node/encryption.ts'
+import { fallsBackFromTls, type InternodeEncryption, internodeEncryption } from '../../../model/node/encryption.ts'
 import type { Node } from '../../../model/node/node.ts'
 import { booleanSetting, textSetting } from '../../../model/node/setting.ts'
 import { knownValue } from '../../../text/fact.ts'
 import { list } from '../../../text/words.ts'
 import { whyNotWritten, writeSetting } from '../file-drafts.ts'
-import { missingStores, usualPath } from '../key-stores.ts'
+import { missingStores, usualKeystore } from '../key-stores.ts'
 import type { ProcedureKind, Step } from '../procedure.ts'
 import { type RollingChange, rollingStep } from '../rolling-restart.ts'
 
@@ -21,7 +21,7 @@ const isOptional = (node: Node) => knownValue(booleanSetting(node, `${options}.o
 /** The shipped file names the usual place, whether there is a keystore or not. */
 const hasOwnStore = (node: Node) => {
   const path = knownValue(textSetting(node, `${options}.keystore`))
-  return path !== undefined && path !== usualPath.keystore
+  return path !== undefined && path !== usualKeystore
 }
 /** It takes TLS from others: it says so, or it has a keystore and does not say the contrary. */
 const accepts = (node: Node) =>
@@ -48,7 +48,7 @@ export const internodeEncryptionProcedure: ProcedureKind = {
     return {
       title: wanted === 'none' ? 'Switch TLS between nodes off' : `Switch TLS between nodes on (${wanted})`,
       why: 'The nodes must go on talking to each other while some are restarted and some are not yet: each rolling restart changes only what the other side accepts already.',
-      steps: wanted === 'none' ? switchOff : switchOn(wanted),
+      steps: wanted === 'none' ? switchOff : switchOn(wanted, nodes.every(fallsBackFromTls)),
     }
   },
 }
@@ -67,17 +67,19 @@ const rolling = (
     },
   })
 
-const switchOn = (wanted: InternodeEncryption): readonly Step[] => [
+/** `fallsBack`: the first two steps may be one edit. */
+const switchOn = (wanted: InternodeEncryption, fallsBack: boolean): readonly Step[] => [
   rolling(
     {
       do: 'Give every node its keystore and truststore, and go on dialling without TLS',
+      isPart: fallsBack,
       holds: [
         {
           says: 'each node has a keystore with its own certificate, and a truststore with the authority of all of them',
         },
       ],
       outOfOrder:
-        'The first node that dials TLS reaches nobody and does not even start: Unable to gossip with any peers. `optional: true` does not help it: that is for connections which a node takes.',
+        'Before 5.0 the first node that dials TLS reaches nobody and does not even start, with `optional: true` either: Unable to gossip with any peers. From 5.0 on it dials again without TLS.',
     },
     node => !accepts(node),
     node => [
@@ -89,6 +91,7 @@ const switchOn = (wanted: InternodeEncryption): readonly Step[] => [
   rolling(
     {
       do: 'Dial TLS, and still take connections without it',
+      isPart: fallsBack,
       outOfOrder: 'Without `optional: true` a restarted node refuses all that are not restarted yet.',
     },
     node => knownValue(internodeEncryption(node)) !== wanted,

@@ -26,7 +26,7 @@ export const login: ProcedureKind = {
     return {
       title: 'Ask clients to log in',
       why: 'A node that asks for logins refuses every client without one from its restart on. Until then it ignores them.',
-      steps: [spreadLogins, askOnOne, sendLogins, askForLogins, askForPermissions],
+      steps: [spreadLogins, askOnOne, sendLogins, askForLogins, grantOnOne, askForPermissions],
     }
   },
 }
@@ -68,33 +68,59 @@ const spreadLogins: Step = {
   outOfOrder: 'With a single copy nobody can log in while its node is down.',
 }
 
-/** The node on which roles are made: the first that asks, else the first. */
-const firstOf = ({ cluster: { nodes } }: Situation) => nodes.find(asks) ?? nodes[0]!
+/** A class that one node takes before the others, since only such a node accepts the statements that prepare them. */
+interface OnOneNode extends Pick<Step, 'do' | 'outOfOrder'> {
+  readonly hasIt: (node: Node) => boolean
+  readonly key: string
+  readonly value: string
+  readonly prepare: (node: string) => string
+}
 
-const askOnOne: Step = {
-  do: 'Ask for logins on one node, and make the roles there',
-  promise: 'as before',
-  holds: now => [conditionWithout(now, firstOf(now).name, [`node:${firstOf(now).name}`])],
-  edit(now) {
-    const drafts = draftsOf(now)
-    if (!now.cluster.nodes.some(asks)) writeSetting(drafts, [firstOf(now)], ['authenticator'], 'PasswordAuthenticator')
-    return drafts.texts
-  },
-  actions: now => [
-    ...restartOf(now, [firstOf(now)]),
-    {
-      kind: 'do',
-      says: sentences(
-        `Log in on ${firstOf(now).name} as cassandra: create a superuser of your own, and a role for each client.`,
-        'Then log in as your own superuser, and take LOGIN and SUPERUSER from cassandra.',
-      ),
+function onOneNode({ hasIt, key, value, prepare, ...words }: OnOneNode): Step {
+  const firstOf = ({ cluster: { nodes } }: Situation) => nodes.find(hasIt) ?? nodes[0]!
+  return {
+    ...words,
+    promise: 'as before',
+    holds: now => [
+      conditionWithout(now, firstOf(now).name, [`node:${firstOf(now).name}`]),
+      { says: `clients are kept away from ${firstOf(now).name}: it refuses them until they are prepared` },
+    ],
+    edit(now) {
+      const drafts = draftsOf(now)
+      if (!now.cluster.nodes.some(hasIt)) writeSetting(drafts, [firstOf(now)], [key], value)
+      return drafts.texts
     },
-  ],
+    actions: now => [...restartOf(now, [firstOf(now)]), { kind: 'do', says: prepare(firstOf(now).name) }],
+  }
+}
+
+const askOnOne = onOneNode({
+  do: 'Ask for logins on one node, and make the roles there',
+  hasIt: asks,
+  key: 'authenticator',
+  value: 'PasswordAuthenticator',
+  prepare: node =>
+    sentences(
+      `Log in on ${node} as cassandra: create a superuser of your own, and a role for each client.`,
+      'Then log in as your own superuser, and take LOGIN and SUPERUSER from cassandra.',
+    ),
   outOfOrder: sentences(
     'Roles can be made only on a node that asks for logins: elsewhere everybody is anonymous.',
     'Until they are there, clients that turn to this node are refused.',
   ),
-}
+})
+
+const grantOnOne = onOneNode({
+  do: 'Ask for permissions on one node, and grant them there',
+  hasIt: judges,
+  key: 'authorizer',
+  value: 'CassandraAuthorizer',
+  prepare: node => `Log in on ${node} as your superuser, and give each role what it needs: GRANT … ON KEYSPACE … TO …`,
+  outOfOrder: sentences(
+    'Only a node that asks for permissions takes a GRANT.',
+    'Until they are granted, each restarted node refuses what clients ask.',
+  ),
+})
 
 const sendLogins: Step = {
   do: 'Give every client its name and password',
@@ -118,8 +144,8 @@ const askForLogins = rollingStep({
 })
 
 const askForPermissions = rollingStep({
-  do: 'Ask for permissions',
-  holds: [{ says: 'every role has what it needs: GRANT … ON KEYSPACE … TO …' }],
+  do: 'Ask for permissions on every node',
+  holds: [{ says: 'every role has what it needs', ask: 'LIST ALL PERMISSIONS' }],
   outOfOrder: 'A role without permissions is refused whatever it asks.',
   write: (drafts, { cluster }) =>
     writeSetting(
