@@ -1,7 +1,11 @@
 /** Real Cassandra nodes on loopback addresses: configuration, start, and end by their own process id. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+
+import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { promisify } from 'node:util'
+import { type Connection, openConnection } from './native-protocol.ts'
 
 export interface LabNode {
   readonly name: string
@@ -65,6 +69,7 @@ export function jarsOf(release: string): string {
       '-f',
       'test/bench/java/pom.xml',
       `-Dcassandra=${release}`,
+      ...(release.startsWith('3.') ? ['-Pthrift'] : []),
       'dependency:copy-dependencies',
       `-DoutputDirectory=${folder}`,
     ],
@@ -74,27 +79,50 @@ export function jarsOf(release: string): string {
   return folder
 }
 
-/** Where a node runs, and what its settings have beside the usual. */
-export interface Circumstances {
-  readonly seeds: readonly string[]
+/** How a node's Java is started. */
+export interface Launch {
   readonly jmxPort: number
   /** What a command is put behind, so that it runs in a namespace. */
   readonly inside?: readonly string[]
+  readonly javaOptions?: readonly string[]
+}
+
+/** Where a node runs, and what its settings have beside the usual. */
+export interface Circumstances extends Launch {
+  readonly seeds: readonly string[]
   /** Where clients connect, if elsewhere than other nodes. */
   readonly clientAddress?: string
   readonly settings?: readonly string[]
 }
 
+export const clientPort = 19042
+
+/** For labs that wait for other nodes themselves: a start is some eight seconds shorter. */
+export const withoutSettling = '-Dcassandra.skip_wait_for_gossip_to_settle=0'
+
+const started: ChildProcess[] = []
+
 /** Writes a node's configuration under `home` and starts it. Its output goes to home/NAME/output.txt. */
 export function startNode(release: string, home: string, node: LabNode, circumstances: Circumstances): ChildProcess {
-  const { seeds, jmxPort, inside = [], clientAddress = node.address, settings = [] } = circumstances
   const folder = join(home, node.name)
   rmSync(folder, { recursive: true, force: true })
+  writeFiles(folder, configurationOf(release, node, circumstances))
+  return launch(release, folder, circumstances)
+}
+
+export function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
   mkdirSync(folder, { recursive: true })
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
+}
+
+/** The files of a small node, by name. */
+export function configurationOf(
+  release: string,
+  node: LabNode,
+  { seeds, clientAddress = node.address, settings = [] }: Omit<Circumstances, keyof Launch>,
+): Readonly<Record<string, string>> {
   const old = release.startsWith('4.0') || release.startsWith('3.')
-  writeFileSync(
-    join(folder, 'cassandra.yaml'),
-    `cluster_name: lab
+  const yaml = `cluster_name: lab
 num_tokens: ${node.tokens.length}
 initial_token: '${node.tokens.join(',')}'
 auto_bootstrap: false
@@ -107,7 +135,7 @@ seed_provider:
 listen_address: ${node.address}
 rpc_address: ${clientAddress}
 storage_port: 17000
-native_transport_port: 19042
+native_transport_port: ${clientPort}
 start_native_transport: true
 commitlog_sync: periodic
 ${old ? 'commitlog_sync_period_in_ms: 10000\ncommitlog_segment_size_in_mb: 8\ncommitlog_total_space_in_mb: 64\nmemtable_heap_space_in_mb: 48\nfile_cache_size_in_mb: 32' : 'commitlog_sync_period: 10000ms\ncommitlog_segment_size: 8MiB\ncommitlog_total_space: 64MiB\nmemtable_heap_space: 48MiB\nfile_cache_size: 32MiB'}
@@ -115,9 +143,16 @@ concurrent_reads: 8
 concurrent_writes: 8
 concurrent_counter_writes: 4
 concurrent_compactors: 1
-${settings.map(line => `${line}\n`).join('')}`,
-  )
-  writeFileSync(join(folder, 'cassandra-rackdc.properties'), `dc=${node.datacenter}\nrack=${node.rack}\n`)
+${settings.map(line => `${line}\n`).join('')}`
+  return { 'cassandra.yaml': yaml, 'cassandra-rackdc.properties': `dc=${node.datacenter}\nrack=${node.rack}\n` }
+}
+
+/** Starts a node on the files and the data that lie in a folder. Its output goes to output.txt there. */
+export function launch(
+  release: string,
+  folder: string,
+  { jmxPort, inside = [], javaOptions = [] }: Launch,
+): ChildProcess {
   writeFileSync(
     join(folder, 'logback.xml'),
     '<configuration><appender name="O" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%date %-5level %msg%n</pattern></encoder></appender><root level="INFO"><appender-ref ref="O"/></root></configuration>\n',
@@ -141,15 +176,50 @@ ${settings.map(line => `${line}\n`).join('')}`,
     '-Dcassandra.ring_delay_ms=5000',
     '-Dcassandra.superuser_setup_delay_ms=500',
     `-Dcassandra.jmx.local.port=${jmxPort}`,
+    ...javaOptions,
     '-cp',
     `${folder}:${jars}/*`,
     'org.apache.cassandra.service.CassandraDaemon',
   ]
-  return spawn(words[0]!, words.slice(1), { cwd: folder, stdio: ['ignore', output, output] })
+  const child = spawn(words[0]!, words.slice(1), { cwd: folder, stdio: ['ignore', output, output] })
+  closeSync(output)
+  started.push(child)
+  return child
+}
+
+export const hasEnded = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
+
+/** The first answer that is neither false nor undefined; an error after five minutes, with what was last thrown. */
+export async function eventually<T>(
+  what: string,
+  ask: () => T | false | undefined | Promise<T | false | undefined>,
+): Promise<T> {
+  let cause: unknown
+  for (const end = performance.now() + 300_000; performance.now() < end; await pause(250))
+    try {
+      const answer = await ask()
+      if (answer !== false && answer !== undefined) return answer
+    } catch (error) {
+      cause = error
+    }
+  throw new Error(`waited in vain until ${what}`, { cause })
+}
+
+/** Waits until a node serves clients; an error where it ends first. */
+export async function connected(address: string, child: ChildProcess): Promise<Connection> {
+  const answer = await eventually<Connection | 'ended'>(`${address} answers`, () =>
+    hasEnded(child) ? 'ended' : openConnection(address, clientPort, 60_000),
+  )
+  if (answer === 'ended') throw new Error(`${address} ended by itself: see its output.txt`)
+  return answer
 }
 
 /** Asks a node over JMX, as an operator does; what it printed, or its complaint as an error. */
-export function nodetool(release: string, { jmxPort, inside = [] }: Circumstances, command: readonly string[]): string {
+export async function nodetool(
+  release: string,
+  { jmxPort, inside = [] }: Launch,
+  command: readonly string[],
+): Promise<string> {
   const words = [
     ...inside,
     'java',
@@ -159,23 +229,43 @@ export function nodetool(release: string, { jmxPort, inside = [] }: Circumstance
     '-Dcom.sun.jndi.rmiURLParsing=legacy',
     '-cp',
     `${jarsOf(release)}/*`,
-    'org.apache.cassandra.tools.NodeTool',
+    release.startsWith('3.') ? 'test/lab/OldNodeTool.java' : 'org.apache.cassandra.tools.NodeTool',
     '-h',
     '127.0.0.1',
     '-p',
     String(jmxPort),
     ...command,
   ]
-  const { status, stdout, stderr } = spawnSync(words[0]!, words.slice(1), { encoding: 'utf8', timeout: 120_000 })
-  if (status !== 0) throw new Error(`nodetool ${command.join(' ')}: ${stderr || stdout}`)
-  return stdout
+  return (await promisify(execFile)(words[0]!, words.slice(1), { timeout: 120_000 })).stdout
 }
 
 /** Ends a node at once, as a crash would; resolves when it is gone. */
-export function killNode(child: ChildProcess): Promise<void> {
+export const killNode = (child: ChildProcess) => endedBy(child, 'SIGKILL')
+
+/** Lets a node flush and say goodbye, as a service manager would; resolves when it is gone. */
+export async function stopNode(child: ChildProcess): Promise<void> {
+  const limit = setTimeout(() => child.kill('SIGKILL'), 90_000)
+  await endedBy(child, 'SIGTERM')
+  clearTimeout(limit)
+}
+
+function endedBy(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   return new Promise(resolve => {
-    if (child.exitCode !== null || child.signalCode !== null) return resolve()
+    if (hasEnded(child)) return resolve()
     child.once('exit', () => resolve())
-    child.kill('SIGKILL')
+    child.kill(signal)
   })
+}
+
+/** Does something with nodes, and ends all that were started: also when it fails, or the process is told to end. */
+export async function withNodes<T>(work: () => Promise<T>): Promise<T> {
+  const end = () => Promise.all(started.splice(0).map(killNode))
+  const stop = () => void end().then(() => process.exit(2))
+  process.on('SIGINT', stop).on('SIGTERM', stop)
+  try {
+    return await work()
+  } finally {
+    await end()
+    process.off('SIGINT', stop).off('SIGTERM', stop)
+  }
 }

@@ -25,8 +25,8 @@ import { splitMix64 } from '../../server/src/core/analysis/ring/drawn-rings.ts'
 import { tokenOfKey } from '../../server/src/core/analysis/ring/partition-key.ts'
 import { ringOf } from '../../server/src/core/analysis/ring/token-ring.ts'
 import type { ReleaseLine } from '../../server/src/core/catalog/releases/release-lines.ts'
-import { killNode, type LabNode, startNode } from './cassandra-node.ts'
-import { type Connection, openConnection, type Reply, type WireLevel } from './native-protocol.ts'
+import { connected, killNode, type LabNode, startNode, withNodes } from './cassandra-node.ts'
+import { type Connection, done, type Reply, type WireLevel } from './native-protocol.ts'
 
 const places = [
   ['dc1', 'r1'],
@@ -69,23 +69,6 @@ const mostSets = 6
 
 const deadline = (start: number, minutes: number) => {
   if (performance.now() - start > minutes * 60_000) throw new Error(`not done after ${minutes} minutes`)
-}
-
-async function connected(address: string, start: number, children: readonly ChildProcess[]): Promise<Connection> {
-  for (;;) {
-    deadline(start, 6)
-    if (children.some(child => child.exitCode !== null)) throw new Error('a node ended by itself: see its output.txt')
-    try {
-      return await openConnection(address, 19042, 60_000)
-    } catch {
-      await pause(1000)
-    }
-  }
-}
-
-async function done(connection: Connection, cql: string): Promise<void> {
-  const reply = await connection.query(cql, 'ONE')
-  if (reply.kind === 'error') throw new Error(`${cql}: ${reply.message}`)
 }
 
 function cqlReplication(replication: PlacedReplication): string {
@@ -245,11 +228,8 @@ async function lab(version: string): Promise<number> {
   mkdirSync(home, { recursive: true })
   const start = performance.now()
   const children = new Map<string, ChildProcess>()
-  const end = () => Promise.all([...children.values()].map(killNode))
   let wrong = 0
-  const stop = () => void end().then(() => process.exit(2))
-  process.on('SIGINT', stop).on('SIGTERM', stop)
-  try {
+  await withNodes(async () => {
     const connections = new Map<string, Connection>()
     for (const [i, node] of nodes.entries()) {
       // One after another: nodes that start together may not see each other's tokens in time.
@@ -257,7 +237,7 @@ async function lab(version: string): Promise<number> {
         node.name,
         startNode(version, home, node, { seeds: ['127.0.0.11', '127.0.0.14'], jmxPort: 17190 + i }),
       )
-      connections.set(node.name, await connected(node.address, start, [...children.values()]))
+      connections.set(node.name, await connected(node.address, children.get(node.name)!))
     }
     console.log(`${version}: six nodes after ${((performance.now() - start) / 1000).toFixed(0)} s`)
     const first = connections.get('node1')!
@@ -291,10 +271,7 @@ async function lab(version: string): Promise<number> {
       }
     }
     for (const connection of connections.values()) connection.close()
-  } finally {
-    await end()
-    process.off('SIGINT', stop).off('SIGTERM', stop)
-  }
+  })
   if (wrong === 0) rmSync(home, { recursive: true, force: true })
   console.log(
     `${version}: ${wrong === 0 ? 'green' : `${wrong} answers differ`} after ${((performance.now() - start) / 1000).toFixed(0)} s`,

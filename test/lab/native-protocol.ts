@@ -37,8 +37,21 @@ export interface Connection {
 const unavailable = 0x1000
 const levelName = (code: number) => Object.entries(levelCodes).find(([, each]) => each === code)?.[0] ?? String(code)
 
-/** Connects and starts up; fails when the node does not answer within the time. */
-export async function openConnection(host: string, port: number, milliseconds: number): Promise<Connection> {
+export interface Login {
+  readonly name: string
+  readonly password: string
+}
+
+/**
+ * Connects and starts up; fails when the node does not answer within the time, or refuses the login. As with drivers,
+ * a login is sent only to a node that asks for one.
+ */
+export async function openConnection(
+  host: string,
+  port: number,
+  milliseconds: number,
+  login?: Login,
+): Promise<Connection> {
   const socket = await new Promise<Socket>((resolve, reject) => {
     const opening = connect({ host, port, timeout: milliseconds }, () => {
       // Silence counts only while a reply is awaited.
@@ -78,17 +91,39 @@ export async function openConnection(host: string, port: number, milliseconds: n
   const text = (value: string) =>
     Buffer.concat([Buffer.from([value.length >> 8, value.length & 255]), Buffer.from(value)])
   const started = await send(1, Buffer.concat([Buffer.from([0, 1]), text('CQL_VERSION'), text('3.0.0')]))
-  if (started.kind === 'error') throw new Error(started.message)
+  // READY has no body; AUTHENTICATE names the authenticator.
+  const isAsked = started.kind === 'ok' && started.body.length > 0
+  const answer = isAsked && login ? await send(15, longText(`\0${login.name}\0${login.password}`)) : started
+  if (answer.kind === 'error') {
+    socket.destroy()
+    throw new Error(answer.message)
+  }
   return {
     query(cql, level, serial) {
-      const statement = Buffer.from(cql)
-      const length = Buffer.alloc(4)
-      length.writeInt32BE(statement.length)
       const flags = serial ? [0x10, 0, levelCodes[serial]] : [0]
-      return send(7, Buffer.concat([length, statement, Buffer.from([0, levelCodes[level], ...flags])]))
+      return send(7, Buffer.concat([longText(cql), Buffer.from([0, levelCodes[level], ...flags])]))
     },
     close: () => socket.destroy(),
   }
+}
+
+function longText(text: string): Buffer {
+  const length = Buffer.alloc(4)
+  length.writeInt32BE(Buffer.byteLength(text))
+  return Buffer.concat([length, Buffer.from(text)])
+}
+
+/** The body of the answer; what the node refuses is an error. */
+export async function done(connection: Connection, cql: string, level: WireLevel = 'ONE'): Promise<Buffer> {
+  const reply = await connection.query(cql, level)
+  if (reply.kind === 'error') throw new Error(`${cql}: ${reply.message}`)
+  return reply.body
+}
+
+/** How many rows there are of `TABLE WHERE …`: the answer ends with its only value. */
+export async function countOf(connection: Connection, rows: string, level: WireLevel): Promise<number> {
+  const body = await done(connection, `SELECT count(*) FROM ${rows}`, level)
+  return Number(body.readBigInt64BE(body.length - 8))
 }
 
 function parsed(opcode: number, body: Buffer): Reply {

@@ -2,7 +2,7 @@
  * Bundles the lab and runs it: `node test/lab/run.mjs 5.0.9 4.1.10`. First killed nodes, release by release, then the
  * first release again behind tunnels, where this machine has namespaces and wireguard-go (`--tunnels`: only that); at
  * last, on the first release, how long requests take over a slow link (`--latency`: only that, on all that are named).
- * Signals reach it, so that it can end its nodes.
+ * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
@@ -53,6 +53,7 @@ async function runTunnels() {
   }
 }
 
+if (process.argv.includes('--changes')) process.exit(await run('changes-lab', [], process.argv.slice(2)))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
 process.exit(Math.max(killed, await runTunnels(), onlyTunnels ? 0 : await run('latency-lab', [], releases.slice(0, 1))))

@@ -283,7 +283,7 @@ async function lab(): Promise<void> {
   console.log(`tunnels ${version}: five nodes after ${seconds()}`)
   await schemaAgreed()
   await compare('dc2 has joined and holds nothing', { ...cluster, joiningDatacenter: 'dc2' }, [], ['read'])
-  for (const name of ['d2n1', 'd2n2']) nodetool(version, circumstancesOf(hosts, name), ['rebuild', '--', 'dc1'])
+  for (const name of ['d2n1', 'd2n2']) await nodetool(version, circumstancesOf(hosts, name), ['rebuild', '--', 'dc1'])
   await compare('dc2 is rebuilt', cluster, [], ['read', 'write', 'lwt', 'batch', 'counter'])
 
   hosts.cutTunnel('d1n1', 'd1n2')

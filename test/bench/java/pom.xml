@@ -16,4 +16,17 @@
       <version>${cassandra}</version>
     </dependency>
   </dependencies>
+  <profiles>
+    <!-- 3.11 does not start without it, and does not name it. -->
+    <profile>
+      <id>thrift</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.cassandra</groupId>
+          <artifactId>cassandra-thrift</artifactId>
+          <version>${cassandra}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
