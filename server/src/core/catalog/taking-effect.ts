@@ -1,4 +1,5 @@
 /** When a running node takes up an edited setting, and the command that changes it at once. */
+import { liveSettings } from './live-settings-table.ts'
 import { sinceTable } from './release.ts'
 import type { ReleaseLine } from './releases/release-lines.ts'
 import { newestName } from './settings-catalogue.ts'
@@ -10,11 +11,13 @@ export interface TakingUp {
   readonly command?: string
 }
 
-/** Of a setting by any of its names, nested ones dotted: only whole settings are changed live. */
+/** Of a setting by any of its names, nested ones dotted. */
 export function takingUpOf(line: ReleaseLine, name: string): TakingUp {
   const [top = '', ...nested] = name.split('.')
   const newest = newestName(top)
-  const how = (Object.hasOwn(takenUp, newest) ? sinceTable(takenUp[newest]!)(line) : undefined) ?? 'restart'
+  const dotted = [newest, ...nested].join('.')
+  const derived = Object.hasOwn(liveSettings, dotted) ? liveSettings[dotted]! : {}
+  const how = sinceTable(Object.hasOwn(takenUp, newest) ? takenUp[newest]! : derived)(line) ?? 'restart'
   switch (how) {
     case 'restart':
     case 'saved':
@@ -23,6 +26,5 @@ export function takingUpOf(line: ReleaseLine, name: string): TakingUp {
     case 'loses-data':
       return { when: how }
   }
-  if (nested.length > 0 && newest !== 'seed_provider') return { when: 'restart' }
   return { when: 'live', command: how.startsWith('nodetool') ? how : `JMX: ${how}` }
 }

@@ -1,0 +1,40 @@
+/** When an edited setting takes effect: the rows that rules and plans rest on, and commands that set the right thing. */
+import { expect, test } from 'vitest'
+import { liveSettings } from '../../server/src/core/catalog/live-settings-table.ts'
+import { releaseLines } from '../../server/src/core/catalog/releases/release-lines.ts'
+import { nameInLine } from '../../server/src/core/catalog/settings-catalogue.ts'
+import { takingUpOf } from '../../server/src/core/catalog/taking-effect.ts'
+import { takenUp } from '../../server/src/core/catalog/taking-effect-table.ts'
+import commands from '../conformance/nodetool/commands.json' with { type: 'json' }
+
+test.each([
+  ['3.11', 'max_hint_window_in_ms', 'JMX: StorageProxyMBean.setMaxHintWindow'],
+  ['5.0', 'max_hint_window', 'nodetool setmaxhintwindow'],
+  ['5.0', 'phi_convict_threshold', 'JMX: FailureDetectorMBean.setPhiConvictThreshold'],
+  ['5.0', 'write_request_timeout', 'nodetool settimeout write'],
+  ['5.0', 'hinted_handoff_enabled', 'nodetool enablehandoff or disablehandoff'],
+  ['5.0', 'entire_sstable_stream_throughput_outbound', 'nodetool setstreamthroughput -e'],
+  [
+    '5.0',
+    'replica_filtering_protection.cached_rows_warn_threshold',
+    'JMX: StorageServiceMBean.setCachedReplicaRowsWarnThreshold',
+  ],
+  ['5.0', 'diagnostic_events_enabled', 'restart'],
+  ['5.0', 'server_encryption_options.optional', 'ordered'],
+  ['5.0', 'paxos_variant', 'ordered'],
+  ['3.11', 'seed_provider', 'restart'],
+  ['4.0', 'seed_provider', 'nodetool reloadseeds'],
+] as const)('%s %s: %s', (line, name, how) => {
+  const { when, command = when } = takingUpOf(line, name)
+  expect(command).toBe(how)
+})
+
+test.each(releaseLines)('nodetool of %s has every command and option that is named', line => {
+  const options = (commands as Record<string, Record<string, string[]>>)[line]!
+  for (const name of Object.keys({ ...liveSettings, ...takenUp }).filter(each => nameInLine(line, each))) {
+    const [program, command, ...words] = takingUpOf(line, name).command?.split(' ') ?? []
+    if (program !== 'nodetool') continue
+    expect(options, name).toHaveProperty(command!)
+    expect(options[command!], name).toEqual(expect.arrayContaining(words.filter(word => word.startsWith('-'))))
+  }
+})
