@@ -41,11 +41,7 @@ function missingWays(line, files) {
   const commands = new Set(
     files.flatMap(({ text }) => [...text.matchAll(/@Command\(\s*name\s*=\s*"(\w+)"/g)].map(match => match[1])),
   )
-  const has = way => {
-    if (way.startsWith('nodetool ')) return commands.has(way.split(' ')[1])
-    const [bean, method] = way.slice('JMX: '.length).split('.')
-    return files.some(file => file.name === bean && (!method || new RegExp(`\\b${method}\\b`).test(file.text)))
-  }
+  const has = way => commands.has(way.split(' ')[1])
   return Object.keys(takenUp).flatMap(name => {
     const { command } = nameInLine(line, name) === undefined ? {} : takingUpOf(line, name)
     const ways = command?.replace(' or ', ' or nodetool ').split(' or ') ?? []
@@ -59,8 +55,13 @@ const { nameInLine } = await loadSources('server/src/core/catalog/settings-catal
 const wrongWays = []
 const { allRules } = await loadSources('server/src/core/rules/all-rules.ts')
 const { proofsOfProse } = await loadSources('test/prose-claims.ts')
+const { sourcesOfNumbers } = await loadSources('server/src/core/survival/time/foretold-number.ts')
 const cited = [
-  ...new Set([...allRules.flatMap(({ sources }) => sources), ...proofsOfProse.map(({ source }) => source)]),
+  ...new Set([
+    ...allRules.flatMap(({ sources }) => sources),
+    ...proofsOfProse.map(({ source }) => source),
+    ...Object.values(sourcesOfNumbers),
+  ]),
 ]
   .filter(one => one.startsWith('Cassandra: '))
   .sort()

@@ -1,4 +1,5 @@
 /** What a loss does: the sentence that people read first, declared clients, the matrix, why, and the clock. */
+
 import type { ClusterFailure, ComparedOutcome } from '../../server/src/core/features/reports/failure-report.ts'
 import { count, list, listFirst } from '../../server/src/core/text/words.ts'
 import type { SmallestLossParams } from '../../server/src/lsp/custom-requests.ts'
@@ -6,6 +7,7 @@ import { element } from './element.ts'
 import type { WhatIf, WhatIfAnswer } from './messages.ts'
 import { outageClock } from './outage-clock.ts'
 import { type ChosenCell, cellKey, isStanding, survivalMatrix } from './survival-matrix.ts'
+import { toldNumbers } from './told-numbers.ts'
 
 export interface AnswerEvents {
   breakIt(request: SmallestLossParams): void
@@ -103,9 +105,11 @@ export function answerPane(now: WhatIf, events: AnswerEvents): readonly HTMLElem
         ),
       ),
       element('div', { class: 'scroll' }, matrix),
+      now.answer.compared ? element('p', { class: 'note compared' }, now.answer.compared) : undefined,
       why,
     ),
     ...(failure.timeline.length > 0 ? [outageClock(failure.timeline, advice, failure.numbers)] : []),
+    ...toldNumbers(failure),
     footnotes(failure, mine),
   ]
 }

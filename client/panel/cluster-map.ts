@@ -32,10 +32,17 @@ export function drawMap(map: ClusterMap, layout: MapLayout, events: MapEvents): 
   )
   const stage = element(
     'div',
-    { class: `stage ${layout.cell.name}`, style: `width:${layout.width}px;height:${layout.height}px` },
+    {
+      class: `stage ${layout.cell.name} columns-${layout.columns}`,
+      style: `width:${layout.width}px;height:${layout.height}px`,
+    },
     drawing('svg', { width: layout.width, height: layout.height, class: 'lines', 'aria-hidden': 'true' }, ...lines),
     ...layout.sites.map(site => siteBox(site, layout.cell, inside(site.site), events)),
-    ...layout.links.map(({ link, x, y }) => linkButton(link, events, `left:${x}px;top:${y}px`)),
+    ...layout.links.flatMap(({ link, x, y }) => {
+      const style = `left:${x}px;top:${y}px`
+      const use = element('div', { class: 'use', style, 'data-one': link.between[0], 'data-other': link.between[1] })
+      return link.count > 0 ? [linkButton(link, events, style), use] : [use]
+    }),
   )
   stage.addEventListener('click', ({ target }) => {
     const id = (target as HTMLElement).closest<HTMLElement>('[data-lose]')?.dataset.lose

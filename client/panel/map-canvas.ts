@@ -1,7 +1,9 @@
 /** The part of the page that the map lies on: it zooms, scrolls, and draws the map as it fits best. */
+
 import type { ClusterMap } from '../../server/src/core/features/reports/cluster-map.ts'
 import { type DrawnMap, drawMap, type MapEvents } from './cluster-map.ts'
 import { element } from './element.ts'
+import { type MapNumbers, showBadges } from './map-badges.ts'
 import { bestLayout, scaleOf } from './map-layout.ts'
 
 const [smallest, biggest] = [0.15, 8]
@@ -9,7 +11,7 @@ const [smallest, biggest] = [0.15, 8]
 export interface MapCanvas {
   readonly view: HTMLElement
   /** `map` is drawn anew only when it is another one. */
-  show(map: ClusterMap, lose: readonly string[]): void
+  show(map: ClusterMap, lose: readonly string[], numbers: MapNumbers | undefined): void
   zoomBy(factor: number): void
   showAll(): void
   search(text: string): ReturnType<DrawnMap['search']>
@@ -24,11 +26,13 @@ export function mapCanvas(events: MapEvents): MapCanvas {
   const view = element('div', { class: 'view' })
   let drawn: Drawn | undefined
   let [lost, wanted, zoom]: [readonly string[], string, number] = [[], '', 1]
+  let badges: MapNumbers | undefined
   const room = () => ({ width: Math.max(1, view.clientWidth - 24), height: Math.max(1, view.clientHeight - 24) })
   const draw = (map: ClusterMap): Drawn => {
     drawn = { map, picture: drawMap(map, bestLayout(map, room()), events) }
     view.replaceChildren(drawn.picture.stage)
     drawn.picture.show(lost)
+    showBadges(drawn.picture.stage, badges)
     drawn.picture.search(wanted)
     return drawn
   }
@@ -55,10 +59,12 @@ export function mapCanvas(events: MapEvents): MapCanvas {
   new ResizeObserver(showAll).observe(view)
   return {
     view,
-    show(map, lose) {
+    show(map, lose, numbers) {
       lost = lose
+      badges = numbers
       if (drawn?.map === map) {
         drawn.picture.show(lose)
+        showBadges(drawn.picture.stage, badges)
         return
       }
       const isOther = drawn?.map.cluster !== map.cluster

@@ -31,6 +31,8 @@ export interface PlacedLink {
 export interface MapLayout {
   readonly width: number
   readonly height: number
+  /** Of sites. */
+  readonly columns: 1 | 2
   /** A node. */
   readonly cell: CellSize
   readonly sites: readonly PlacedSite[]
@@ -90,6 +92,7 @@ function layOut({ sites, links }: ClusterMap, columns: 1 | 2): MapLayout {
   return {
     width: widthOf(0) + (columns === 2 ? gutter + widthOf(1) : 0) + 2 * margin,
     height: Math.max(0, y - alley),
+    columns,
     cell,
     sites: placed,
     links: links.flatMap(link => placeLink(link, placed, columns)),

@@ -1,14 +1,14 @@
 /** The map with what is beside it: search, zoom, and the list of the tunnels between two sites. */
-import type { ClusterMap, MapLink } from '../../server/src/core/features/reports/cluster-map.ts'
+import type { MapLink } from '../../server/src/core/features/reports/cluster-map.ts'
 import { element } from './element.ts'
-import { mapCanvas } from './map-canvas.ts'
+import { type MapCanvas, mapCanvas } from './map-canvas.ts'
 
 /** More tunnels than these are no list to read: searching finds the others. */
 const mostListed = 60
 
 export interface MapPane {
   readonly pane: HTMLElement
-  show(map: ClusterMap, lose: readonly string[]): void
+  readonly show: MapCanvas['show']
 }
 
 /** `choose` is called with the ids to lose from now on. */
@@ -62,9 +62,9 @@ export function mapPane(choose: (lose: readonly string[]) => void): MapPane {
   const label = 'Map: press what is lost, arrow keys move'
   return {
     pane: element('section', { class: 'map', 'aria-label': label }, tools, canvas.view, tray),
-    show(map, lose) {
+    show(map, lose, numbers) {
       lost = lose
-      canvas.show(map, lose)
+      canvas.show(map, lose, numbers)
       openLink(opened && map.links.find(({ between }) => String(between) === String(opened?.between)))
     },
   }

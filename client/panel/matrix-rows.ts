@@ -65,7 +65,7 @@ function rowsOf(outcomes: readonly Outcome[], columns: readonly string[]): reado
 
 /** What a cell shows: equal ones need no cell each. */
 const looks = (outcome: Outcome | undefined) =>
-  outcome && [outcome.verdict, outcome.before, outcome.dependsOnCoordinator, outcome.ring]
+  outcome && [outcome.verdict, outcome.before, outcome.onBase, outcome.dependsOnCoordinator, outcome.ring]
 
 function grouped<T>(list: readonly T[], keyOf: (each: T) => string): ReadonlyMap<string, readonly T[]> {
   const groups = new Map<string, T[]>()

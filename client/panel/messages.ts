@@ -39,6 +39,8 @@ export interface WhatIfAnswer {
   readonly lose: readonly string[]
   readonly failure: ClusterFailure
   readonly advice: readonly OutageAdvice[]
+  /** While a branch is compared with: how to read the matrix. */
+  readonly compared?: string | undefined
 }
 
 /** Page → host. */

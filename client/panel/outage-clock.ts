@@ -20,7 +20,7 @@ export function outageClock(
   numbers: readonly ForetoldNumber[],
 ): HTMLElement {
   const wayBack = deliveryAfter(timeline, numbers)
-  const back = element('p', { class: 'back', 'aria-live': 'polite' })
+  const back = element('div', { class: 'lanes', 'aria-live': 'polite' })
   const lasts = element('output', { class: 'lasts' })
   const todo = element('ul', { class: 'todo', 'aria-live': 'polite' })
   const moments = timeline.map(({ after, event, text }) =>
@@ -32,7 +32,7 @@ export function outageClock(
     slider.setAttribute('aria-valuetext', duration(seconds))
     for (const [i, moment] of moments.entries()) moment.classList.toggle('passed', timeline[i]!.after <= seconds)
     const delivery = wayBack?.(seconds)
-    back.textContent = delivery ? `Back: its hints take at least ${durationRoundedDown(delivery)} to deliver.` : ''
+    back.replaceChildren(...(delivery ? lanes(seconds, delivery) : []))
     const says = advice.filter(({ after }) => after <= seconds).at(-1)?.says ?? []
     if (todo.textContent !== says.join('')) todo.replaceChildren(...says.map(text => element('li', {}, text)))
   }
@@ -60,6 +60,24 @@ export function outageClock(
   )
 }
 
+/** The loss, and below it the way back, on one scale. */
+function lanes(away: number, delivery: number): readonly HTMLElement[] {
+  const percent = (seconds: number) => `${(100 * seconds) / (away + delivery)}%`
+  const lane = (name: string, from: number, seconds: number, says: string) => [
+    element('span', { class: 'quiet' }, name),
+    element(
+      'span',
+      {},
+      element('span', { class: `bar ${name}`, style: `margin-left:${percent(from)};width:${percent(seconds)}` }),
+    ),
+    element('span', {}, says),
+  ]
+  return [
+    ...lane('away', 0, away, duration(away)),
+    ...lane('back', away, delivery, `hints take at least ${durationRoundedDown(delivery)}`),
+  ]
+}
+
 /**
  * Seconds that hints take at least to deliver after a loss of so many seconds: in proportion to what an hour takes,
  * up to when hints are no longer stored. Undefined where foretell.yaml declares no writes.
@@ -76,10 +94,16 @@ function deliveryAfter(
   return seconds => (hour.value * Math.min(seconds, ...ends)) / 3600
 }
 
-/** A bound is never rounded past the truth. */
+/** Two digits; a bound is never rounded past the truth. */
 function durationRoundedDown(seconds: number): string {
-  const step = [8640, 360, 60, 1][[172_800, 7200, 120, 0].findIndex(from => seconds >= from)]!
-  return duration(Math.floor(seconds / step) * step)
+  const units = [
+    ['d', 86_400],
+    ['h', 3600],
+    ['min', 60],
+  ] as const
+  const [name, size] = units.find(([, each]) => seconds >= 2 * each) ?? ['s', 1]
+  const step = 10 ** (Math.floor(Math.log10(seconds / size)) - 1)
+  return `${Number((Math.floor(seconds / size / step) * step).toPrecision(2))} ${name}`
 }
 
 /** `23 s`, `3 h`, `10 d`. */

@@ -90,7 +90,8 @@ function sayCell({ keyspaces }: MatrixGroup, { clients }: MatrixRow, outcome: Ou
   const standing = isStanding(outcome) ? ' with nothing lost, too' : ''
   const depends = outcome.dependsOnCoordinator ? ', depending on the node that coordinates' : ''
   const request = `${listFirst(keyspaces, 3)} at ${columnOf(outcome)} from ${listFirst(clients, 3)}`
-  return `${request}: ${words[outcome.verdict]}${standing}${served}${depends}`
+  const base = outcome.onBase ? `; without the edits it ${words[outcome.onBase]}` : ''
+  return `${request}: ${words[outcome.verdict]}${standing}${served}${depends}${base}`
 }
 
 function matrixCell(cell: ChosenCell, chosen: string | undefined, choose: (cell: ChosenCell) => void): HTMLElement {
@@ -102,7 +103,7 @@ function matrixCell(cell: ChosenCell, chosen: string | undefined, choose: (cell:
     'td',
     {
       role: 'gridcell',
-      class: `${outcome.verdict}${isStanding(outcome) ? ' standing' : ''}${key === chosen ? ' chosen' : ''}`,
+      class: `${outcome.verdict}${isStanding(outcome) && !outcome.onBase ? ' standing' : ''}${key === chosen ? ' chosen' : ''}`,
       tabindex: key === chosen ? 0 : -1,
       'data-id': key,
       title: says,
@@ -113,6 +114,7 @@ function matrixCell(cell: ChosenCell, chosen: string | undefined, choose: (cell:
     element(
       'span',
       { 'aria-hidden': 'true' },
+      outcome.onBase && element('span', { class: 'on-base' }, `${signs[outcome.onBase]}→`),
       signs[outcome.verdict] + (outcome.dependsOnCoordinator ? '*' : ''),
       share ? element('small', {}, share) : undefined,
     ),

@@ -80,7 +80,7 @@ function show(): void {
   page.classList.toggle('saved', now.savedOn !== undefined)
   page.ariaBusy = String(now.phase === 'asking')
   bar.replaceChildren(...header(now, current))
-  map.show(current, now.lose)
+  map.show(current, now.lose, String(now.answer?.lose) === String(now.lose) ? now.answer?.failure : undefined)
   told.replaceChildren(...state(now), ...(now.answer ? [sentence(now.answer, now.savedOn !== undefined)] : []))
   answer.replaceChildren(
     ...answerPane(now, {

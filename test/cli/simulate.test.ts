@@ -48,6 +48,7 @@ describe('JSON', () => {
       'unknown',
       'workloads',
       'numbers',
+      'links',
     ])
     expect(cluster.lost).toEqual({ nodes: ['db1'], tunnels: [], gateways: [] })
     expect(Object.keys(cluster.outcomes[0])).toEqual([

@@ -1,7 +1,9 @@
 /** How long a loss has to be paid for: hints, a second loss, what helps, more reads, longer ways; and when nothing is told. */
+
 import { describe, expect, test } from 'vitest'
 import { type FailureRequest, failureReport } from '../../../server/src/core/features/reports/failure-report.ts'
 import { snapshotOf } from '../../check.ts'
+import { filesOfSample, situationOf } from '../../features/plans/plan-of.ts'
 import { parseFixture } from '../../fixture.ts'
 
 interface Declared {
@@ -112,7 +114,7 @@ test('a second loss is not hinted while old hints wait', () => {
 
 test('the copies that are left answer more reads', () => {
   expect(failureOf({}, { lose: ['node:db2'] }).times).toEqual([
-    'Each node that is left in dc1 answers about 50 % more reads of shop at LOCAL_QUORUM on average.',
+    'db1 and db3 answer about 50 % more reads of shop at LOCAL_QUORUM on average.',
   ])
   // Where reads stop, nobody answers more.
   expect(failureOf({}, { lose: ['node:db2', 'node:db3'] }).times).toEqual([])
@@ -139,4 +141,44 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${s
   expect(report!.clusters[0]!.numbers).toContainEqual(
     expect.objectContaining({ what: 'latencyFloor', value: 240, unit: 'ms', relation: 'atLeast' }),
   )
+})
+
+test('a number comes with what gives it again', () => {
+  // 2 × 780 MB ÷ (1 MiB/s ÷ 5) are 7,400 s.
+  expect(failureOf({ workload: writes }, twoHours).failure.numbers[1]).toMatchObject({
+    title: 'Delivery of the hints of 2 h',
+    told: 'at least 2 h',
+    formula: '⌈lost nodes ÷ threads⌉ × hints for each ÷ (throttle ÷ other nodes)',
+    inputs: { 'lost nodes': '3', threads: '2', 'hints for each': '780 MB', throttle: '1 MiB/s', 'other nodes': '5' },
+  })
+  expect(failureOf({}, { lose: ['node:db2'] }).failure.numbers).toMatchObject([
+    {
+      nodes: ['db1', 'db3'],
+      told: 'about 50 %',
+      inputs: { 'share of all reads now': '100 %', 'share before': '67 %' },
+    },
+  ])
+})
+
+describe('a link', () => {
+  const useOf = (workload: string, ...lose: string[]) =>
+    failureOf({ workload }, { lose }).failure.links.map(({ from, to, told }) => `${from} → ${to}: ${told}`)
+
+  test('carries one copy of each write, whatever the factor behind it', () => {
+    expect(useOf(writes)).toEqual(['dc1 → dc2: about 300 kB/s'])
+    expect(useOf(writes, 'node:db4')).toEqual(useOf(writes))
+  })
+  test('to what is lost carries nothing', () => {
+    expect(useOf(writes, 'dc:dc2')).toEqual([])
+    expect(useOf(`${writes}, failover: [dc2]`, 'dc:dc1')).toEqual([])
+  })
+  test('has no number without a write size', () => {
+    expect(useOf(', writesPerSecond: 1000')).toEqual([])
+  })
+})
+
+test('with a copy in each rack the mate of a lost node answers no more', () => {
+  const { snapshot } = situationOf(filesOfSample('two-hours-apart'))
+  const { numbers } = failureReport(snapshot, { lose: ['node:db1'] }).report!.clusters[0]!
+  expect(numbers.at(-1)).toMatchObject({ told: 'about 25 %', nodes: ['db2', 'db3', 'db5', 'db6'] })
 })

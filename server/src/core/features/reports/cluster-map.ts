@@ -40,7 +40,7 @@ export interface MapNode {
   readonly isGateway: boolean
 }
 
-/** Every tunnel between two sites, or inside of one. */
+/** Every tunnel between two sites, or inside of one; none of a link that foretell.yaml alone tells of. */
 export interface MapLink {
   readonly between: readonly [string, string]
   readonly count: number
@@ -79,7 +79,7 @@ function mapOfCluster(cluster: Cluster): ClusterMap {
         .map(([rack, nodes]) => ({ name: rack, nodes: nodes.map(node => nodeOnMap(node, gateways)).sort(byName) })),
       gateways: lonely(name),
     })),
-    links: network ? linksOf(network, siteOfHost) : [],
+    links: withDeclaredLinks(cluster, network ? linksOf(network, siteOfHost) : []),
     keyspaces: cluster.keyspaces
       .filter(({ name, isSystem }) => !isSystem && keyspaces.some(known => known.name === name))
       .map(({ name }) => name),
@@ -137,4 +137,15 @@ function linksOf(network: Network, siteOfHost: readonly string[]): readonly MapL
     count: keys.length,
     tunnels: keys.slice(0, mostNamed).map(key => tunnelName(network.hosts, key)),
   }))
+}
+
+function withDeclaredLinks({ declared, datacenters }: Cluster, tunnelled: readonly MapLink[]): readonly MapLink[] {
+  const links = new Map(tunnelled.map(link => [JSON.stringify(link.between), link]))
+  for (const link of declared.links) {
+    const between = [...link.between].sort(byNumber) as [string, string]
+    const isHere = datacenters.filter(({ name }) => between.includes(name)).length === 2
+    if (isHere && !links.has(JSON.stringify(between)))
+      links.set(JSON.stringify(between), { between, count: 0, tunnels: [] })
+  }
+  return [...links.values()]
 }

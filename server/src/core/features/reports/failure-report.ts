@@ -23,6 +23,7 @@ import { whatToDo } from '../../survival/repair-owed.ts'
 import type { Outcome } from '../../survival/simulated-loss.ts'
 import { simulateInSlices } from '../../survival/simulated-slices.ts'
 import type { ForetoldNumber } from '../../survival/time/foretold-number.ts'
+import { type LinkUse, linkUse } from '../../survival/time/link-use.ts'
 import { lossTimes } from '../../survival/time/loss-times.ts'
 import { fatesOf, keyOf, noteAtRest, verdictsAtRest, verdictsOfBroken } from '../../survival/workload-fates.ts'
 import { addTo } from '../../text/groups.ts'
@@ -60,11 +61,14 @@ export interface ClusterFailure {
   readonly workloads: readonly WorkloadAnswer[]
   /** How long, how much, how slow; empty where foretell.yaml declares nothing that they need. */
   readonly numbers: readonly ForetoldNumber[]
+  readonly links: readonly LinkUse[]
 }
 
 export interface ComparedOutcome extends Outcome {
   /** With nothing lost; only of what is not served. */
   readonly before?: Verdict
+  /** In a comparison: after the same loss in the revision that is compared with, where that differs. */
+  readonly onBase?: Verdict
 }
 
 /** A declared workload: before the loss, and after it and the failover that is declared. */
@@ -236,6 +240,7 @@ function* failureOf(
       unknown: [...unknown, ...projection.unknown, ...times.unknown],
       workloads: workloadAnswers(lines),
       numbers: times.numbers,
+      links: linkUse(cluster, loss),
     },
     page: {
       lines,

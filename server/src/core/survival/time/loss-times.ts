@@ -8,13 +8,13 @@ import type { HintRefusal } from '../../analysis/time/hint-backlog.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { writtenName } from '../../model/node/setting.ts'
 import { say, sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
+import { sayAmount, sayTold } from '../../text/told-number.ts'
 import { list } from '../../text/words.ts'
 import { projectCluster } from '../cluster-projection.ts'
 import { clockOf } from '../loss-timeline.ts'
 import type { UnknownFact } from '../simulated-loss.ts'
 import { writesAfterLoss } from './declared-writes.ts'
-import type { ForetoldNumber } from './foretold-number.ts'
+import { type ForetoldNumber, sourcesOfNumbers, toldAmount } from './foretold-number.ts'
 import {
   type HintForecast,
   hintForecast,
@@ -22,6 +22,7 @@ import {
   type QuickerDelivery,
   quickerDelivery,
 } from './hint-forecast.ts'
+import { hintNumbers, limitWords } from './hint-numbers.ts'
 import { type ReadGrowth, readGrowth } from './read-growth.ts'
 import { slowerRequests } from './slower-requests.ts'
 
@@ -61,7 +62,7 @@ function hintTimes(cluster: Cluster, loss: Loss, forSeconds: number | undefined)
   const lost = lostThings(shape, network, loss)
   const assuming = [...writeWords(cluster, loss), ...forecast.assuming]
   return {
-    numbers: hintNumbers(forecast, assuming, forSeconds === undefined ? ['a loss of 1 h'] : []),
+    numbers: hintNumbers(forecast, forSeconds === undefined ? [...assuming, 'a loss of 1 h'] : assuming),
     says: forSeconds === undefined ? [eachHour(forecast, lost.names)] : hintSentences(cluster, forecast, lost.names),
     unknown: [],
   }
@@ -73,61 +74,6 @@ function writeWords(cluster: Cluster, loss: Loss): readonly string[] {
     const all = [...perSecond.values()].reduce((sum, each) => sum + each, 0)
     return `${keyspace} takes ${Math.round(all)} writes/s of ${meanWriteBytes} bytes`
   })
-}
-
-const limitWords = (forecast: HintForecast): string => {
-  const others = forecast.outage.endpoints - 1
-  if (forecast.backlog.limitedBy === 'round trip') return 'one page of hints goes in each round trip'
-  return others > 1
-    ? `hinted_handoff_throttle is divided by the ${others} other nodes`
-    : 'hinted_handoff_throttle allows no more'
-}
-
-function hintNumbers(
-  { datacenter, backlog, ...rest }: HintForecast,
-  assuming: readonly string[],
-  further: readonly string[],
-): readonly ForetoldNumber[] {
-  const all = { datacenter, assuming: [...assuming, ...further] }
-  const limitedBy = limitWords({ datacenter, backlog, ...rest })
-  const numbers: ForetoldNumber[] = [
-    {
-      what: 'hintsStored',
-      value: backlog.bytes,
-      unit: 'B',
-      relation: 'about',
-      limitedBy: 'the writes of clients',
-      ...all,
-    },
-  ]
-  if (backlog.rate !== undefined)
-    numbers.push({
-      what: 'hintDelivery',
-      value: backlog.deliverySeconds,
-      unit: 's',
-      relation: 'atLeast',
-      limitedBy,
-      ...all,
-    })
-  if (backlog.capReachedSeconds !== undefined)
-    numbers.push({
-      what: 'hintsFull',
-      value: backlog.capReachedSeconds,
-      unit: 's',
-      relation: 'about',
-      limitedBy: 'max_hints_size_per_host',
-      ...all,
-    })
-  if (backlog.repairOwed)
-    numbers.push({
-      what: 'repairOwed',
-      value: backlog.capReachedSeconds ?? backlog.hintedSeconds,
-      unit: 's',
-      relation: 'about',
-      limitedBy: backlog.capReachedSeconds === undefined ? 'max_hint_window' : 'max_hints_size_per_host',
-      ...all,
-    })
-  return numbers
 }
 
 function eachHour({ backlog, ...rest }: HintForecast, names: readonly string[]): string {
@@ -187,21 +133,32 @@ function whatHelps(
   )
 }
 
-function growthTimes({ keyspace, level, datacenter, growth, nodes, isMean }: ReadGrowth): LossTimes {
+function growthTimes({ keyspace, level, datacenter, growth, shareBefore, nodes, isMean }: ReadGrowth): LossTimes {
   const assuming = [
     isMean
       ? 'reads are spread evenly over the nodes that are left'
       : 'reads are spread evenly over the copies that are left',
   ]
-  const value = { value: growth, unit: 'share', relation: 'about' } as const
-  const more = `${sayTold(value)} more reads of ${keyspace} at ${level}`
+  const number: ForetoldNumber = {
+    what: 'extraLoad',
+    title: say`More reads of ${keyspace} at ${level} on ${nodes}${isMean ? ', on average' : ''}`,
+    keyspace,
+    datacenter,
+    nodes,
+    ...toldAmount(growth, 'share', 'about'),
+    limitedBy: 'the copies that are left',
+    formula: 'share of all reads now ÷ share before − 1',
+    inputs: {
+      'share of all reads now': sayAmount(shareBefore * (1 + growth), 'share'),
+      'share before': sayAmount(shareBefore, 'share'),
+    },
+    source: sourcesOfNumbers.reads,
+    assuming,
+  }
+  const more = `${number.told} more reads of ${keyspace} at ${level}`
   return {
-    numbers: [{ what: 'extraLoad', keyspace, datacenter, ...value, limitedBy: 'the copies that are left', assuming }],
-    says: [
-      isMean
-        ? `Each node that is left in ${datacenter} answers ${more} on average.`
-        : say`${nodes} [answers|answer] ${more}.`,
-    ],
+    numbers: [number],
+    says: [say`${nodes} [answers|answer] ${more}${isMean ? ' on average' : ''}.`],
     unknown: [],
   }
 }

@@ -15,7 +15,9 @@ export interface ReadGrowth {
   readonly datacenter: string
   /** More reads than before: 0.5 is half as many again. */
   readonly growth: number
-  /** Nodes that it is so for; those that are left, where only the mean is known. */
+  /** Of all reads of the workload, those that such a node answers with nothing lost. */
+  readonly shareBefore: number
+  /** Nodes that it is so for, each or in the mean. */
   readonly nodes: readonly string[]
   readonly isMean: boolean
 }
@@ -85,6 +87,7 @@ function growthOf(asked: DeclaredReads, loss: Loss): readonly ReadGrowth[] {
         level,
         datacenter,
         growth,
+        shareBefore: before.reads[left[growths.indexOf(growth)]!]!,
         // Two digits are told: who is near enough is said in one breath.
         nodes: left.filter((_, at) => growths[at]! > growth * 0.95).map(node => view.shape.nodes[node]!.name),
         isMean: after.isMean,
@@ -104,11 +107,31 @@ function readsByNode(asked: DeclaredReads, loss: Loss): ReadsByNode | undefined 
   const { shape, ring } = projectCluster(cluster).view
   const reads = new Float64Array(shape.nodes.length)
   for (const [from, share] of spreadAfterLoss(asked, loss, 1)) {
-    const own = ring ? readLoad(ring, replication, { level, from, lost: loss.hosts })?.reads : undefined
-    if (ring && !own) return undefined
-    const owners = shape.ownersOfDatacenter[shape.datacenters.indexOf(from)]!.filter(node => !loss.hosts.has(node))
-    const mean = blockFor(level, replication, from) / owners.length
-    for (const node of own ? shape.nodes.keys() : owners) reads[node]! += (own ? own[node]! : mean) * share
+    const own = ring
+      ? readLoad(ring, replication, { level, from, lost: loss.hosts })?.reads
+      : meanReads(asked, loss, from)
+    if (!own) return undefined
+    for (const node of shape.nodes.keys()) reads[node]! += own[node]! * share
   }
   return { reads, isMean: ring === undefined }
+}
+
+/**
+ * Without tokens. With as many racks as copies the nodes of a rack share no data: where all that is lost lies in one
+ * rack, its other nodes answer what they did.
+ */
+function meanReads({ cluster, replication, level }: DeclaredReads, loss: Loss, from: string): Float64Array {
+  const { shape } = projectCluster(cluster).view
+  const owners = shape.ownersOfDatacenter[shape.datacenters.indexOf(from)]!
+  const racksOf = (nodes: readonly number[]) => new Set(nodes.map(node => shape.nodes[node]!.rack))
+  const left = owners.filter(node => !loss.hosts.has(node))
+  const hit = racksOf(owners.filter(node => loss.hosts.has(node)))
+  const copies = replication.kind === 'networkTopology' ? (replication.factors.get(from)?.all ?? 0) : 0
+  const isOneCopy = hit.size === 1 && copies > 1 && racksOf(owners).size === copies
+  const mates = new Set(isOneCopy ? left.filter(node => hit.has(shape.nodes[node]!.rack)) : [])
+  const usual = blockFor(level, replication, from) / owners.length
+  const grown = (usual * (owners.length - mates.size)) / (left.length - mates.size)
+  const reads = new Float64Array(shape.nodes.length)
+  for (const node of left) reads[node] = mates.has(node) ? usual : grown
+  return reads
 }

@@ -42,7 +42,7 @@ export function requestFloor(
 }
 
 /** No coordinator of the one datacenter reaches a node of the other: of partial losses some keys notice nothing. */
-function isCutOff(cluster: Cluster, loss: Loss, from: string, to: string): boolean {
+export function isCutOff(cluster: Cluster, loss: Loss, from: string, to: string): boolean {
   if (loss.hosts.size === 0 && loss.tunnels.size === 0) return false
   const { view } = projectCluster(cluster)
   const there = view.shape.ownersOfDatacenter[view.shape.datacenters.indexOf(to)] ?? []

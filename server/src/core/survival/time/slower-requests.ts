@@ -4,10 +4,11 @@ import type { TimedRequest } from '../../analysis/time/request-time.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { say } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
+import { sayMillis } from '../../text/words.ts'
 import { projectCluster } from '../cluster-projection.ts'
 import { type ClientRequest, requestsOfKeyspace } from '../workload-requests.ts'
-import type { ForetoldNumber } from './foretold-number.ts'
+import { roundTripMillis } from './declared-distances.ts'
+import { type ForetoldNumber, sourcesOfNumbers, toldAmount } from './foretold-number.ts'
 import { requestFloor } from './request-floors.ts'
 
 /** A request of a client as the arithmetic takes it; undefined for what has no floor of its own. */
@@ -29,6 +30,7 @@ interface RequestAfterLoss {
   readonly request: ClientRequest
   readonly beforeMillis: number
   readonly afterMillis: number
+  readonly rounds: number
 }
 
 function* floorsOf(cluster: Cluster, loss: Loss): Generator<RequestAfterLoss> {
@@ -42,7 +44,7 @@ function* floorsOf(cluster: Cluster, loss: Loss): Generator<RequestAfterLoss> {
       const after = requestFloor(cluster, replication!, timed, loss)
       if (before?.kind !== 'floor' || after?.kind !== 'floor') continue
       const [beforeMillis, afterMillis] = [before.time.floorMillis, after.time.floorMillis]
-      yield { keyspace: keyspace.name, request, beforeMillis, afterMillis }
+      yield { keyspace: keyspace.name, request, beforeMillis, afterMillis, rounds: after.time.roundTrips }
     }
   }
 }
@@ -52,7 +54,27 @@ const operationWords: { readonly [operation: string]: string } = {
   write: 'writes',
   lwt: 'conditional updates',
 }
-const atLeast = (value: number) => ({ value, unit: 'ms', relation: 'atLeast' }) as const
+const atLeast = (value: number) => toldAmount(value, 'ms', 'atLeast')
+
+function floorNumber(cluster: Cluster, { keyspace, request, afterMillis, rounds }: RequestAfterLoss): ForetoldNumber {
+  const { client, operation, level } = request
+  const trips = cluster.datacenters.flatMap(({ name }) => {
+    const millis = roundTripMillis(cluster, client, name)
+    return millis ? [[`round trip to ${name}`, sayMillis(millis)]] : []
+  })
+  return {
+    what: 'latencyFloor',
+    title: `Time of ${operationWords[operation]} of ${keyspace} at ${level} from ${client}`,
+    keyspace,
+    datacenter: client,
+    ...atLeast(afterMillis),
+    limitedBy: 'the round trips between datacenters',
+    formula: 'sum over the rounds: round trip to the farthest replica that has to answer',
+    inputs: { rounds: String(rounds), ...Object.fromEntries(trips) },
+    source: sourcesOfNumbers.rounds,
+    assuming: [],
+  }
+}
 
 export function slowerRequests(
   cluster: Cluster,
@@ -63,20 +85,13 @@ export function slowerRequests(
   const told = new Map<string, string[]>()
   for (const { keyspace, request, beforeMillis, afterMillis } of floors) {
     if (afterMillis <= beforeMillis) continue
-    const before = beforeMillis > 0 ? `, ${sayTold(atLeast(beforeMillis))} before` : ''
-    const after = sayTold(atLeast(afterMillis))
+    const before = beforeMillis > 0 ? `, ${atLeast(beforeMillis).told} before` : ''
+    const after = atLeast(afterMillis).told
     const text = `of ${keyspace} at ${request.level} from ${request.client} take ${after}${before}`
     told.set(text, [...(told.get(text) ?? []), operationWords[request.operation]!])
   }
   return {
-    numbers: floors.map(({ keyspace, request, afterMillis }) => ({
-      what: 'latencyFloor',
-      keyspace,
-      datacenter: request.client,
-      ...atLeast(afterMillis),
-      limitedBy: 'the round trips between datacenters',
-      assuming: [],
-    })),
+    numbers: floors.map(floor => floorNumber(cluster, floor)),
     says: [...told].map(([text, words]) => {
       const all = say`${words} ${text}: the copies that were nearer are gone.`
       return `${all.charAt(0).toUpperCase()}${all.slice(1)}`

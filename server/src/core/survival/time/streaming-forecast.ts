@@ -102,7 +102,7 @@ function limitsOf(nodes: readonly Node[]): StreamLimits | undefined {
 }
 
 /** Bytes a second of payload on the declared link; through a tunnel less, where there are tunnels. */
-function linkRate(cluster: Cluster, one: string, other: string): number | undefined {
+export function linkRate(cluster: Cluster, one: string, other: string): number | undefined {
   const link = cluster.declared.links.find(
     ({ between: [a, b] }) => (a === one && b === other) || (a === other && b === one),
   )

@@ -1,0 +1,32 @@
+/** How slow, how long, how much: each number opens its formula, what went into it, and where it is read. */
+import type { ClusterFailure } from '../../server/src/core/features/reports/failure-report.ts'
+import type { DerivedAmount } from '../../server/src/core/survival/time/foretold-number.ts'
+import { element } from './element.ts'
+
+/** Titles of what stands open, kept while the page is drawn anew. */
+const opened = new Set<string>()
+
+export function toldNumbers({ numbers, links }: ClusterFailure): readonly HTMLElement[] {
+  const all = [...numbers, ...links]
+  if (all.length === 0) return []
+  const title = 'How slow, how long, how much'
+  return [
+    element('section', { class: 'numbers', 'aria-label': title }, element('h2', {}, title), ...all.map(derivation)),
+  ]
+}
+
+function derivation({ title, told, formula, inputs, limitedBy, assuming, source }: DerivedAmount): HTMLElement {
+  const rows = Object.entries({ ...inputs, limit: limitedBy, assuming: assuming.join('; '), source })
+  const details: HTMLDetailsElement = element(
+    'details',
+    { open: opened.has(title), ontoggle: () => (details.open ? opened.add(title) : opened.delete(title)) },
+    element('summary', { 'data-id': title }, `${title}: `, element('strong', {}, told)),
+    element('p', { class: 'formula' }, formula),
+    element(
+      'dl',
+      {},
+      ...rows.flatMap(([name, value]) => (value ? [element('dt', {}, name), element('dd', {}, value)] : [])),
+    ),
+  )
+  return details
+}
