@@ -69,3 +69,13 @@ test('it needs a file to write', async () => {
     complaint: expect.stringContaining('-o FILE'),
   })
 })
+
+test('with a base it says what the edits do', async () => {
+  const inFolder = (folder: string) => [...cluster].map(([path, text]) => [`${folder}/${path}`, text] as const)
+  const both = new Map([...inFolder('old'), ...inFolder('new')])
+  both.set('new/dc1/db3/cassandra-rackdc.properties', 'dc=dc1\nrack=<img>\n')
+  const page = (await runCommand(['report', '-o', 'page.html', '--base', 'old', 'new'], both)).files.get('page.html')!
+  expect(page).toContain('Change against old: db3 refuses to start with this edit.')
+  expect(page).not.toContain('<img')
+  expect(dataIn(page, 'data').diff.changes).toMatchObject([{ key: 'rack', takesEffect: 'refused' }])
+})

@@ -2,14 +2,14 @@
 import { changeMarkdown } from '../core/features/reports/change-markdown.ts'
 import { type ChangeReport, changeReport } from '../core/features/reports/change-report.ts'
 import { isUnnoticed, verdictOf } from '../core/features/reports/change-rows.ts'
-import { textWithoutCommands } from '../core/text/names-as-data.ts'
+import { jsonForPrograms, textWithoutCommands } from '../core/text/names-as-data.ts'
 import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
 import { isSerious, thresholds } from './check-request.ts'
 import { type Host, isUnopened } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { harmless, layoutFor } from './paint.ts'
 import { printChanges } from './print-changes.ts'
-import { printChangesAsJson, type ShownChanges } from './print-changes-json.ts'
+import { changesAsJson, type ShownChanges } from './print-changes-json.ts'
 import { printGithub } from './print-for-review.ts'
 import { printSarif } from './print-sarif.ts'
 import { UsageError } from './usage.ts'
@@ -30,20 +30,35 @@ export async function diff(words: readonly string[], host: Host): Promise<number
   const { base } = values
   if (base === undefined) throw new UsageError('diff needs --base: a folder, or a branch, tag or commit')
   if (positionals.length > 1) throw new UsageError('diff takes one folder')
-  const hosts = host.compare(base, positionals[0] ?? '.')
-  if (isUnopened(hosts)) throw new UsageError(`--base ${hosts.path}: ${hosts.why}`)
-  const request = { paths: ['.'], cassandra: values.cassandra, config: values.config }
-  const before = loadWorkspace(request, hosts.before)
-  const after = loadWorkspace({ ...request, since: before }, hosts.after)
-  const report = changeReport(before.snapshot, after.snapshot, host.today())
-  const shownPath = (path: string) => hosts.after.shownPath(after.root, path)
+  const { report, shownPath, missing, incomplete } = comparedWith(base, positionals[0], values, host)
   // Nothing is no comment on a pull request; a person is told where programs do not read.
   const isSilent = isUnnoticed(report) && (format === 'pretty' || format === 'markdown')
   if (isSilent) host.complain(`${verdictOf(report)}\n`)
-  const text = isSilent ? '' : printed({ report, base, missing: hosts.missing, format }, shownPath, host)
+  const text = isSilent ? '' : printed({ report, base, missing, format }, shownPath, host)
   const unwritten = writeReport(text, values['output-file'], host)
-  if (before.incomplete || after.incomplete || unwritten) return 2
+  if (incomplete || unwritten) return 2
   return report.added.some(({ severity }) => isSerious(severity, failOn)) ? 1 : 0
+}
+
+/** What the edits of a folder since `base` do. Throws a UsageError where one of the two cannot be opened. */
+export function comparedWith(
+  base: string,
+  folder: string | undefined,
+  { cassandra, config }: { readonly cassandra?: string | undefined; readonly config?: string | undefined },
+  host: Host,
+) {
+  const hosts = host.compare(base, folder ?? '.')
+  if (isUnopened(hosts)) throw new UsageError(`--base ${hosts.path}: ${hosts.why}`)
+  const request = { paths: ['.'], cassandra, config }
+  const before = loadWorkspace(request, hosts.before)
+  const after = loadWorkspace({ ...request, since: before }, hosts.after)
+  return {
+    base,
+    report: changeReport(before.snapshot, after.snapshot, host.today()),
+    shownPath: (path: string) => hosts.after.shownPath(after.root, path),
+    missing: hosts.missing,
+    incomplete: before.incomplete || after.incomplete,
+  }
 }
 
 interface Printed extends Pick<ShownChanges, 'base' | 'missing'> {
@@ -55,7 +70,7 @@ function printed({ report, base, missing, format }: Printed, shownPath: (path: s
   const findings = report.added
   switch (format) {
     case 'json':
-      return printChangesAsJson(report, { base, missing, shownPath })
+      return `${jsonForPrograms(changesAsJson(report, { base, missing, shownPath }))}\n`
     case 'markdown':
       return textWithoutCommands(harmless(changeMarkdown(report, shownPath)))
     case 'sarif':

@@ -1,7 +1,6 @@
 /** What an edit does as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
 import type { Change } from '../core/changes/change.ts'
 import type { ChangeReport } from '../core/features/reports/change-report.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
 import { rangeOf } from '../core/text/range-from-one.ts'
 import type { Unopened } from './host.ts'
 import { findingAsJson } from './print-json.ts'
@@ -14,9 +13,9 @@ export interface ShownChanges {
   shownPath(path: string): string
 }
 
-export function printChangesAsJson(report: ChangeReport, { base, missing, shownPath }: ShownChanges): string {
+export function changesAsJson(report: ChangeReport, { base, missing, shownPath }: ShownChanges) {
   const findings = (of: ChangeReport['added']) => of.map(finding => findingAsJson(finding, shownPath))
-  const answer = {
+  return {
     version: 1,
     base,
     changes: report.changes.map(change => changeAsJson(change, shownPath)),
@@ -40,7 +39,6 @@ export function printChangesAsJson(report: ChangeReport, { base, missing, shownP
     })),
     unknown: [...report.unknown, ...missing.map(({ path, why }) => ({ fact: path, why }))],
   }
-  return `${jsonForPrograms(answer)}\n`
 }
 
 function changeAsJson(change: Change, shownPath: ShownChanges['shownPath']) {

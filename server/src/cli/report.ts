@@ -1,19 +1,25 @@
 /**
- * `foretell report`: one page that works alone, from a disk and without a network: the what-if map, findings and
- * promises, and the same data as JSON for programs.
+ * `foretell report`: one page that works alone, from a disk and without a network: the what-if map, findings,
+ * promises, changes against a base, and the same data as JSON for programs.
  */
+
 import { createHash } from 'node:crypto'
+import { changeGroups, verdictOf } from '../core/features/reports/change-rows.ts'
 import { clusterMaps } from '../core/features/reports/cluster-map.ts'
 import { pageAnswers } from '../core/features/reports/page-answers.ts'
 import { type PromiseLine, promiseReport } from '../core/features/reports/promise-report.ts'
+import { toleranceLines, toleranceText } from '../core/features/reports/resilience-change-table.ts'
 import { resilienceReport } from '../core/features/reports/resilience-report.ts'
 import { htmlWords } from '../core/text/names-as-data.ts'
+import { rangeOf } from '../core/text/range-from-one.ts'
 import { count } from '../core/text/words.ts'
 import { judgedCounts } from '../core/workspace/snapshot.ts'
 import { readArguments, workspaceOptions } from './arguments.ts'
 import { thresholds } from './check-request.ts'
+import { comparedWith } from './diff.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
+import { changesAsJson } from './print-changes-json.ts'
 import { type CheckReport, checkReport } from './print-json.ts'
 import { UsageError } from './usage.ts'
 
@@ -24,6 +30,7 @@ export async function report(words: readonly string[], host: Host): Promise<numb
   const { values, positionals } = readArguments(words, {
     cassandra: workspaceOptions.cassandra,
     config: workspaceOptions.config,
+    base: { type: 'string' },
     output: { type: 'string', short: 'o' },
   })
   if (values.output === undefined) throw new UsageError('report needs -o FILE: where the page is written')
@@ -33,6 +40,7 @@ export async function report(words: readonly string[], host: Host): Promise<numb
     host,
   )
   const check = checkReport(snapshot.findings, judgedCounts(snapshot), host.version, path => host.shownPath(root, path))
+  const compared = values.base === undefined ? undefined : comparedWith(values.base, positionals[0], values, host)
   const promises = promiseReport(snapshot)
   const answers = pageAnswers(snapshot, mostThings)
   const maps = clusterMaps(snapshot)
@@ -41,14 +49,21 @@ export async function report(words: readonly string[], host: Host): Promise<numb
   const parts = host.pageParts()
   const page = pageOf(parts, {
     title: `Foretell: ${maps.map(({ cluster }) => cluster).join(', ') || 'no cluster'}`,
-    body: [promisesSection(promises), findingsSection(check, savedOn)].join(''),
+    body: [compared ? changesSection(compared) : '', promisesSection(promises), findingsSection(check, savedOn)].join(
+      '',
+    ),
     shown: { clusters: maps, now, answers },
-    data: { check, promises, resilience: resilienceReport(snapshot, {}).report },
+    data: {
+      check,
+      promises,
+      resilience: resilienceReport(snapshot, {}).report,
+      diff: compared && changesAsJson(compared.report, compared),
+    },
   })
   const failed = host.writeFile('', values.output, page)
   if (failed) throw new UsageError(`${values.output}: ${failed.why}`)
   host.complain(`${values.output} is written: ${count(Math.round(page.length / 1024), 'kilobyte')}.\n`)
-  return incomplete ? 2 : 0
+  return incomplete || compared?.incomplete ? 2 : 0
 }
 
 function findingsSection({ summary, findings }: CheckReport, day: string): string {
@@ -63,6 +78,35 @@ function findingsSection({ summary, findings }: CheckReport, day: string): strin
     `<h2 id="findings">${items.length === 0 ? 'Nothing is wrong' : count(items.length, 'finding')}</h2>`,
     `<p class="quiet">${judged.join(', ')}, judged on ${day}</p>`,
     items.length > 0 ? `<ol>${items.join('')}</ol>` : '',
+    '</section>',
+  ].join('')
+}
+
+function changesSection({ base, report, shownPath }: ReturnType<typeof comparedWith>): string {
+  const part = (title: string, items: readonly string[]) =>
+    items.length > 0 ? `<h3>${title}</h3><ol>${items.join('')}</ol>` : ''
+  const item = (kind: string, text: string, where = '') => `<li class="${kind}">${where}<p>${htmlWords(text)}</p></li>`
+  const groups = changeGroups(report).map(({ title, rows }) =>
+    part(
+      title,
+      rows.map(({ finding, text, at }) => {
+        const where = htmlWords(`${shownPath(at.file.path)}:${rangeOf(at).start.line}`)
+        return item(finding?.severity ?? '', text, `<p><code>${where}</code></p>`)
+      }),
+    ),
+  )
+  return [
+    '<section aria-labelledby="changes" class="findings">',
+    `<h2 id="changes">Change against ${htmlWords(base)}: ${htmlWords(verdictOf(report))}</h2>`,
+    ...groups,
+    part(
+      'Procedures',
+      report.procedures.map(({ title, why, isOutOfOrder }) => item(isOutOfOrder ? 'warning' : '', `${title}. ${why}`)),
+    ),
+    part(
+      'What may be lost',
+      toleranceLines(report.resilience).map(line => item(line.isLoss ? 'warning' : 'kept', toleranceText(line))),
+    ),
     '</section>',
   ].join('')
 }

@@ -193,6 +193,7 @@ Writes one page that works alone, without a network: the map, what each single
 loss breaks, findings and promises; and the same data as JSON for programs.
 
   -o, --output FILE          where the page is written
+  --base REF|DIR             with what the edits since then do, as diff says it
   --cassandra LINE[.PATCH]   judge for this release: ${releaseLines.join(', ')}
   --config FILE              this foretell.yaml instead of the one found
 

@@ -17,8 +17,8 @@ export type ChangeKind =
   | 'setting'
   /** `key` is `datacenter` or `rack`. */
   | 'place'
-  /** A system property of Java; `key` is its name. */
-  | 'java-property'
+  /** `key` is the flag without its value: `-Xmx`, `-Dcassandra.join_ring`. */
+  | 'java-option'
   /** `key` is `release`. */
   | 'release'
   | 'node-added'
@@ -29,7 +29,7 @@ export type ChangeKind =
   | 'replication'
   /** Of a table; `key` is `keyspace.table option`. */
   | 'table-option'
-  /** Of an interface or a peer; `key` is that of the file. */
+  /** Of an interface or a peer; `key` is `wg0 MTU`, `wg0 Endpoint of db2`, `wg0 peer db7`. */
   | 'wireguard'
 
 export interface Change {

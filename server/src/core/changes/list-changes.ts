@@ -1,4 +1,5 @@
 /** Everything that differs between two models, one entry for each cause, in the order in which a reviewer needs it. */
+
 import { type TakingUp, takingUpOf } from '../catalog/taking-effect.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
@@ -6,7 +7,9 @@ import type { Node } from '../model/node/node.ts'
 import { memo } from '../text/memo.ts'
 import type { Change, TakesEffect } from './change.ts'
 import { takingEffect } from './change.ts'
+import { changedEnds } from './changed-ends.ts'
 import type { ChangedCluster, Comparison } from './comparison.ts'
+import { javaChanges, tableChanges, wireGuardChanges } from './other-changes.ts'
 import type { Pair } from './pair-up.ts'
 import { type SavedStateConflict, savedStateConflicts } from './saved-state.ts'
 import { type SettingChange, settingChanges } from './setting-changes.ts'
@@ -26,6 +29,7 @@ export const changesOfCluster: (cluster: ChangedCluster) => readonly Change[] = 
   ...cluster.added.map(node => ofNode('node-added', node)),
   ...cluster.removed.map(node => ofNode('node-removed', node)),
   ...changesOfKeyspaces(cluster),
+  ...oncePerCause(changedEnds(cluster).flatMap(wireGuardChanges)),
 ])
 
 function ofNode(kind: 'node-added' | 'node-removed', node: Node): Change {
@@ -52,7 +56,7 @@ function changesOfNode(pair: Pair<Node>): readonly Change[] {
   const ofPlace = conflicts.flatMap(conflict =>
     conflict.fact === 'datacenter' || conflict.fact === 'rack' ? [placeChange(pair.after, conflict)] : [],
   )
-  return [...releaseChange(pair), ...ofPlace, ...ofSettings]
+  return [...releaseChange(pair), ...ofPlace, ...ofSettings, ...javaChanges(pair)]
 }
 
 function settingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): Change {
@@ -133,6 +137,7 @@ function changesOfKeyspaces({ keyspaces }: ChangedCluster): readonly Change[] {
   }
   return [
     ...keyspaces.pairs.flatMap(replicationChange),
+    ...keyspaces.pairs.flatMap(tableChanges),
     ...keyspaces.added.map(keyspace => whole('keyspace-added', keyspace)),
     ...keyspaces.removed.map(keyspace => whole('keyspace-removed', keyspace)),
   ]

@@ -3,6 +3,7 @@
  * losses that are survived no more or from now on, and data that has to move. What `foretell diff` prints in every
  * format.
  */
+
 import type { Change } from '../../changes/change.ts'
 import { changesOf } from '../../changes/list-changes.ts'
 import { type MovedData, movedData } from '../../changes/moved-data.ts'
@@ -10,6 +11,7 @@ import { type ResilienceChange, resilienceChanges } from '../../changes/resilien
 import type { Finding } from '../../findings/finding.ts'
 import { effectOnRunningNode } from '../../rules/effect-on-running-node.ts'
 import { type MissingFact, projectCluster } from '../../survival/cluster-projection.ts'
+import { writtenAt } from '../../text/rendered-file.ts'
 import { compareRevisions } from '../../workspace/compare-revisions.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type RecognisedProcedure, recogniseProcedures } from '../plans/recognise-procedures.ts'
@@ -30,7 +32,7 @@ export function changeReport(before: Snapshot, after: Snapshot, today: string | 
   const { comparison, added, fixed } = compareRevisions(before, after, today)
   const { clusters } = comparison
   return {
-    changes: changesOf(comparison),
+    changes: changesOf(comparison).map(change => ({ ...change, at: writtenAt(change.at) })),
     added: added.map(finding => {
       const effect = effectOnRunningNode(finding)
       return effect === finding.effect ? finding : { ...finding, effect }

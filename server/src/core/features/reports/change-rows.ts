@@ -4,7 +4,7 @@
  */
 import { type Change, type TakesEffect, takingEffect } from '../../changes/change.ts'
 import type { MovedData } from '../../changes/moved-data.ts'
-import type { Finding } from '../../findings/finding.ts'
+import type { Finding, PlaceOfFinding } from '../../findings/finding.ts'
 import type { Node } from '../../model/node/node.ts'
 import { positionAt } from '../../text/line-index.ts'
 import { writtenAt } from '../../text/rendered-file.ts'
@@ -23,6 +23,8 @@ export interface ChangeRow {
 }
 
 export interface ChangeGroup {
+  /** `state`: findings that no change explains. */
+  readonly kind: TakesEffect | 'state'
   readonly title: string
   readonly rows: readonly ChangeRow[]
 }
@@ -63,7 +65,7 @@ export function changeGroups({ changes, added }: ChangeReport): readonly ChangeG
   for (const alike of left.values())
     groups.get(alike[0]!.takesEffect)!.push({ text: changesText(alike), at: alike[0]!.at })
   return [...groups].flatMap(([group, rows]) =>
-    rows.length === 0 ? [] : [{ title: group === 'state' ? 'New findings' : titles[group], rows }],
+    rows.length === 0 ? [] : [{ kind: group, title: group === 'state' ? 'New findings' : titles[group], rows }],
   )
 }
 
@@ -77,8 +79,14 @@ function groupedBy<T>(things: readonly T[], keyOf: (thing: T) => string): Readon
   return groups
 }
 
-/** The setting at the top that a change is in; of anything else its own name. */
-const blockOf = ({ kind, key }: Change) => (kind === 'setting' ? key.split('.')[0]! : `${kind} ${key}`)
+const blocks: { readonly [K in Change['kind']]?: string } = {
+  wireguard: 'WireGuard',
+  'java-option': 'The start of Java',
+}
+
+/** The setting at the top that a change is in, or the program that it is for; of anything else its own name. */
+const blockOf = ({ kind, key }: Change) =>
+  kind === 'setting' ? key.split('.')[0]! : (blocks[kind] ?? `${kind} ${key}`)
 
 function speaksOf({ rule, places }: Finding, node: Node): boolean {
   return rule.startsWith('change/') && places.some(({ about, concerns }) => [...about, ...concerns].includes(node))
@@ -109,8 +117,8 @@ function lineOf(span: Span): string {
 function changesText(changes: readonly Change[]): string {
   const [first] = changes as readonly [Change]
   if (changes.length === 1) return changeText(first)
-  const inner = changes.map(({ key }) => key.slice(key.indexOf('.') + 1))
-  return say`${blockOf(first)} changes on ${first.nodes}: ${inner}.`
+  const inner = changes.map(({ kind, key }) => (kind === 'setting' ? key.slice(key.indexOf('.') + 1) : key))
+  return say`${blockOf(first)} changes${first.nodes.length > 0 ? say` on ${first.nodes}` : ''}: ${inner}.`
 }
 
 /** `max_hint_window: 3h → 30m on db1 and 5 more`, and how it takes effect sooner. */
@@ -143,7 +151,7 @@ export function isUnnoticed({ added, fixed, changes, resilience }: ChangeReport)
 export function verdictOf(report: ChangeReport): string {
   const { added, resilience, procedures } = report
   const refused = added.filter(({ effect }) => effect === 'refuses')
-  const nodes = nodesOf(refused.filter(({ rule }) => rule.startsWith('change/')))
+  const nodes = nodesAt(refused.flatMap(({ rule, places }) => (rule.startsWith('change/') ? places : [])))
   const [errors, warnings] = (['error', 'warning'] as const).map(
     severity => added.filter(finding => finding.severity === severity).length,
   ) as [number, number]
@@ -158,8 +166,9 @@ export function verdictOf(report: ChangeReport): string {
   return losses.length > 0 ? 'After this edit the cluster survives less.' : 'Nothing speaks against this edit.'
 }
 
-function nodesOf(findings: readonly Finding[]): readonly string[] {
-  const things = findings.flatMap(({ places }) => places.flatMap(({ about, concerns }) => [...about, ...concerns]))
+/** Names of the nodes that places of findings speak of. */
+export function nodesAt(places: readonly PlaceOfFinding[]): readonly string[] {
+  const things = places.flatMap(({ about, concerns }) => [...about, ...concerns])
   return [...new Set(things.flatMap(thing => (thing.kind === 'node' ? [thing.name as string] : [])))]
 }
 
