@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { askClusterTree, type ClusterTreeNode, type Status } from './server-requests.ts'
+import { askClusterTree, type ClusterTreeNode, type PlaceInFile, type Status } from './server-requests.ts'
 
 const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   cluster: 'globe',
@@ -46,11 +46,16 @@ function treeItem(node: ClusterTreeNode): vscode.TreeItem {
   item.contextValue = node.loseId ? `${node.kind} losable` : node.kind
   item.accessibilityInformation = { label: `${node.kind} ${node.name}, ${node.detail}` }
   if (node.at) {
-    const { start, end } = node.at.range
-    const selection = new vscode.Range(start.line, start.character, end.line, end.character)
     // Then the editor colours it by its problems, as in the explorer.
     if (node.kind === 'file' || node.kind === 'node') item.resourceUri = vscode.Uri.parse(node.at.uri)
-    item.command = { title: 'Open', command: 'vscode.open', arguments: [vscode.Uri.parse(node.at.uri), { selection }] }
+    item.command = opening(node.at)
   }
   return item
+}
+
+export const rangeOf = ({ range: { start, end } }: PlaceInFile) =>
+  new vscode.Range(start.line, start.character, end.line, end.character)
+
+export function opening(at: PlaceInFile): vscode.Command {
+  return { title: 'Open', command: 'vscode.open', arguments: [vscode.Uri.parse(at.uri), { selection: rangeOf(at) }] }
 }

@@ -5,8 +5,13 @@ import type * as requests from '../../server/src/lsp/custom-requests.ts'
 
 export type {
   ClusterTreeNode,
+  CompareAnswer,
+  ComparedGroup,
+  ComparedLine,
+  CompareParams,
   LosableThingAnswer,
   MigrateAnswer,
+  PlaceInFile,
   PlanParams,
   SimulateParams,
   Status,
@@ -61,8 +66,11 @@ export function askRestartPlan(client: BaseLanguageClient): Promise<requests.Res
   return client.sendRequest(restartPlan)
 }
 
-export function askComparison(client: BaseLanguageClient, base: string): Promise<requests.CompareAnswer> {
-  return client.sendRequest(compare, { base } satisfies requests.CompareParams)
+export function askComparison(
+  client: BaseLanguageClient,
+  params: requests.CompareParams,
+): Promise<requests.CompareAnswer> {
+  return client.sendRequest(compare, params)
 }
 
 export function askMigration(client: BaseLanguageClient, release: string): Promise<requests.MigrateAnswer> {

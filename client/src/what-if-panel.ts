@@ -6,7 +6,7 @@ import type { HostMessage, PageMessage, WhatIf, WhatIfAnswer } from '../panel/me
 import type { ReportDocuments } from './report-documents.ts'
 import { savePage } from './saved-page.ts'
 import type { ServerLife } from './server-life.ts'
-import { askClusterMaps, askSimulation, askSmallestLoss, type Status } from './server-requests.ts'
+import { askClusterMaps, askSimulation, askSmallestLoss } from './server-requests.ts'
 
 const viewType = 'foretell.whatIf'
 
@@ -37,7 +37,7 @@ export function createWhatIfPanel(
   server: ServerLife,
   extensionUri: vscode.Uri,
   reports: ReportDocuments,
-  refreshed: vscode.Event<Status>,
+  reasonsToAsk: readonly vscode.Event<unknown>[],
 ): WhatIfPanel {
   const shown: Shown = {
     panel: undefined,
@@ -59,9 +59,8 @@ export function createWhatIfPanel(
     })
     webview.html = pageOf(webview, extensionUri)
   }
-  const listening = refreshed(() => {
-    if (shown.panel?.visible) void ask(server, shown, true)
-  })
+  const askAgain = () => shown.panel?.visible && void ask(server, shown, true)
+  const listening = vscode.Disposable.from(...reasonsToAsk.map(event => event(askAgain)))
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
     async deserializeWebviewPanel(panel, saved: Partial<Scenario> | undefined) {
       shown.wanted = { ...saved, lose: saved?.lose ?? [] }
@@ -157,7 +156,7 @@ async function ask(server: ServerLife, shown: Shown, filesChanged: boolean): Pro
     const answer = await askSimulation(server.client, { lose, cluster }, mine.token)
     if (shown.asked !== mine) return
     const failure = (answer.report as FailureReport | undefined)?.clusters[0]
-    if (failure) shown.answer = { lose, failure, advice: answer.advice ?? [] }
+    if (failure) shown.answer = { lose, failure, advice: answer.advice ?? [], compared: answer.compared }
     shown.text = answer.markdown
     tell(failure ? 'ready' : 'failed', false, answer.problem)
   } catch (error) {

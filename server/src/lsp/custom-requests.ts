@@ -2,7 +2,9 @@
  * Requests beyond the protocol: names and shapes, shared with the client as types. Everything is JSON. The client
  * serves `listFiles` and `readFile` where the server has no disk (the browser, virtual workspaces).
  */
+
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
+import type { ChangeGroup } from '../core/features/reports/change-rows.ts'
 import type { ClusterMap } from '../core/features/reports/cluster-map.ts'
 import type { OutageAdvice } from '../core/features/reports/outage-advice.ts'
 import type { SmallestLoss } from '../core/features/reports/smallest-loss.ts'
@@ -57,6 +59,8 @@ export interface SimulateAnswer {
   readonly report?: unknown
   /** What to do, by how long it lasts; only where one cluster is asked about. */
   readonly advice?: readonly OutageAdvice[]
+  /** While a revision is compared with: how to read `onBase` of the outcomes. */
+  readonly compared?: string
 }
 
 export interface ClusterMapsAnswer {
@@ -125,8 +129,12 @@ export interface PlanAnswer {
 }
 
 export interface CompareParams {
-  /** A branch, tag or commit. */
-  readonly base: string
+  /** A branch, tag or commit, or the name of `folder`. Without it the comparison ends. */
+  readonly base?: string
+  /** The address of another copy of the workspace's only folder: for workspaces without Git. */
+  readonly folder?: string
+  /** Only the workspace has changed: the base need not be read again. */
+  readonly again?: boolean
 }
 /** What the edits since a revision do to running clusters. */
 export interface CompareAnswer {
@@ -135,6 +143,19 @@ export interface CompareAnswer {
   readonly markdown: string
   /** What is said of the edits alone, by file. */
   readonly files: readonly { readonly uri: string; readonly diagnostics: readonly Diagnostic[] }[]
+  readonly verdict: string
+  /** By when running clusters take it up, the worst first. */
+  readonly groups: readonly ComparedGroup[]
+  readonly lenses: readonly ComparedLine[]
+}
+export interface ComparedGroup extends Pick<ChangeGroup, 'kind' | 'title'> {
+  /** What the base alone has stands nowhere. */
+  readonly rows: readonly { readonly text: string; readonly at?: PlaceInFile }[]
+}
+export interface ComparedLine extends PlaceInFile {
+  readonly title: string
+  readonly rule: string
+  readonly fixes: readonly { readonly title: string; readonly edit: WorkspaceEdit }[]
 }
 
 export interface ExplainRuleParams {

@@ -6,7 +6,13 @@ import type { Position, Range } from 'vscode-languageserver'
 import { offsetAt } from '../core/text/line-index.ts'
 import type { SourceFile } from '../core/text/source-file.ts'
 import { type Span, spanOf } from '../core/text/span.ts'
-import type { InitializationOptions, PlanParams, SimulateParams, SmallestLossParams } from './custom-requests.ts'
+import type {
+  CompareParams,
+  InitializationOptions,
+  PlanParams,
+  SimulateParams,
+  SmallestLossParams,
+} from './custom-requests.ts'
 
 /** The offset of a position; clamped to the text. */
 export function fromPosition(file: SourceFile, { line, character }: Position): number {
@@ -46,6 +52,15 @@ export function fromSmallestLossParams(value: unknown): SmallestLossParams {
     operation: text('operation'),
     level: text('level'),
     clientDatacenter: text('clientDatacenter'),
+  }
+}
+
+export function fromCompareParams(value: unknown): CompareParams {
+  const [base, folder] = ['base', 'folder'].map(member => textMember(value, member))
+  return {
+    ...(base === undefined ? {} : { base }),
+    ...(folder === undefined ? {} : { folder }),
+    again: isRecord(value) && value.again === true,
   }
 }
 

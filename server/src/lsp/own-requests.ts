@@ -6,7 +6,7 @@ import { restartPlanMarkdown } from '../core/features/reports/resilience-markdow
 import { smallestLossOf } from '../core/features/reports/smallest-loss.ts'
 import type { Answering } from './answering.ts'
 import { clusterTree } from './cluster-tree-answer.ts'
-import { compareWith, filesAtRevision } from './compare-answer.ts'
+import { compareWithBase, noComparison, readBase } from './compare-answer.ts'
 import {
   type ClusterMapsAnswer,
   type ClusterTreeAnswer,
@@ -30,7 +30,13 @@ import {
   smallestLossRequest,
 } from './custom-requests.ts'
 import { runPageCommand } from './editor-commands.ts'
-import { fromPlanParams, fromSimulateParams, fromSmallestLossParams, textMember } from './from-lsp.ts'
+import {
+  fromCompareParams,
+  fromPlanParams,
+  fromSimulateParams,
+  fromSmallestLossParams,
+  textMember,
+} from './from-lsp.ts'
 import { migrate, noMigration } from './migrate-answer.ts'
 import { answerPlan, noPlan } from './plan-answer.ts'
 import { currentSnapshot } from './session.ts'
@@ -48,7 +54,7 @@ export function answerOwnRequests(connection: Connection, answering: Answering):
     answering.inSlices('simulate', noSimulation, {
       params,
       cancelled,
-      answer: session => simulate(currentSnapshot(session), fromSimulateParams(params)),
+      answer: session => simulate(currentSnapshot(session), fromSimulateParams(params), session.base),
     }),
   )
   connection.onRequest(
@@ -104,11 +110,14 @@ export function answerOwnRequests(connection: Connection, answering: Answering):
 
 function answerComparisons(connection: Connection, { overall }: Answering): void {
   connection.onRequest(compareRequest, async (params: unknown): Promise<CompareAnswer> => {
-    const base = textMember(params, 'base') ?? ''
-    const nothing: CompareAnswer = { markdown: '', files: [], problem: `${base} cannot be compared with.` }
-    const files = await overall('files of a revision', Promise.resolve(''), session => filesAtRevision(session, base))
-    if (typeof files === 'string') return files === '' ? nothing : { ...nothing, problem: files }
-    return overall('comparison', nothing, session => compareWith(session, base, files))
+    const failed = 'The comparison failed; see the log of Foretell.'
+    const problem = await overall<Promise<string | undefined>>(
+      'files of a revision',
+      Promise.resolve(failed),
+      session => readBase(session, fromCompareParams(params)),
+    )
+    if (problem !== undefined) return { ...noComparison, problem }
+    return overall('comparison', { ...noComparison, problem: failed }, compareWithBase)
   })
 }
 

@@ -3,30 +3,23 @@
  * Everything else is a function of a snapshot. Files under the client's folders are one workspace; a file outside is
  * judged alone.
  */
+
 import type { Diagnostic } from 'vscode-languageserver'
 import type { FindingHere } from '../core/findings/finding.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import type { SourceFile } from '../core/text/source-file.ts'
 import { namedFiles } from '../core/workspace/declared-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { createWorkspace, type Workspace, type WorkspaceOptions } from '../core/workspace/workspace.ts'
+import { createWorkspace, type Workspace } from '../core/workspace/workspace.ts'
 import { type ClientSettings, defaultSettings, releaseOptions, type SettingsByFolder } from './client-settings.ts'
 import { diagnosticsByUri, diagnosticsOf } from './diagnostics.ts'
 import type { FileText, Host } from './host.ts'
+import { applyTo, type JudgedFiles, judgedBy } from './judged-files.ts'
 import { delayOfPass } from './pass-delay.ts'
 import { createPublished, type Published } from './published.ts'
 import type { UriOf } from './to-lsp.ts'
 import { keyOfUri, pathOutsideRoots, pathUnderRoots, type Root, rootOf, rootsOf, uriUnderRoots } from './uri-paths.ts'
-import {
-  closeDocument,
-  forgetDisk,
-  noFiles,
-  openDocument,
-  removeFolder,
-  setOnDisk,
-  takeChange,
-  type WorkspaceFiles,
-} from './workspace-files.ts'
+import { closeDocument, forgetDisk, openDocument, removeFolder, setOnDisk } from './workspace-files.ts'
 
 /** The file that a request is about, in a snapshot of this moment. */
 export interface RequestContext {
@@ -53,13 +46,6 @@ export interface SessionOptions {
   /** From an edit to the pass over everything, in milliseconds: in a small workspace. */
   readonly debounce: number
   readonly docsOf: (rule: string) => string
-}
-
-/** Files, and the workspace that judges them. */
-interface JudgedFiles {
-  readonly files: WorkspaceFiles
-  readonly workspace: Workspace
-  readonly uriOf: UriOf
 }
 
 /** An open document, as the client opened it. */
@@ -95,6 +81,8 @@ export interface Session extends SettingsByFolder {
   /** Goes up with every change of folders, so that a read for the folders before is given up. */
   folderChange: number
   stopped: boolean
+  /** The revision that the folders are compared with. */
+  base: { readonly name: string; readonly workspace: Workspace } | undefined
   /** Nodes at the last pass. */
   nodes: number
   /** Calls off what is waiting: the pass, and what an edit changes at once. */
@@ -120,15 +108,11 @@ export function createSession(host: Host, output: SessionOutput, options: Sessio
     reading: 0,
     folderChange: 0,
     stopped: false,
+    base: undefined,
     nodes: 0,
     cancelPass: undefined,
     cancelEdit: undefined,
   }
-}
-
-function judgedBy(workspace: Workspace): JudgedFiles {
-  const files = noFiles()
-  return { files, workspace, uriOf: path => files.addresses.get(path) }
 }
 
 /** Reads everything below the folders, then publishes. */
@@ -142,6 +126,7 @@ export async function setFolders(
     for (const { uri, languageId } of documents) placeDocument(session, uri, undefined, languageId)
     forgetDisk(session.inside.files)
     session.named = new Set()
+    session.base = undefined
     session.roots = rootsOf(folders)
     session.optionsAreOld = true
     for (const { uri, text, languageId } of documents) placeDocument(session, uri, text, languageId)
@@ -228,6 +213,10 @@ export function contextOf(session: Session, uri: string): RequestContext | undef
   }
 }
 
+export function setBase(session: Session, base: Session['base']): void {
+  session.base = base
+}
+
 export function stopSession(session: Session): void {
   session.stopped = true
   session.cancelPass?.()
@@ -243,12 +232,8 @@ function applyChanges(session: Session): void {
   const options = session.optionsAreOld ? { today, ...releaseOptions(session) } : undefined
   session.optionsAreOld = false
   applyTo(session.inside, options)
+  if (options) session.base?.workspace.apply({ options })
   applyTo(session.outside, options && { ...options, isolated: true })
-}
-
-function applyTo({ files, workspace }: JudgedFiles, options: WorkspaceOptions | undefined): void {
-  const change = takeChange(files)
-  if (change || options) workspace.apply({ ...change, ...(options ? { options } : {}) })
 }
 
 /** What edits change in their own files, long before everything is judged again. */

@@ -1,5 +1,7 @@
 /** Answers to the requests about failures: what can be lost, what a loss does, how the workspace stands. */
+
 import { failureMarkdown } from '../core/features/reports/failure-markdown.ts'
+import { failureBesideBase } from '../core/features/reports/failure-on-base.ts'
 import { failureInSlices } from '../core/features/reports/failure-report.ts'
 import { keyspaceMarkdown } from '../core/features/reports/keyspace-hover.ts'
 import { losableThingsOf } from '../core/features/reports/losable-things.ts'
@@ -8,13 +10,14 @@ import { resilienceMarkdown } from '../core/features/reports/resilience-markdown
 import type { Slices } from '../core/text/in-slices.ts'
 import { configurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { LosableThingAnswer, SimulateAnswer, SimulateParams, Status } from './custom-requests.ts'
+import type { Session } from './session.ts'
 
 export function losableThings(snapshot: Snapshot): LosableThingAnswer[] {
   return losableThingsOf(snapshot).map(({ span: _, ...thing }) => thing)
 }
 
 /** A page for people and the stable JSON. With nothing lost, a keyspace's page alone. */
-export function* simulate(snapshot: Snapshot, params: SimulateParams): Slices<SimulateAnswer> {
+export function* simulate(snapshot: Snapshot, params: SimulateParams, base?: Session['base']): Slices<SimulateAnswer> {
   const { lose, cluster, keyspace } = params
   if (lose.length === 0 && keyspace !== undefined) {
     const found = snapshot.keyspaces.find(
@@ -30,11 +33,18 @@ export function* simulate(snapshot: Snapshot, params: SimulateParams): Slices<Si
   const answer = yield* failureInSlices(snapshot, params)
   if (answer.problem !== undefined) return { problem: answer.problem, markdown: '' }
   const markdown = failureMarkdown(answer.report, answer.pages, lose)
-  return {
-    markdown,
-    report: answer.report,
-    ...(cluster === undefined ? {} : { advice: outageAdvice(snapshot, cluster, lose) }),
-  }
+  const { report } = answer
+  if (cluster === undefined) return { markdown, report }
+  const advice = outageAdvice(snapshot, cluster, lose)
+  const [own] = report.clusters
+  if (!base || !own) return { markdown, report, advice }
+  const { failure, says } = yield* failureBesideBase(
+    { name: base.name, snapshot: base.workspace.snapshot() },
+    snapshot,
+    own,
+    lose,
+  )
+  return { markdown, report: { ...report, clusters: [failure] }, advice, compared: says }
 }
 
 export function statusOf(snapshot: Snapshot): Status {
