@@ -1,8 +1,9 @@
 /**
- * All bundles: `node tasks/build.mjs` makes every one, `node tasks/build.mjs cli server` those named. What is in each
+ * All bundles: `node tasks/build.mjs` makes every one, `node tasks/build.mjs cli core` those named. What is in each
  * is written to dist/meta for the bundle test. With `--watch` they are made again after every change, quickly and with
  * source maps: `[watch] build started` and `[watch] build finished` are what .vscode/tasks.json waits for.
  */
+
 import { createHash } from 'node:crypto'
 import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import * as esbuild from 'esbuild'
 import { bundles } from './bundles.mjs'
 import { root } from './load-sources.mjs'
 import { writeNotices } from './notices.mjs'
+import { lessons } from './samples.mjs'
 
 /** What every bundle is made with. */
 function settingsOf(name) {
@@ -90,7 +92,7 @@ async function watch(names) {
       ...settingsOf(name),
       sourcemap: true,
       logLevel: 'silent',
-      plugins: [tellBuilds],
+      plugins: [...(bundles[name].plugins ?? []), tellBuilds],
     })
     await context.watch()
   }
@@ -108,7 +110,12 @@ for (const problem of wanted.flatMap(name => problemOf(name) ?? [])) {
   failed = true
 }
 const buildable = wanted.filter(name => problemOf(name) === undefined)
-if (named.length === 0) rmSync(join(root, 'dist'), { recursive: true, force: true })
+if (named.length === 0) {
+  rmSync(join(root, 'dist'), { recursive: true, force: true })
+  mkdirSync(join(root, 'dist'))
+  // One file: in the browser an extension cannot list its own folders.
+  writeFileSync(join(root, 'dist/course.json'), JSON.stringify(lessons()))
+}
 if (process.argv.includes('--watch')) await watch(buildable)
 else
   for (const name of buildable)

@@ -1,4 +1,5 @@
 /** The bundles that are shipped: where each starts, where it goes, and what it runs on. */
+import { coreFolder, coreFrom, coreOf, coreVariable } from './shared-core.mjs'
 
 const node = {
   platform: 'node',
@@ -7,6 +8,8 @@ const node = {
   define: { 'import.meta.dirname': '__dirname' },
 }
 const browser = { platform: 'browser', target: 'es2023', mainFields: ['browser', 'module', 'main'] }
+
+const servers = { node: 'server/src/entry/node.ts', browser: 'server/src/entry/browser.ts' }
 
 /** Every bundle: where it starts, where it goes. */
 export const bundles = {
@@ -18,7 +21,22 @@ export const bundles = {
     charset: 'ascii',
     startsQuickly: true,
   },
-  server: { entry: 'server/src/entry/node.ts', outfile: 'dist/server.cjs', ...node },
+  core: {
+    entry: coreFolder,
+    outfile: 'dist/core.cjs',
+    ...browser,
+    format: 'iife',
+    globalName: coreVariable,
+    footer: { js: `if (typeof module === 'object') module.exports = ${coreVariable};` },
+    plugins: [coreOf(Object.values(servers))],
+  },
+  server: {
+    entry: servers.node,
+    outfile: 'dist/server.cjs',
+    ...node,
+    external: ['./core.cjs'],
+    plugins: [coreFrom("require('./core.cjs')")],
+  },
   mcp: { entry: 'server/src/entry/mcp.ts', outfile: 'dist/mcp.cjs', ...node },
   library: {
     entry: 'server/src/library/analyse.ts',
@@ -27,7 +45,13 @@ export const bundles = {
     format: 'esm',
   },
   client: { entry: 'client/src/node.ts', outfile: 'dist/client.cjs', ...node, external: ['vscode'] },
-  'web-server': { entry: 'server/src/entry/browser.ts', outfile: 'dist/web/server.js', ...browser, format: 'iife' },
+  'web-server': {
+    entry: servers.browser,
+    outfile: 'dist/web/server.js',
+    ...browser,
+    format: 'iife',
+    plugins: [coreFrom(coreVariable)],
+  },
   panel: { entry: 'client/panel/what-if.ts', outfile: 'dist/panel/what-if.js', ...browser, format: 'iife' },
   'panel-style': { entry: 'client/panel/what-if.css', outfile: 'dist/panel/what-if.css', ...browser },
   'web-client': {

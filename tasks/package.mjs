@@ -2,16 +2,18 @@
  * Packs the built extension to `foretell-<version>.vsix` with vsce; everything is bundled, so no dependencies go in. A
  * path as argument names another target.
  */
+
 import { cpSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createVSIX } from '@vscode/vsce'
+import { loadSources } from './load-sources.mjs'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const packagePath = process.argv[2] ?? join(root, `foretell-${manifest.version}.vsix`)
 
-for (const file of [manifest.main, manifest.browser, 'dist/server.cjs', 'dist/web/server.js']) {
+for (const file of [manifest.main, manifest.browser, 'dist/core.cjs', 'dist/server.cjs', 'dist/web/server.js']) {
   if (!existsSync(join(root, file))) {
     console.error(`${file} is missing: npm run build`)
     process.exit(1)
@@ -25,18 +27,22 @@ for (const part of ['dist', 'docs', 'syntaxes', '.vscodeignore', 'README.md', 'C
   cpSync(join(root, part), join(staged, part), { recursive: true })
 const { files: _, ...extension } = manifest
 writeFileSync(join(staged, 'package.json'), `${JSON.stringify(extension, null, 2)}\n`)
+const { repositoryAddress } = await loadSources('server/src/core/features/pages/documentation-address.ts')
 await createVSIX({
   cwd: staged,
   packagePath,
   dependencies: false,
   allowMissingRepository: true,
-  rewriteRelativeLinks: false,
+  // The marketplaces show the README without the files beside it.
+  baseContentUrl: `${repositoryAddress}/blob/main`,
+  baseImagesUrl: `${repositoryAddress}/raw/main`,
   skipLicense: !existsSync(join(root, 'LICENSE')),
 })
 
-/** A person waits for it on a slow line. It is told, and stops nobody who only tries the package out. */
+/** A person waits for it on a slow line. */
 const mostBytes = 1_600_000
 const { size } = statSync(packagePath)
 if (size > mostBytes) {
   console.error(`${packagePath} has ${size} bytes, more than ${mostBytes}: see what is new in dist/meta`)
+  process.exitCode = 1
 }

@@ -23,11 +23,17 @@ const bundles: Readonly<Record<string, Wall>> = {
     host: nodeModules,
     kilobytes: 1960,
   },
+  core: {
+    file: 'dist/core.cjs',
+    never: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
+    host: /^$/,
+    kilobytes: 2000,
+  },
   server: {
     file: 'dist/server.cjs',
-    never: /(?:^|\/)client\/src\/|server\/src\/cli\//,
-    host: nodeModules,
-    kilobytes: 2350,
+    never: /(?:^|\/)client\/src\/|server\/src\/(?:cli|core)\//,
+    host: new RegExp(`${nodeModules.source}|^\\./core\\.cjs$`),
+    kilobytes: 345,
   },
   mcp: {
     file: 'dist/mcp.cjs',
@@ -49,9 +55,9 @@ const bundles: Readonly<Record<string, Wall>> = {
   },
   'web-server': {
     file: 'dist/web/server.js',
-    never: /server\/src\/cli\/|disk-files|(?:^|\/)client\/src\//,
+    never: /server\/src\/(?:cli|core)\/|disk-files|(?:^|\/)client\/src\//,
     host: /^$/,
-    kilobytes: 2320,
+    kilobytes: 320,
   },
   'web-client': {
     file: 'dist/web/client.cjs',

@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { runCommand } from './cli/run-command.ts'
+import { runCommand, transcriptOf } from './cli/run-command.ts'
 
 const folder = join(import.meta.dirname, '../samples')
 const samples = readdirSync(folder, { withFileTypes: true })
@@ -27,10 +27,7 @@ function filesOf(sample: string): Map<string, string> {
 
 async function transcript(sample: string, commands: readonly string[]): Promise<string> {
   const parts: string[] = []
-  for (const command of commands) {
-    const { output, complaint, status } = await runCommand(command.split(' '), filesOf(sample))
-    parts.push(`$ foretell ${command}\n${output}${complaint}${status === 0 ? '' : `(exit status ${status})\n`}`)
-  }
+  for (const command of commands) parts.push(await transcriptOf(command, filesOf(sample)))
   return parts.join('\n')
 }
 

@@ -4,23 +4,22 @@ import { BrowserMessageReader, BrowserMessageWriter, LanguageClient } from 'vsco
 import { clientOptions, start } from './extension.ts'
 
 export function activate(context: vscode.ExtensionContext): void {
-  const script = vscode.Uri.joinPath(context.extensionUri, 'dist/web/server.js')
+  let address: string | undefined
   let worker: Worker | undefined
   const connect = async () => {
     worker?.terminate()
-    worker = new Worker(await workerAddress(script))
+    address ??= await workerAddress(context.extensionUri)
+    worker = new Worker(address)
     // Said in full: the editor's host has workers of its own, which the client does not know as such.
     return { reader: new BrowserMessageReader(worker), writer: new BrowserMessageWriter(worker) }
   }
   start(context, new LanguageClient('foretell', 'Foretell', connect, clientOptions))
 }
 
-/**
- * A worker is started from an address of the web. An extension that lies on a remote machine has none: its text is
- * handed over.
- */
-async function workerAddress(script: vscode.Uri): Promise<string> {
-  if (script.scheme === 'http' || script.scheme === 'https') return script.toString(true)
-  const text = await vscode.workspace.fs.readFile(script)
-  return URL.createObjectURL(new Blob([new Uint8Array(text)], { type: 'text/javascript' }))
+/** A worker is started from one address of the web: the texts of the core and of the server are given one together. */
+async function workerAddress(extension: vscode.Uri): Promise<string> {
+  const read = async (path: string) =>
+    new Uint8Array(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extension, path)))
+  const texts = await Promise.all(['dist/core.cjs', 'dist/web/server.js'].map(read))
+  return URL.createObjectURL(new Blob(texts, { type: 'text/javascript' }))
 }

@@ -1,7 +1,9 @@
 /** Commands of the palette, the lenses and the tree. */
+
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
 import type { Comparison } from './comparison.ts'
+import { openLesson } from './lesson-picker.ts'
 import { explainRule, showKeyspace } from './pages.ts'
 import { planChange } from './plan-picker.ts'
 import { migrateToRelease, setCassandraRelease } from './release-picker.ts'
@@ -11,11 +13,16 @@ import { askLosableThings, askRestartPlan, type ClusterTreeNode, type SimulatePa
 import { pickThingsToLose } from './thing-picker.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
+interface Views {
+  readonly reports: ReportDocuments
+  readonly whatIf: WhatIfPanel
+  readonly comparison: Comparison
+}
+
 export function registerCommands(
   server: ServerLife,
-  reports: ReportDocuments,
-  whatIf: WhatIfPanel,
-  comparison: Comparison,
+  extensionUri: vscode.Uri,
+  { reports, whatIf, comparison }: Views,
 ): readonly vscode.Disposable[] {
   const { client } = server
   const command = (name: string, run: (...given: never[]) => Promise<void>) =>
@@ -39,7 +46,7 @@ export function registerCommands(
     command('foretell.planRollingRestart', async () =>
       reports.show('Rolling restart', (await askRestartPlan(client)).markdown),
     ),
-    command('foretell.compareWithBranch', async (base?: string) => comparison.compare(base)),
+    command('foretell.compareWithBranch', async (base?: string | vscode.Uri) => comparison.compare(base)),
     command('foretell.clearComparison', async () => comparison.clear()),
     command('foretell.explainRule', async (rule?: string) => explainRule(client, reports, rule)),
     command('foretell.setCassandraRelease', setCassandraRelease),
@@ -50,6 +57,7 @@ export function registerCommands(
       const listed = places.map(place => asLocation(place))
       await vscode.commands.executeCommand('editor.action.showReferences', asUri(uri), asPosition(position), listed)
     }),
+    command('foretell.openLesson', async () => openLesson(extensionUri)),
     command('foretell.restartServer', async () => server.restart()),
     command('foretell.showLog', async () => client.outputChannel.show()),
     command('foretell.menu', showMenu),
@@ -59,6 +67,7 @@ export function registerCommands(
 /** These work while the server does not. */
 const withoutServer: ReadonlySet<string> = new Set([
   'foretell.menu',
+  'foretell.openLesson',
   'foretell.restartServer',
   'foretell.setCassandraRelease',
   'foretell.showLog',

@@ -39,8 +39,8 @@ export function start(context: vscode.ExtensionContext, client: BaseLanguageClie
   const refreshed = new vscode.EventEmitter<Status>()
   const listening = client.onNotification(status, (now: Status) => refreshed.fire(now))
   const server = createServerLife(client, refreshed.event)
-  const whatIf = createWhatIfPanel(server, context.extensionUri, reports, refreshed.event)
-  const comparison = createComparison(server, reports)
+  const comparison = createComparison(server, reports, refreshed.event)
+  const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [refreshed.event, comparison.changed])
   context.subscriptions.push(
     reports,
     comparison,
@@ -51,7 +51,7 @@ export function start(context: vscode.ExtensionContext, client: BaseLanguageClie
     createClusterTree(client, refreshed.event),
     serveFiles(client),
     whatIf,
-    ...registerCommands(server, reports, whatIf, comparison),
+    ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison }),
     whenConcerned(() => void server.started().catch(() => undefined)),
     client,
   )

@@ -8,7 +8,14 @@ import { corpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
 import { healthyEdits } from './healthy-edits.ts'
 
 const trees: ReadonlyMap<string, () => readonly SourceFile[]> = new Map([
-  ...readdirSync('samples').map(name => [`samples/${name}`, () => readFolder(`samples/${name}`)] as const),
+  // Where two peers claim one prefix, their order is a change.
+  ...readdirSync('samples').map(
+    name =>
+      [
+        `samples/${name}`,
+        () => readFolder(`samples/${name}`).filter(({ path }) => !path.includes('stolen-prefix')),
+      ] as const,
+  ),
   ...corpusFolders('multi-node').map(name => [name, () => readCorpus(`multi-node/${name}`)] as const),
 ])
 

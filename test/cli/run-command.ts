@@ -84,3 +84,9 @@ export async function runCommand(
   const status = await run(words, hostOver(all))
   return { status, output, complaint, files: all }
 }
+
+/** A command with all that a terminal shows of it. */
+export async function transcriptOf(command: string, files: Iterable<readonly [string, string]>): Promise<string> {
+  const { output, complaint, status } = await runCommand(command.split(' '), files)
+  return `$ foretell ${command}\n${output}${complaint}${status === 0 ? '' : `(exit status ${status})\n`}`
+}

@@ -61,6 +61,7 @@ describe('the manifest', () => {
     for (const file of [
       manifest.main,
       manifest.browser,
+      './dist/core.cjs',
       './dist/server.cjs',
       './dist/web/server.js',
       './dist/panel/what-if.js',

@@ -23,6 +23,8 @@ const refusals: Readonly<Record<string, readonly RegExp[]>> = {
   'k8ssandra-two-datacenters': [
     / is declared in cluster.yaml to an operator, which makes pods and services by that name/,
   ],
+  // Lesson 9 has two revisions of one cluster side by side.
+  course: [/^system_auth is Cassandra's own keyspace/, /^More depends on .*: node before\//],
   'lost-quorum': [/^system_auth is Cassandra's own keyspace/],
   'two-datacenters': [/^system_auth is Cassandra's own keyspace/],
   'two-hours-apart': [/^system_auth is Cassandra's own keyspace/],
@@ -76,7 +78,7 @@ function textsOf({ parsed }: Snapshot): readonly string[] {
 function filesOf(sample: string): readonly SourceFile[] {
   const root = join(folder, sample)
   return readdirSync(root, { withFileTypes: true, recursive: true })
-    .filter(entry => entry.isFile() && entry.name !== 'expected.txt')
+    .filter(entry => entry.isFile() && !['expected.txt', 'README.md'].includes(entry.name))
     .map(entry => join(entry.parentPath, entry.name))
     .sort()
     .map(path => ({ path: relative(root, path).replaceAll('\\', '/'), text: readFileSync(path, 'utf8') }))

@@ -1,0 +1,35 @@
+/** *Open a Lesson…*: a copy of one cluster of samples/course, where the user wants it, in a window of its own. */
+import * as vscode from 'vscode'
+
+interface Lesson {
+  readonly name: string
+  readonly title: string
+  readonly question: string
+  readonly files: readonly { readonly path: string; readonly text: string }[]
+}
+
+export async function openLesson(extensionUri: vscode.Uri): Promise<void> {
+  const { fs } = vscode.workspace
+  const course = await fs.readFile(vscode.Uri.joinPath(extensionUri, 'dist/course.json'))
+  const lessons = JSON.parse(new TextDecoder().decode(course)) as readonly Lesson[]
+  const lesson = await vscode.window.showQuickPick(
+    lessons.map(each => ({ ...each, label: each.title, detail: each.question })),
+    { title: 'Small clusters with one mistake each', matchOnDetail: true },
+  )
+  if (!lesson) return
+  const [parent] =
+    (await vscode.window.showOpenDialog({
+      title: 'Where shall the lesson be copied to?',
+      openLabel: 'Copy Here',
+      canSelectFiles: false,
+      canSelectFolders: true,
+    })) ?? []
+  if (!parent) return
+  const name = `foretell-${lesson.name}`
+  const folder = vscode.Uri.joinPath(parent, name)
+  // A lesson that was begun is opened as it was left.
+  if (!(await fs.readDirectory(parent)).some(([there]) => there === name))
+    for (const { path, text } of lesson.files)
+      await fs.writeFile(vscode.Uri.joinPath(folder, path), new TextEncoder().encode(text))
+  await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow: true })
+}

@@ -1,0 +1,17 @@
+cluster_name: lesson2
+num_tokens: 16
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+listen_address: 10.102.1.4
+rpc_address: 10.102.1.4
+endpoint_snitch: GossipingPropertyFileSnitch
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.102.1.1,10.102.1.2"
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+disk_failure_policy: stop
+authenticator: PasswordAuthenticator
+authorizer: CassandraAuthorizer
+phi_convict_threshold: 12
+storage_compatibility_mode: NONE

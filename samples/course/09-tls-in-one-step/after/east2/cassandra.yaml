@@ -1,0 +1,25 @@
+cluster_name: lesson9
+num_tokens: 16
+allocate_tokens_for_local_replication_factor: 3
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+listen_address: 10.109.1.2
+rpc_address: 10.109.1.2
+endpoint_snitch: GossipingPropertyFileSnitch
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.109.1.1,10.109.1.2"
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+disk_failure_policy: stop
+authenticator: PasswordAuthenticator
+authorizer: CassandraAuthorizer
+phi_convict_threshold: 12
+server_encryption_options:
+  internode_encryption: all
+  optional: true
+  require_client_auth: true
+  keystore: conf/internode.keystore
+  keystore_password: ${KEYSTORE_PASSWORD}
+  truststore: conf/internode.truststore
+  truststore_password: ${TRUSTSTORE_PASSWORD}

@@ -1,0 +1,4 @@
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [east] }
+repair: { interval: 7d }

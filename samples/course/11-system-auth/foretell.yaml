@@ -1,0 +1,5 @@
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [east] }
+# The network of this lesson is taken to be encrypted.
+rules: { security/internode-plaintext: "off", security/client-plaintext: "off" }

@@ -1,0 +1,8 @@
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: SERIAL, clients: [east] }
+network:
+  links:
+    - { between: [east, west], roundTrip: 350ms }
+# The network of this lesson is taken to be encrypted.
+rules: { security/internode-plaintext: "off", security/client-plaintext: "off" }

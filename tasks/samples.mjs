@@ -1,0 +1,28 @@
+/** The samples and the lessons of the course as data: for the playground, the site and the extension. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { root } from './load-sources.mjs'
+
+/** `{ name, files: [{ path, text }] }` of each folder in a folder. */
+function foldersIn(folder) {
+  const names = readdirSync(folder, { withFileTypes: true }).flatMap(entry => (entry.isDirectory() ? entry.name : []))
+  return names.sort().map(name => ({
+    name,
+    files: readdirSync(join(folder, name), { withFileTypes: true, recursive: true })
+      .filter(entry => entry.isFile() && entry.name !== 'expected.txt')
+      .map(entry => join(entry.parentPath, entry.name))
+      .map(path => ({
+        path: relative(join(folder, name), path).replaceAll('\\', '/'),
+        text: readFileSync(path, 'utf8'),
+      })),
+  }))
+}
+
+export const samples = () => foldersIn(join(root, 'samples')).filter(({ name }) => name !== 'course')
+
+/** With the title and the question of each one's page. */
+export const lessons = () =>
+  foldersIn(join(root, 'samples/course')).map(lesson => {
+    const [heading, , question] = lesson.files.find(({ path }) => path === 'README.md').text.split(/(?:\r?\n){2}/)
+    return { ...lesson, title: heading.slice('# '.length), question: question.replaceAll('`', '') }
+  })
