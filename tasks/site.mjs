@@ -1,11 +1,14 @@
 /**
  * `npm run site`: the documentation as a static site in dist-site/, with the playground. Commands on its pages are run
- * and shown as they answer, rules and keys come from the tool itself, and a link that leads nowhere ends the build.
+ * and shown as they answer, rules and keys come from the tool itself, and a dead link or a misspelt word ends the build.
  */
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { root } from './load-sources.mjs'
+import { loadSources, root } from './load-sources.mjs'
+import { lessons, samples } from './samples.mjs'
+
+const { repositoryAddress } = await loadSources('server/src/core/features/pages/documentation-address.ts')
 
 const site = join(root, 'site')
 const staged = join(site, '.staged')
@@ -40,18 +43,26 @@ const withAnswers = page =>
 /** Links of pages that lie in docs/ and at the top of the repository → pages of the site. */
 const pageOfFile = { 'README.md': '/start', 'docs/rules.md': '/rules/' }
 const withLinks = (text, from) =>
-  text.replace(/\]\((?!https?:|#|\/)([^)#\s]+)(#[^)]*)?\)/g, (whole, path, anchor = '') => {
-    const target = join(dirname(from), path)
-    if (/\.(?:png|svg|webp)$/.test(path)) return `](/images/${path.split('/').at(-1)})`
-    if (pageOfFile[target]) return `](${pageOfFile[target]}${target === 'docs/rules.md' ? '' : anchor})`
-    if (existsSync(join(staged, target))) return `](/${target.replace(/\.md$/, '')}${anchor})`
-    return whole.slice(1, whole.indexOf(']') + 1)
-  })
+  text.replace(
+    /^```[\s\S]*?^```|^ {4}.*|<code>.*?<\/code>|`[^`\n]*`|\]\((?!https?:|#|\/)([^)#\s]+)(#[^)]*)?\)/gm,
+    (whole, path, anchor = '') => {
+      // What looks like a link inside of code is none.
+      if (path === undefined) return whole
+      const target = join(dirname(from), path)
+      if (/\.(?:png|svg|webp)$/.test(path)) return `](/images/${path.split('/').at(-1)})`
+      if (pageOfFile[target]) return `](${pageOfFile[target]}${target === 'docs/rules.md' ? '' : anchor})`
+      if (existsSync(join(staged, target))) return `](/${target.replace(/\.md$/, '')}${anchor})`
+      if (!existsSync(join(root, target))) throw new Error(`${from} links to ${path}, which is not there`)
+      return `](${repositoryAddress}/blob/main/${target}${anchor})`
+    },
+  )
 
 function stagePages() {
   const documents = readdirSync(join(root, 'docs')).filter(name => name.endsWith('.md') && name !== 'rules.md')
   const files = [
     ...documents.map(name => `docs/${name}`),
+    'samples/course/README.md',
+    ...lessons().map(({ name }) => `samples/course/${name}/README.md`),
     'ARCHITECTURE.md',
     'CONTRIBUTING.md',
     'CHANGELOG.md',
@@ -141,13 +152,8 @@ function answersTable() {
 
 /** The samples, for the playground. */
 function stageSamples() {
-  const filesIn = folder =>
-    readdirSync(join(root, 'samples', folder), { withFileTypes: true, recursive: true })
-      .filter(entry => entry.isFile() && entry.name !== 'expected.txt')
-      .map(entry => join(entry.parentPath, entry.name))
-      .map(path => ({ path: path.slice(join(root, 'samples', folder).length + 1), text: readFileSync(path, 'utf8') }))
-  const samples = readdirSync(join(root, 'samples'), { withFileTypes: true }).filter(entry => entry.isDirectory())
-  write('public/samples.json', JSON.stringify(samples.map(({ name }) => ({ name, files: filesIn(name) }))))
+  const ofCourse = lessons().map(({ name, files }) => ({ name: `course/${name}`, files }))
+  write('public/samples.json', JSON.stringify([...samples(), ...ofCourse]))
   cpSync(join(root, 'dist/library.js'), join(staged, 'public/foretell.js'))
   cpSync(join(site, 'playground/worker.js'), join(staged, 'public/worker.js'))
 }
@@ -159,9 +165,14 @@ stageRules()
 stageCommands()
 stagePages()
 stageSamples()
-if (!existsSync(join(site, 'node_modules/vitepress'))) {
+if (!['vitepress', 'cspell'].every(name => existsSync(join(site, 'node_modules', name)))) {
   const installed = run('npm', ['ci', '--no-audit', '--no-fund'], { cwd: site, stdio: 'inherit' })
   if (installed.status !== 0) process.exit(1)
+}
+const spelling = ['node_modules/cspell/bin.mjs', '--no-progress', '--dot', '.staged/**/*.md']
+if (run(process.execPath, spelling, { cwd: site, stdio: 'inherit' }).status !== 0) {
+  console.error('Mend these words, or enter them in site/words.txt.')
+  process.exit(1)
 }
 const built = run(process.execPath, ['node_modules/vitepress/bin/vitepress.js', 'build'], {
   cwd: site,

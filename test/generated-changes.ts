@@ -51,14 +51,18 @@ export function changesPage(): string {
     '<!-- Made by `npm run generate` from samples/two-datacenters. Do not edit. -->',
     '# What a change does',
     `\`foretell diff --base main --format markdown\` writes one comment for a pull request: the verdict first, then a row for each cause, the worst first. These are three changes of ${sample}; docs/ci.md has the job.`,
-    ...changes.flatMap(change => [
+    ...changes.flatMap((change, at) => [
       `## ${change.title}`,
       commentOn(change)
         .trim()
         .split('\n')
         .map(line => `> ${line}`.trimEnd())
         .join('\n'),
+      `<details><summary>As a picture, unfolded</summary>\n\n![The comment on: ${change.title}](images/comment-${at + 1}.webp)\n\n</details>`,
     ]),
+    '## In the editor',
+    '*Foretell: Compare with Branch…* takes a branch, tag or commit, or another copy of the folder where there is no Git. The panel lists the edits by when a cluster takes them up, a lens on a refused line restores it, and cells of the what-if matrix show before and after. All of it follows what is typed, until *Clear Comparison*.',
+    '![A rack that was renamed: the lens says that db3 refuses its next start, and offers to restore r3](images/comparison.webp)',
     '',
   ].join('\n\n')
 }

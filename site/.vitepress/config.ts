@@ -6,6 +6,8 @@ const guide = [
   { text: 'What it reads', link: '/reads' },
   { text: 'How a loss is foretold', link: '/foretelling' },
   { text: 'foretell.yaml and promises', link: '/promises' },
+  { text: 'What a change does', link: '/docs/changes' },
+  { text: 'Twelve lessons', link: '/samples/course/README' },
   { text: 'How it knows', link: '/proven' },
 ]
 const everywhere = [
@@ -17,6 +19,9 @@ const everywhere = [
   { text: 'Rules', link: '/rules/' },
 ]
 const behind = [
+  { text: 'What real nodes taught', link: '/docs/taught' },
+  { text: 'Measured times', link: '/docs/measured-times' },
+  { text: 'Compared with others', link: '/docs/compared' },
   { text: 'Language server', link: '/docs/features' },
   { text: 'Benchmarks', link: '/docs/benchmarks' },
   { text: 'The house', link: '/ARCHITECTURE' },

@@ -134,6 +134,14 @@ function driver(page) {
       await pick(path, name)
       await page.locator('.editor-group-container.active .tab.active', { hasText: name }).waitFor()
     },
+    /** In the editor's own dialog; `inside` names a folder that lies in this one alone. */
+    async pickFolder(path, inside, button) {
+      const row = text => quickInput.locator('.monaco-list-row', { hasText: text }).first()
+      await row('..').waitFor()
+      await typeInPalette(`${path}/`)
+      await row(inside).waitFor()
+      await quickInput.getByRole('button', { name: button }).click()
+    },
     quickInput,
     typeInPalette,
     word,

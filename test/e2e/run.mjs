@@ -3,6 +3,7 @@
  * whose names hold a word. Pictures are in `.cache/e2e/screenshots`; with UPDATE=1 those of the documentation are taken
  * from them.
  */
+
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,8 +11,10 @@ import { startEditor } from './editor.mjs'
 import { installTools } from './install-tools.mjs'
 import { brokenCluster } from './scenarios/broken-cluster.mjs'
 import { changes } from './scenarios/changes.mjs'
+import { comparison, comparisonWithFolder, editSinceMain } from './scenarios/comparison.mjs'
+import { course } from './scenarios/course.mjs'
 import { quietFolder, twoFolders } from './scenarios/folders.mjs'
-import { whatIfPage } from './scenarios/scale-and-themes.mjs'
+import { numbersOnPage, whatIfPage } from './scenarios/scale-and-themes.mjs'
 import { webHost } from './scenarios/web-host.mjs'
 import { writeSmallPicture } from './small-picture.mjs'
 import { setStage } from './stage.mjs'
@@ -25,7 +28,12 @@ const vsix = join(cache, 'foretell.vsix')
 const words = process.argv.slice(2).filter(word => !word.startsWith('-'))
 
 /** Pictures of the documentation, and the step that they show. */
-const documentationPictures = { 'editor-diagnostics': 'finding', simulate: 'simulate' }
+const documentationPictures = {
+  'editor-diagnostics': 'finding',
+  simulate: 'simulate',
+  comparison: 'comparison',
+  numbers: 'formula',
+}
 
 /** Longer than any good run; a hung one ends. */
 const patience = setTimeout(() => {
@@ -38,6 +46,10 @@ const mesh = (nodes, peers) => folder => {
   const written = spawnSync(tools.node, [join(here, 'write-mesh.mjs'), folder, nodes, peers], { encoding: 'utf8' })
   if (written.status !== 0) throw new Error(written.stderr)
 }
+const edited = folder => {
+  copyOf('samples/two-datacenters')(folder)
+  editSinceMain(folder)
+}
 const inWeb = {
   'remote.extensionKind': { 'foretell.foretell': ['web'] },
   'workbench.colorTheme': 'Default Light Modern',
@@ -47,6 +59,8 @@ const inWeb = {
 const scenarios = {
   'broken-cluster': { write: copyOf('test/e2e/workspace'), run: brokenCluster },
   changes: { write: copyOf('test/e2e/workspace'), run: changes },
+  comparison: { write: edited, run: comparison },
+  course: { write: folder => mkdirSync(join(folder, 'lessons')), run: course },
   'quiet-folder': {
     write: folder => writeFileSync(join(folder, 'compose.yaml'), 'services:\n  web:\n    image: nginx:1.29\n'),
     run: quietFolder,
@@ -61,6 +75,7 @@ const scenarios = {
     },
     run: twoFolders,
   },
+  numbers: { write: copyOf('samples/two-hours-apart'), run: stage => numbersOnPage(stage, tools.modules) },
   '3-nodes': {
     write: mesh(4, 3),
     run: stage =>
@@ -87,6 +102,7 @@ const scenarios = {
       }),
   },
   'web-host': { write: copyOf('test/e2e/workspace'), settings: inWeb, run: webHost },
+  'web-comparison': { write: edited, settings: inWeb, run: comparisonWithFolder },
 }
 
 const passed = []

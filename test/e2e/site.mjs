@@ -2,12 +2,14 @@
  * `npm run test:site`: builds the site and looks at it in a real browser. Its pages have nothing serious for people who
  * see or hear otherwise, and the playground says of every sample what the command line says.
  */
+
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { extname, join } from 'node:path'
 import { freePort, openBrowser } from './browser.mjs'
 import { installTools } from './install-tools.mjs'
+import { writeSmallPicture } from './small-picture.mjs'
 
 const root = join(import.meta.dirname, '../..')
 const folder = join(root, 'dist-site')
@@ -66,8 +68,9 @@ async function mistakes() {
     .map(({ id, nodes }) => `${id}: ${nodes.length} times, as in ${nodes[0].html.slice(0, 160)}`)
 }
 
+const further = ['/docs/changes', '/docs/taught', '/docs/compared', '/samples/course/05-hints/README']
 const looked = ['/', '/start', '/reads', '/foretelling', '/promises', '/proven', '/rules/', '/rules/seeds/too-few']
-for (const path of [...looked, '/docs/ci', '/commands', '/playground'])
+for (const path of [...looked, ...further, '/docs/ci', '/commands', '/playground'])
   for (const colorScheme of ['light', 'dark'])
     await step(`${path}, ${colorScheme}: nothing serious for people who see or hear otherwise`, async () => {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
@@ -79,6 +82,22 @@ for (const path of [...looked, '/docs/ci', '/commands', '/playground'])
       const found = await mistakes()
       if (found.length > 0) throw new Error(found.join('\n'))
     })
+
+await step('the comments on three changes are pictured; UPDATE=1 keeps the pictures', async () => {
+  await page.emulateMedia({ colorScheme: 'light' })
+  await open('/docs/changes')
+  await page.addStyleTag({ content: '.VPNav, .VPLocalNav { display: none }' })
+  await page.locator('blockquote details').evaluateAll(all => all.map(details => details.setAttribute('open', '')))
+  for (const number of [1, 2, 3]) {
+    const path = join(pictures, `comment-${number}.png`)
+    await page
+      .locator('.vp-doc blockquote')
+      .nth(number - 1)
+      .screenshot({ path })
+    if (process.env.UPDATE)
+      await writeSmallPicture(page.context(), path, join(root, `docs/images/comment-${number}.webp`))
+  }
+})
 
 const samples = JSON.parse(readFileSync(join(folder, 'samples.json'), 'utf8'))
 const sizeOf = ({ files }) => files.reduce((sum, { text }) => sum + text.length, 0)
@@ -109,10 +128,14 @@ for (const { name } of samples)
 
 await step('foretell report: a press is answered without anybody to ask, and nothing serious', async () => {
   const file = join(pictures, 'report.html')
-  const asked = spawnSync(process.execPath, [join(root, 'dist/cli.cjs'), 'report', '-o', file], {
-    cwd: join(root, 'samples/two-datacenters'),
-    encoding: 'utf8',
-  })
+  const asked = spawnSync(
+    process.execPath,
+    [join(root, 'dist/cli.cjs'), 'report', '-o', file, '--base', '../adding-a-datacenter/5-with-seeds'],
+    {
+      cwd: join(root, 'samples/two-datacenters'),
+      encoding: 'utf8',
+    },
+  )
   if (asked.status !== 0) throw new Error(asked.stderr)
   await page.goto(`file://${file}`)
   await page
@@ -120,7 +143,7 @@ await step('foretell report: a press is answered without anybody to ask, and not
     .first()
     .click()
   await page.locator('.sentence', { hasText: 'Without db1' }).waitFor()
-  await page.screenshot({ path: join(pictures, 'report.png') })
+  await page.screenshot({ path: join(pictures, 'report.png'), fullPage: true })
   const found = await mistakes()
   if (found.length > 0) throw new Error(found.join('\n'))
 })

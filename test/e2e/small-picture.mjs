@@ -18,8 +18,8 @@ export async function writeSmallPicture(context, from, to) {
       image.src = source
       await image.decode()
       const canvas = document.createElement('canvas')
-      canvas.width = wide
-      canvas.height = Math.round((image.height * wide) / image.width)
+      canvas.width = Math.min(wide, image.width)
+      canvas.height = Math.round((image.height * canvas.width) / image.width)
       const drawing = canvas.getContext('2d')
       drawing.imageSmoothingQuality = 'high'
       drawing.drawImage(image, 0, 0, canvas.width, canvas.height)

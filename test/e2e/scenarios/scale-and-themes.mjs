@@ -14,8 +14,10 @@ const themes = {
  * @param {import('../stage.mjs').Stage} stage
  * @param {{ modules: string, nodes: number, lose: readonly RegExp[], in: readonly (keyof typeof themes)[] }} asked
  */
-export async function whatIfPage({ editor, step, picture, whatIf }, { modules, nodes, lose, in: wanted }) {
-  const { page, runCommand, quickInput, typeInPalette } = editor
+export async function whatIfPage(stage, asked) {
+  const { editor, step, whatIf } = stage
+  const { nodes, lose } = asked
+  const { page, runCommand } = editor
   await step(`${nodes} nodes: the map is shown, and a press answered`, async () => {
     const start = Date.now()
     await page.locator('.statusbar-item', { hasText: `${nodes} nodes` }).waitFor({ timeout: 120_000 })
@@ -33,6 +35,26 @@ export async function whatIfPage({ editor, step, picture, whatIf }, { modules, n
       `    ms: judged ${judged - start}, map ${shown - judged}, first answer ${answered - shown}, press ${Date.now() - answered}`,
     )
   })
+  await inThemes(stage, asked)
+}
+
+/** On samples/two-hours-apart, which declares a link and writes. */
+export async function numbersOnPage(stage, modules) {
+  const { step, whatIf } = stage
+  await whatIfPage(stage, { modules, nodes: 12, lose: [/^node db1,/], in: [] })
+  await step('nodes that are left have badges, the link its use, and a number opens its formula', async () => {
+    await whatIf.locator('.node.loaded[data-badge^="about +"]').first().waitFor()
+    await whatIf.locator('.use', { hasText: 'writes to ireland: about 1.6 %' }).waitFor()
+    await whatIf.locator('.lanes', { hasText: 'hints take at least' }).waitFor()
+    await whatIf.locator('summary', { hasText: 'Delivery of the hints' }).press('Enter')
+    await whatIf.locator('dd', { hasText: 'HintsDispatchExecutor' }).scrollIntoViewIfNeeded()
+    await stage.picture('formula')
+  })
+  await inThemes(stage, { modules, nodes: 12, in: ['dark', 'light', 'contrast'] })
+}
+
+async function inThemes({ editor, step, picture, whatIf }, { modules, nodes, in: wanted }) {
+  const { runCommand, quickInput, typeInPalette } = editor
   for (const theme of wanted)
     await step(`${nodes} nodes, ${theme}: nothing serious for people who see or hear otherwise`, async () => {
       await runCommand('Preferences: Color Theme')

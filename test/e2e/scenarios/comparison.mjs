@@ -1,0 +1,73 @@
+/** Compare with Branch in a real repository, and with a folder where there is no Git. */
+import { execFileSync } from 'node:child_process'
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+/** Commits a copy of the sample of two datacenters as `main`, copies it beside itself, and edits three files. */
+export function editSinceMain(folder) {
+  cpSync(folder, `${folder}-before`, { recursive: true })
+  mkdirSync(`${folder}-before/attic`)
+  const git = (...words) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...words], { cwd: folder })
+  git('init', '--quiet', '--initial-branch=main')
+  git('add', '.')
+  git('commit', '--quiet', '--no-gpg-sign', '--message=As it runs')
+  const edit = (path, change) => writeFileSync(join(folder, path), change(readFileSync(join(folder, path), 'utf8')))
+  edit(rackdc, text => text.replace('rack=r3', 'rack=row7'))
+  edit('amsterdam/db1/cassandra.yaml', text => `${text}write_request_timeout: 4s\n`)
+  edit('schema.cql', text => text.replace(/(KEYSPACE[^;]* shop[^;]*'frankfurt': )3/, '$12'))
+}
+
+const rackdc = 'amsterdam/db3/cassandra-rackdc.properties'
+const rowOf = (page, text) => page.locator('.part.panel .monaco-list-row', { hasText: text }).first()
+
+/** @param {import('../stage.mjs').Stage} stage */
+export async function comparison({ editor, step, picture, whatIf, status }) {
+  const { page, runCommand, openFile, quickInput, typeInPalette, word } = editor
+  const lens = text => page.locator('.codelens-decoration a', { hasText: text }).first()
+  await step('Compare with Branch… lists the edits by kind, and marks the line that is refused', async () => {
+    await status('6 nodes in 2 datacenters')
+    await runCommand('Foretell: Compare with Branch…')
+    await quickInput.locator('.monaco-list-row', { hasText: 'by its name' }).click()
+    await quickInput.getByPlaceholder('A branch, tag or commit').waitFor()
+    await typeInPalette('main')
+    await page.keyboard.press('Enter')
+    await page.locator('.tab.active', { hasText: 'Change against main' }).waitFor()
+    await rowOf(page, 'db3 refuses to start').waitFor()
+    await openFile(rackdc)
+    await lens('Refused at the next start of db3').waitFor()
+    const { width, height } = page.viewportSize()
+    await page.setViewportSize({ width: 1200, height: 540 })
+    await page.waitForFunction(() => document.querySelector('.statusbar').getBoundingClientRect().bottom <= innerHeight)
+    await picture('comparison')
+    await page.setViewportSize({ width, height })
+  })
+  await step('Restore writes the old value, and the tree follows before the file is saved', async () => {
+    await lens('Restore r3').click()
+    await word('row7').waitFor({ state: 'detached' })
+    await rowOf(page, 'Refused at the next start').waitFor({ state: 'detached' })
+    await runCommand('File: Save All Files')
+    await runCommand('View: Close All Editors')
+  })
+  await step('the matrix shows before and after, until the comparison is cleared', async () => {
+    await runCommand('Foretell: Show Cluster Map')
+    await whatIf.getByRole('button', { name: /^node db4/ }).click()
+    await whatIf.locator('td[title*="LOCAL_QUORUM from frankfurt"] .on-base').first().waitFor()
+    await picture('before-and-after')
+    await runCommand('Foretell: Clear Comparison')
+    await whatIf.locator('.compared').waitFor({ state: 'detached' })
+    await rowOf(page, 'Moves data').waitFor({ state: 'hidden' })
+  })
+}
+
+/** @param {import('../stage.mjs').Stage} stage in the browser's host */
+export async function comparisonWithFolder({ editor, folder, step, status }) {
+  const { page, runCommand, quickInput, pickFolder } = editor
+  await step('in the browser: the workspace is compared with another folder', async () => {
+    await status('6 nodes in 2 datacenters')
+    await runCommand('Foretell: Compare with Branch…')
+    await quickInput.locator('.monaco-list-row', { hasText: 'Another copy' }).click()
+    await pickFolder(`${folder}-before`, 'attic', 'Compare')
+    await rowOf(page, 'db3 refuses to start').waitFor()
+  })
+}

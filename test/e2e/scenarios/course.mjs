@@ -1,0 +1,22 @@
+/** A lesson of the course is opened from an empty folder, as the walkthrough's button does it. */
+
+/** @param {import('../stage.mjs').Stage} stage */
+export async function course({ editor, folder, step, picture }) {
+  const { page, runCommand, quickInput, pickFolder } = editor
+  await step('a lesson is copied, opened in a new window, and judged there', async () => {
+    await runCommand('Foretell: Open a Lesson…')
+    const lesson = quickInput.locator('.monaco-list-row', { hasText: 'One seed' })
+    await lesson.waitFor()
+    await picture('lessons')
+    await lesson.click()
+    const [window] = await Promise.all([
+      page.context().waitForEvent('page', { timeout: 90_000 }),
+      pickFolder(folder, 'lessons', 'Copy Here'),
+    ])
+    try {
+      await window.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor({ timeout: 90_000 })
+    } finally {
+      await window.close()
+    }
+  })
+}
