@@ -19,7 +19,7 @@ export interface Drafts {
 export function draftsOf({ snapshot }: Situation): Drafts {
   const texts = new Map<string, string | undefined>()
   return {
-    textOf: path => (texts.has(path) ? texts.get(path) : snapshot.parsed.get(path)?.file.text) ?? '',
+    textOf: path => (texts.has(path) ? texts.get(path) : snapshot.fileAt(path)?.file.text) ?? '',
     write: (path, text) => texts.set(path, text),
     remove: path => texts.set(path, undefined),
     texts,
@@ -56,6 +56,14 @@ export function declare(
   if (written !== text) drafts.write(path, written)
 }
 
+/** For a value that all nodes get alike: what makes their files may take it, too. */
+export function whyNotWrittenForAll(now: Situation): string | undefined {
+  return whyNotWritten(
+    now,
+    now.cluster.nodes.filter(({ yaml }) => !yaml),
+  )
+}
+
 /** Why the settings of nodes cannot be written: no file of theirs holds them, or one that a template fills. */
 export function whyNotWritten({ snapshot }: Situation, nodes: readonly Node[]): string | undefined {
   const elsewhere = nodes.filter(({ yaml }) => !yaml || !snapshot.parsed.has(yaml.file.path))
@@ -64,5 +72,5 @@ export function whyNotWritten({ snapshot }: Situation, nodes: readonly Node[]): 
   const [declared] = elsewhere.flatMap(({ deployed, files }) => (deployed ? (files[0]?.path ?? []) : []))
   return declared === undefined
     ? `there is no cassandra.yaml of ${list(names)}`
-    : `${declared} declares ${list(names)}: plans are written for nodes with a cassandra.yaml of their own`
+    : `${declared} declares ${list(names)}: this plan is written for nodes with a cassandra.yaml of their own`
 }

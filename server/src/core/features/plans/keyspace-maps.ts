@@ -22,7 +22,7 @@ export function writeCopies(
 ): void {
   const maps = [...wanted].flatMap(([keyspace, copies]) => {
     const map = writtenMap(keyspace)
-    return map && snapshot.parsed.has(map.span.file.path) ? [{ map, text: networkTopologyMap(copies) }] : []
+    return map && snapshot.fileAt(map.span.file.path) ? [{ map, text: networkTopologyMap(copies) }] : []
   })
   for (const { map, text } of maps.sort((a, b) => b.map.span.start - a.map.span.start)) {
     const { path } = map.span.file

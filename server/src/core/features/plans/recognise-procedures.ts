@@ -2,7 +2,9 @@
  * Which procedure an edit is a step of, and which step it leaves out: each step of the procedure is held against the
  * files before and after the edit. What is only run leaves no trace in files: it is named where it belongs between.
  */
+
 import type { ChangedCluster, Comparison } from '../../changes/comparison.ts'
+import { filesBehind } from '../../text/rendered-file.ts'
 import { sentences } from '../../text/say.ts'
 import { list } from '../../text/words.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -88,9 +90,12 @@ function stateOf(stage: number, done: ReadonlySet<number>, isOpen: boolean): Rec
 
 /** Paths that a step would write in a situation. */
 function filesLeft({ edit }: Step, now: Situation): readonly string[] {
-  return [...(edit?.(now) ?? [])].flatMap(([path, text]) =>
-    now.snapshot.parsed.get(path)?.file.text === text ? [] : [path],
-  )
+  const paths = [...(edit?.(now) ?? [])].flatMap(([path, text]) => {
+    const file = now.snapshot.fileAt(path)?.file
+    if (file?.text === text) return []
+    return file ? filesBehind(file).map(behind => behind.path) : [path]
+  })
+  return [...new Set(paths)]
 }
 
 function whyOf(steps: readonly RecognisedStep[], all: readonly Step[], isOutOfOrder: boolean): string {

@@ -2,6 +2,7 @@
  * A procedure carried out on a copy of the workspace, step by step: after each one the simulator says what the clients'
  * requests survive, and the rules what is new. Nothing is claimed of a step that was not computed on its files.
  */
+
 import type { ResilienceRow } from '../../analysis/fatal-sets/smallest-fatal-set.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { editsTo } from '../../text/changed-lines.ts'
@@ -20,6 +21,7 @@ import {
 } from './procedure.ts'
 import { restartConditions } from './rolling-restart.ts'
 import { type PromiseAnswer, promiseKept, requestRows, survivalLines } from './simulated-state.ts'
+import { throughDeclarations } from './through-declarations.ts'
 
 export interface Plan {
   readonly name: string
@@ -83,7 +85,8 @@ export function planOf(kind: ProcedureKind, request: PlanRequest, start: Situati
 }
 
 function carriedOut(step: Step, before: Situation, start: Situation): PlannedStep | NoPlan {
-  const texts = step.edit?.(before) ?? new Map<string, string | undefined>()
+  const texts = throughDeclarations(before.snapshot, step.edit?.(before) ?? new Map())
+  if (typeof texts === 'string') return { problem: `the step "${step.do}" cannot be written: ${texts}` }
   const files = [...texts].flatMap(([path, text]): readonly PlannedFile[] => {
     const file = before.snapshot.parsed.get(path)?.file
     if (file?.text === text) return []

@@ -4,7 +4,7 @@ import type { Node } from '../../../model/node/node.ts'
 import { numberSetting } from '../../../model/node/setting.ts'
 import { knownValue } from '../../../text/fact.ts'
 import { sentences } from '../../../text/say.ts'
-import { draftsOf, whyNotWritten, writeSetting } from '../file-drafts.ts'
+import { draftsOf, whyNotWrittenForAll, writeSetting } from '../file-drafts.ts'
 import type { Condition, ProcedureKind, Situation, Step } from '../procedure.ts'
 import { restartOf } from '../rolling-restart.ts'
 
@@ -18,7 +18,7 @@ export const changeClientPort: ProcedureKind = {
     const { nodes, datacenters } = now.cluster
     const port = Number(to)
     if (!/^\d{1,5}$/.test(to) || port < 1 || port > 65535) return { problem: `--to takes a port, not "${to}"` }
-    const problem = whyNotWritten(now, nodes)
+    const problem = whyNotWrittenForAll(now)
     if (problem !== undefined) return { problem }
     if (nodes.every(node => portOf(node) === port)) return { problem: `every node has the port ${to} already` }
     return {

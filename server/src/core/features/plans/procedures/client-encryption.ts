@@ -2,7 +2,7 @@
 import { clientEncryption } from '../../../model/node/encryption.ts'
 import type { Node } from '../../../model/node/node.ts'
 import { knownValue } from '../../../text/fact.ts'
-import { whyNotWritten, writeSetting } from '../file-drafts.ts'
+import { whyNotWrittenForAll, writeSetting } from '../file-drafts.ts'
 import { missingStores } from '../key-stores.ts'
 import type { ProcedureKind, Step } from '../procedure.ts'
 import { rollingStep } from '../rolling-restart.ts'
@@ -19,7 +19,7 @@ export const clientEncryptionProcedure: ProcedureKind = {
     const open = now.cluster.nodes.find(node => stateOf(node) === undefined)
     const problem = open
       ? `whether clients of ${open.name} use TLS now is not known: a template fills it in`
-      : whyNotWritten(now, now.cluster.nodes)
+      : whyNotWrittenForAll(now)
     if (problem !== undefined) return { problem }
     return {
       title: to === 'on' ? 'Make clients use TLS' : 'Let clients connect without TLS',

@@ -8,7 +8,7 @@ import type { Node } from '../../../model/node/node.ts'
 import { booleanSetting, textSetting } from '../../../model/node/setting.ts'
 import { knownValue } from '../../../text/fact.ts'
 import { list } from '../../../text/words.ts'
-import { whyNotWritten, writeSetting } from '../file-drafts.ts'
+import { whyNotWrittenForAll, writeSetting } from '../file-drafts.ts'
 import { missingStores, usualKeystore } from '../key-stores.ts'
 import type { ProcedureKind, Step } from '../procedure.ts'
 import { type RollingChange, rollingStep } from '../rolling-restart.ts'
@@ -38,7 +38,7 @@ export const internodeEncryptionProcedure: ProcedureKind = {
     const open = nodes.find(node => internodeEncryption(node).kind === 'unknown')
     const problem = open
       ? `whether ${open.name} uses TLS now is not known: a template fills it in`
-      : whyNotWritten(now, nodes)
+      : whyNotWrittenForAll(now)
     if (problem !== undefined) return { problem }
     if (!nodes.every(({ release }) => isCertainlySince(release, '4.0')))
       return {
