@@ -14,6 +14,7 @@ import {
   showAddress,
   widthOf,
 } from '../../text/ip-network.ts'
+import { memo } from '../../text/memo.ts'
 import type { Node } from '../node/node.ts'
 import type { MeshEnd, MeshPeer } from './mesh.ts'
 import { aliasOf, type EndDraft, isShared } from './mesh-ends.ts'
@@ -117,7 +118,9 @@ function tieByClues(
 }
 
 function tieBy(open: readonly PeerDraft[], clue: Clue): void {
-  const found = open.filter(peer => !peer.to).map(peer => ({ peer, to: onlyOne(peer, clue(peer)) }))
+  // Blocks are tied only once all have been asked about.
+  const tiedIn = memo(keysByEnd)
+  const found = open.filter(peer => !peer.to).map(peer => ({ peer, to: onlyOne(peer, clue(peer), tiedIn(peer.end)) }))
   for (const { peer, to } of found) {
     if (!to) continue
     peer.to = to
@@ -125,16 +128,26 @@ function tieBy(open: readonly PeerDraft[], clue: Clue): void {
   }
 }
 
+type KeysByEnd = ReadonlyMap<MeshEnd, ReadonlySet<string | undefined>>
+
+/** The ends that blocks of a file are known to be for, with the keys of these blocks. */
+function keysByEnd({ peers }: MeshEnd): KeysByEnd {
+  const keys = new Map<MeshEnd, Set<string | undefined>>()
+  for (const { to, peer } of peers)
+    if (to) keys.set(to, (keys.get(to) ?? new Set<string | undefined>()).add(knownValue(peer.publicKey)))
+  return keys
+}
+
 /** The one candidate that may be meant; of several, the one that the comment names. */
-function onlyOne(peer: PeerDraft, candidates: readonly EndDraft[]): EndDraft | undefined {
+function onlyOne(peer: PeerDraft, candidates: readonly EndDraft[], tied: KeysByEnd): EndDraft | undefined {
   const { end } = peer
   const key = knownValue(peer.peer.publicKey)
-  const taken = new Set(
-    end.peers.filter(other => other.to && knownValue(other.peer.publicKey) !== key).map(other => other.to),
+  const isTaken = (keys: ReadonlySet<string | undefined> | undefined) => keys && (keys.size > 1 || !keys.has(key))
+  const fitting = [...new Set(candidates)].filter(
+    other => other !== end && !isTaken(tied.get(other)) && mayMeet(end, other),
   )
-  const fitting = [...new Set(candidates)].filter(other => other !== end && !taken.has(other) && mayMeet(end, other))
   if (fitting.length <= 1) return fitting[0]
-  const named = peer.peer.name === undefined ? [] : fitting.filter(other => isCalled(other, peer.peer.name!))
+  const named = peer.peer.name === undefined ? [] : endsByName(fitting)(peer.peer.name)
   return named.length === 1 ? named[0] : undefined
 }
 
@@ -164,20 +177,23 @@ function byAddress(ends: readonly EndDraft[]): Clue {
 
 function byEndpoint(ends: readonly EndDraft[]): Clue {
   const holders = collect(ends, end => end.underlayAddresses)
+  const called = endsByName(ends)
   return ({ endpoint }) => {
     if (!endpoint) return []
     return endpoint.address
       ? (holders.get(showAddress(endpoint.address)) ?? [])
-      : ends.filter(end => isCalled(end, endpoint.host.split('.', 1)[0]!))
+      : called(endpoint.host.split('.', 1)[0]!)
   }
 }
 
 function byName(ends: readonly EndDraft[]): Clue {
-  return ({ peer: { name } }) => (name === undefined ? [] : ends.filter(end => isCalled(end, name)))
+  const called = endsByName(ends)
+  return ({ peer: { name } }) => (name === undefined ? [] : called(name))
 }
 
-function isCalled(end: EndDraft, name: string): boolean {
-  return aliasOf(end).toLowerCase() === name.trim().toLowerCase()
+function endsByName(ends: readonly EndDraft[]): (name: string) => readonly EndDraft[] {
+  const holders = collect(ends, end => [aliasOf(end).toLowerCase()])
+  return name => holders.get(name.trim().toLowerCase()) ?? []
 }
 
 /** Whom the blocks with the same key were found to be for. */
