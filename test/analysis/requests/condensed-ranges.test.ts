@@ -24,8 +24,10 @@ const replications: readonly PlacedReplication[] = [
 ]
 
 test.each([
+  ['hardly one', 0.05],
   ['sparse', 0.2],
   ['with holes', 0.9],
+  ['nearly full', 0.96],
 ])('of a mesh that is %s', (_, density) => {
   for (let seed = 1; seed <= 8; seed++) {
     const next = splitMix64(BigInt(seed))

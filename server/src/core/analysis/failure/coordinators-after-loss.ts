@@ -39,6 +39,6 @@ function classesAfter(
     ...(passesOn ? { passesOn } : {}),
     localNodes: owners.length,
     localAlive: owners.reduce((sum, node) => sum + group.reaches[node]!, 0),
-    everyNode: group.reaches.every(yes => yes === 1),
+    everyNode: !group.reaches.includes(0),
   }))
 }

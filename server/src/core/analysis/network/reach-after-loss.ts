@@ -91,7 +91,17 @@ function viewsAfter(network: Network, size: number, loss: Loss): Views {
   })
   return {
     classOf: node => (touched.has(node) ? undefined : classes[groupOf[node]!]),
-    rowOf: node => Uint8Array.from({ length: size }, (_, to) => Number(to === node || talk(node, to))),
+    rowOf(node) {
+      const row = new Uint8Array(size)
+      for (const nodes of groups) {
+        // One answers for all of its group that have lost nothing of their own.
+        const usual = nodes.find(to => to !== node && !touched.has(to) && !loss.hosts.has(to))
+        if (usual !== undefined && talk(node, usual)) for (const to of nodes) row[to] = 1
+      }
+      for (const to of touched) if (to < size && to !== node) row[to] = Number(talk(node, to))
+      withoutLost(row, loss)[node] = 1
+      return row
+    },
   }
 }
 

@@ -9,6 +9,7 @@ import type { RangeState } from '../replicas/range-states.ts'
 import type { PlacementPart } from '../replicas/replica-placement.ts'
 import type { ClusterShape } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
+import { type Deviations, deviations, kindsOfRanges } from './deviating-coordinators.ts'
 import { isPassedOn } from './request-checks.ts'
 import { type TouchedNodes, touchedNodes } from './touched-nodes.ts'
 import type { CoordinatorClass, JudgedRequest } from './verdict-of-ranges.ts'
@@ -91,10 +92,16 @@ function condense(
   const found = seenStates()
   const chosen = new Set<number>()
   const look = lookAt(views, groups, passesOn && missedWeight(ring.shape, passesOn))
+  const kindOf = kindsOfRanges(ring.shape, views, passesOn !== undefined)
+  const stateOfKind = new Map<number, number>()
   const stateAt = (members: Int32Array, position: number) => {
+    const kind = kindOf(members)
+    const alike = stateOfKind.get(kind)
+    if (alike !== undefined) return alike
     const seen = look(members, codes)
     const state = found.numberOf(seen, position)
     if (found.all[state]!.position === position) for (const group of seen.examples()) chosen.add(group)
+    if (kind >= 0) stateOfKind.set(kind, state)
     return state
   }
   const stateOf = statesByPosition(codes.membersAt, stateAt, before, ring.owners.length)
@@ -205,43 +212,6 @@ function countCodes({ shape }: TokenRing, parts: readonly PlacementPart[]): Coun
   }
 }
 
-interface Deviations {
-  /** 1 for a node that most groups reach. */
-  readonly usual: Uint8Array
-  /** The groups that see a node otherwise than most: from `from[node]` to `from[node + 1]`. */
-  readonly others: Int32Array
-  readonly from: Int32Array
-  /** Of one node. */
-  readonly mostOthers: number
-  /** 1 for a group that finds two nodes for a batchlog. */
-  readonly trait: Uint8Array
-}
-
-const deviationsOfGroups = new WeakMap<readonly CoordinatorClass[], Deviations>()
-
-function deviations(nodes: number, groups: readonly CoordinatorClass[]): Deviations {
-  const known = deviationsOfGroups.get(groups)
-  if (known) return known
-  const usual = new Uint8Array(nodes)
-  const from = new Int32Array(nodes + 1)
-  const others: number[] = []
-  let mostOthers = 0
-  for (let node = 0; node < nodes; node++) {
-    let reached = 0
-    for (const { reaches } of groups) reached += reaches[node]!
-    const most = reached * 2 > groups.length ? 1 : 0
-    usual[node] = most
-    if (reached !== most * groups.length)
-      for (let group = 0; group < groups.length; group++) if (groups[group]!.reaches[node] !== most) others.push(group)
-    from[node + 1] = others.length
-    mostOthers = Math.max(mostOthers, others.length - from[node]!)
-  }
-  const trait = Uint8Array.from(groups, each => Number(each.localAlive >= Math.min(2, each.localNodes)))
-  const made = { usual, others: Int32Array.from(others), from, mostOthers, trait }
-  deviationsOfGroups.set(groups, made)
-  return made
-}
-
 /** What all groups see of one range. The same object each time: good until the next question. */
 interface Look {
   /** All replicas, as their weights add up. */
@@ -292,8 +262,10 @@ function lookAt(
     let at = seen.length
     while (at > 0 && counts[at - 1]! > count) at--
     if (at === 0 || counts[at - 1] !== count) {
-      counts.copyWithin(at + 1, at, seen.length)
-      example.copyWithin(at + 1, at, seen.length)
+      for (let i = seen.length; i > at; i--) {
+        counts[i] = counts[i - 1]!
+        example[i] = example[i - 1]!
+      }
       counts[at] = count
       seen.length++
     } else at--
@@ -347,7 +319,9 @@ function changeCounter({ usual, others, from }: Deviations, size: number): Chang
     times,
     count(members, codes) {
       for (let i = 0; i < changes.length; i++) times[touched[i]!] = 0
-      let [placed, base, length] = [0, 0, 0]
+      let placed = 0
+      let base = 0
+      let length = 0
       for (let place = 0; place < members.length; place++) {
         const node = members[place]!
         const weight = codes.weightOf(place, node)
