@@ -41,7 +41,9 @@ function compiledBefore(path: string | undefined): Buffer | undefined {
 }
 
 const folder = cacheFolder()
-const path = folder && join(folder, `${CODE_NAME}-${process.version}-${process.arch}`)
+// What is kept are the functions of one run: after `--version`, `check` would have to compile all of its own.
+const command = process.argv[2] === 'check' ? 'check' : 'other'
+const path = folder && join(folder, `${CODE_NAME}-${command}-${process.version}-${process.arch}`)
 const cachedData = compiledBefore(path)
 const script = new Script(`(function (exports, require, module, __filename, __dirname) {${code}\n})`, {
   filename: __filename,

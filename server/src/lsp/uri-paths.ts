@@ -23,7 +23,7 @@ const casesOf = (uri: string) =>
 export function keyOfUri(uri: string): string {
   let decoded = uri
   try {
-    decoded = decodeURIComponent(uri)
+    if (uri.includes('%')) decoded = decodeURIComponent(uri)
   } catch {
     // A stray percent sign: the address stands for itself.
   }

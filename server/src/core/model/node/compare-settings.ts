@@ -1,9 +1,11 @@
 /** Which settings differ between nodes that should agree: effective values, those that no file writes included. */
 
 import { newestName } from '../../catalog/settings-catalogue.ts'
+import { keysOf, type MappingKeys, type YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { type Fact, known, unknown } from '../../text/fact.ts'
-import { memoByKey, memoWhile } from '../../text/memo.ts'
+import { memo, memoByKey, memoWhile } from '../../text/memo.ts'
 import { type Span, textAt } from '../../text/span.ts'
+import { compareTexts } from '../../text/text-order.ts'
 import { loadSettings } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
 import { classDefault } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
 import { defaultAsWritten } from '../../verdicts/cassandra-yaml/setting/as-written.ts'
@@ -17,13 +19,16 @@ import { treeOfNode } from './settings-verdict.ts'
 const writtenSettings = (node: Node) => writtenIn(node, 'all')
 const writtenIn = memoWhile(treeOfNode, (node: Node, _all: 'all'): ReadonlyMap<string, string> => {
   const written = new Map<string, string>()
-  for (const { key, value } of node.yaml?.root?.entries ?? []) {
-    if (key.placeholder) continue
-    const name = newestName(key.text.split('.')[0]!)
-    written.set(name, `${written.get(name) ?? ''}${key.text}: ${value ? textAt(value.span) : ''}\n`)
+  for (const entry of node.yaml?.root?.entries ?? []) {
+    if (entry.key.placeholder) continue
+    const name = newestName(topOf(entry.key.text))
+    written.set(name, `${written.get(name) ?? ''}${linesOfEntry(entry)}`)
   }
   return written
 })
+
+const linesOfEntry = ({ key, value }: YamlEntry) =>
+  key.placeholder ? '' : `${key.text}: ${value ? textAt(value.span) : ''}\n`
 
 /** A value as text that is equal for equal values: `10s` and `10000ms` are. Of a class its name alone. */
 const comparedValue = memoByKey((node: Node, name: string): Fact<string> => {
@@ -64,12 +69,16 @@ export interface ComparedSettings {
 /** For the top of a module, as `factOfNode`. */
 export function comparedSettings(concerns: (name: string) => boolean, nested: readonly string[]): ComparedSettings {
   const tops = new Set(nested.map(topOf))
+  const indexesOf = memo(({ texts }: MappingKeys) => {
+    const names = texts.map(text => newestName(topOf(text)))
+    const indexes = [...names.keys()].filter(at => tops.has(names[at]!) || concerns(names[at]!))
+    return indexes.sort((a, b) => compareTexts(names[a]!, names[b]!))
+  })
   let before = ''
   const linesOf = factOfNode((node: Node) => {
-    const lines = [...writtenSettings(node)]
-      .filter(([name]) => tops.has(name) || concerns(name))
-      .map(([, lines]) => lines)
-      .sort()
+    const entries = node.yaml?.root?.entries ?? []
+    const lines = indexesOf(keysOf(entries))
+      .map(at => linesOfEntry(entries[at]!))
       .join('')
     if (lines !== before) before = lines
     return before
@@ -78,7 +87,8 @@ export function comparedSettings(concerns: (name: string) => boolean, nested: re
 }
 
 function topOf(name: string): string {
-  return name.split('.')[0]!
+  const dot = name.indexOf('.')
+  return dot < 0 ? name : name.slice(0, dot)
 }
 
 /** Compared settings that some file writes and whose values are not the same on all nodes; by name. */

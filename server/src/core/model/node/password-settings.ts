@@ -41,9 +41,10 @@ function inNode(node: YamlNode, path: readonly string[], inUse: boolean | undefi
   if (node.kind === 'scalar' || path.length > 8) return none
   if (node.kind === 'sequence') return node.items.flatMap(item => (item ? inNode(item, path, inUse) : none))
   const own = path.length === 0 ? undefined : (switchedOn(node) ?? inUse)
-  return node.entries.flatMap(({ key: { text: key }, value }) => {
+  const telling = node.entries.filter(({ key, value }) => value?.kind !== 'scalar' || /password$/i.test(key.text))
+  return telling.flatMap(({ key: { text: key }, value }) => {
     if (value?.kind !== 'scalar') return value ? inNode(value, [...path, key], own) : none
-    if (!/password$/i.test(key) || !isLiteral(value)) return none
+    if (!isLiteral(value)) return none
     const isStock = value.text === 'cassandra'
     return [{ key: [...path, key].join('.'), span: value.span, isStock, inUse: own }]
   })

@@ -1,7 +1,9 @@
 /** Which Java a release takes, and which reads an option file. */
+
 import { sinceTable } from '../../catalog/release.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
+import { memo } from '../../text/memo.ts'
 
 export interface JavaOfRelease {
   readonly words: string
@@ -24,6 +26,9 @@ export const javaOfRelease = sinceTable<JavaOfRelease>({
 /** The Javas that may read a flag: the declared one, its file's, else all that the release is made for. */
 export function javasOf({ declared, release }: Node, { java }: Pick<JvmFlag, 'java'>): readonly number[] {
   const one = declared.java ?? java
-  if (one !== undefined) return [one]
-  return [...new Set(release.candidates.flatMap(line => javaOfRelease(line)?.usual ?? [8]))]
+  return one === undefined ? usualJavas(release) : [one]
 }
+
+const usualJavas = memo(({ candidates }: Node['release']) => [
+  ...new Set(candidates.flatMap(line => javaOfRelease(line)?.usual ?? [8])),
+])

@@ -1,6 +1,8 @@
 /** Nodes of 5.0 that write for 4.x, which is gone. */
+
 import { isBetween, linesBetween } from '../../catalog/release.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
+import { factOfNode } from '../../model/node/fact-of-node.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { isRendered } from '../../text/rendered-file.ts'
 import { say, sentences } from '../../text/say.ts'
@@ -9,6 +11,8 @@ import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 const setting = 'storage_compatibility_mode'
+
+const modeOf = factOfNode(node => textSetting(node, setting))
 
 export default rule({
   id: 'migration/compatibility-mode-left',
@@ -38,7 +42,7 @@ ${exampleCluster('1x3', {
     if (nodes.length < 2 || !isComplete(cluster) || declared.upgradeTo) return
     const places: Span[] = []
     for (const node of nodes) {
-      const mode = textSetting(node, setting)
+      const mode = modeOf(node)
       const isNew = node.release.stated && isBetween(node.release.line, '5.0', '6.0')
       if (!isNew || mode.kind !== 'known' || mode.value !== 'CASSANDRA_4') return
       // Where an image writes the file, nobody here can change it.

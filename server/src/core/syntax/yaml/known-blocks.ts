@@ -11,7 +11,7 @@ import { withCapitalWords } from './capital-words.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import { maskTemplate } from './yaml-template.ts'
-import type { YamlEntry, YamlMapping, YamlNode } from './yaml-tree.ts'
+import { keysOf, type MappingKeys, withKeys, type YamlEntry, type YamlMapping, type YamlNode } from './yaml-tree.ts'
 
 /** The entry of a block by itself; `comments`: there is none. `whole`: only the whole file tells what it means. */
 type KnownBlock = YamlEntry | 'comments' | 'whole'
@@ -20,6 +20,7 @@ export interface KnownBlocks {
   readonly byText: Map<string, PieceOfFile>
   /** Of the last file: the next one most likely has the same, which is told sooner by comparing than by searching. */
   last: readonly PieceOfFile[]
+  lastKeys: MappingKeys
   readonly trees: RecentAnswers<FileOfBlocks, readonly YamlEntry[]>
 }
 
@@ -32,6 +33,7 @@ interface PieceOfFile {
 interface FileOfBlocks {
   readonly file: SourceFile
   readonly blocks: readonly YamlEntry[]
+  readonly keys: MappingKeys
   readonly starts: readonly number[]
   readonly lengths: readonly number[]
   /** Of the whole text: who asks for that puts it together again. */
@@ -43,7 +45,7 @@ const mostBlocks = 50_000
 
 /** Of so many files the trees are kept; others are made again from their blocks. */
 export function noBlocks(mostTrees: number): KnownBlocks {
-  return { byText: new Map(), last: [], trees: recentAnswers(mostTrees, placedEntries) }
+  return { byText: new Map(), last: [], lastKeys: keysOf([]), trees: recentAnswers(mostTrees, placedEntries) }
 }
 
 /** The settings of a file that has nothing but settings and comments; else undefined. */
@@ -69,7 +71,10 @@ export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping 
   }
   const [first, last] = [blocks[0], blocks.at(-1)]
   if (!first || !last) return undefined
-  const own: FileOfBlocks = { file, blocks, starts, lengths, end: start }
+  const { texts } = known.lastKeys
+  if (texts.length !== blocks.length || blocks.some(({ key }, at) => key.text !== texts[at]))
+    known.lastKeys = keysOf(blocks)
+  const own: FileOfBlocks = { file, blocks, keys: known.lastKeys, starts, lengths, end: start }
   return {
     kind: 'mapping',
     get entries() {
@@ -111,7 +116,10 @@ function readBlock(file: SourceFile): KnownBlock {
   if (problems.length > 0 || root?.kind !== 'mapping' || root.flow || root.entries.length !== 1) return 'whole'
   const [entry] = root.entries
   const isOpen = isPlaceholder(withCapitalWords(root, file))
-  return entry!.key.text === 'sops' || isOpen ? 'whole' : entry!
+  if (entry!.key.text === 'sops' || isOpen) return 'whole'
+  // As the name of a property a text is kept once by the engine, and found in maps without being read.
+  const [name] = Object.keys({ [entry!.key.text]: true })
+  return { ...entry!, key: { ...entry!.key, text: name! } }
 }
 
 function isPlaceholder(node: YamlNode | undefined): boolean {
@@ -125,11 +133,12 @@ function isPlaceholder(node: YamlNode | undefined): boolean {
   }
 }
 
-function placedEntries({ file, blocks, starts, lengths, end: fileEnd }: FileOfBlocks): readonly YamlEntry[] {
-  return blocks.map((block, i) => {
+function placedEntries({ file, blocks, keys, starts, lengths, end: fileEnd }: FileOfBlocks): readonly YamlEntry[] {
+  const entries = blocks.map((block, i) => {
     const [by, end] = [starts[i]!, starts[i + 1] ?? fileEnd]
     return placedEntry(block, { file, by, length: lengths[i]!, end })
   })
+  return withKeys(entries, keys)
 }
 
 /** Where a block stands in a file. What is open until the next setting begins ends there: at `end`. */
@@ -158,8 +167,8 @@ function placedNode(node: YamlNode, place: Place): YamlNode {
     case 'scalar':
       return { kind: 'scalar', text: node.text, style: node.style, placeholder: node.placeholder, span }
     case 'mapping':
-      return { ...node, entries: node.entries.map(entry => placedEntry(entry, place)), span }
+      return { kind: 'mapping', entries: node.entries.map(entry => placedEntry(entry, place)), flow: node.flow, span }
     case 'sequence':
-      return { ...node, items: node.items.map(item => item && placedNode(item, place)), span }
+      return { kind: 'sequence', items: node.items.map(item => item && placedNode(item, place)), flow: node.flow, span }
   }
 }

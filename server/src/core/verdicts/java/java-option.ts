@@ -1,6 +1,7 @@
 /**
  * What `java` says to one option before it runs anything: facts, no words. It stops at the first that it does not take.
  */
+
 import {
   firstJavaWith,
   flagIn,
@@ -9,6 +10,7 @@ import {
   javaFlagNames,
   javasLike,
 } from '../../catalog/java-flags.ts'
+import { memo } from '../../text/memo.ts'
 import { editDistance } from '../../text/nearest-name.ts'
 import { type PlainRefusal, refusalOfPlainOption } from './plain-option.ts'
 
@@ -49,11 +51,13 @@ export function refusalOfOption(
 ): OptionRefusal | undefined {
   const size = /^-X(mx|ms|mn|ss)(.*)$/.exec(text)
   if (size) return refusalOfSize(`-X${size[1]}`, size[2]!)
-  const asked = [...new Set(javas.flatMap(javasLike))]
+  const asked = askedFor(javas)
   if (asked.length === 0) return undefined
   const refusals = asked.map(java => refusalBy(java, text, before))
   return refusals.every(one => one?.kind === refusals[0]?.kind) ? refusals[0] : undefined
 }
+
+const askedFor = memo((javas: readonly number[]) => [...new Set(javas.flatMap(javasLike))])
 
 function refusalBy(java: number, text: string, before: OptionsBefore): OptionRefusal | undefined {
   const flag = /^-XX:([+-]?)([A-Za-z]\w*)(?:=(.*))?$/s.exec(text)

@@ -2,9 +2,11 @@
  * A YAML node becomes a Java value of a wanted type, as SnakeYAML's constructors would make it: scalars by type, lists
  * as arguments of constructors, blocks as beans. Driven by the catalogue's types and constructors alone.
  */
+
 import { quantityType } from '../../../catalog/quantity.ts'
 import { classShape, type FoundProperty, findProperty } from '../../../catalog/settings-catalogue.ts'
-import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
+import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
+import { keysOf } from '../../../syntax/yaml/yaml-tree.ts'
 import { fromArguments } from './construct-arguments.ts'
 import { fromScalar, isNull, naturalScalar, scalarType } from './construct-scalar.ts'
 import {
@@ -19,7 +21,7 @@ import {
   targetOfType,
 } from './construction.ts'
 import { convertOldValue, nullOfOldName } from './convert-old-name.ts'
-import { type LoadedField, type LoadedValue, unknownValue } from './loaded-value.ts'
+import { isQuantity, type LoadedField, type LoadedValue, unknownValue } from './loaded-value.ts'
 
 const listTypes = new Set(['List', 'Collection', 'Iterable', 'ArrayList', 'CopyOnWriteArrayList'])
 const setTypes = new Set(['Set', 'HashSet', 'LinkedHashSet', 'TreeSet', 'SortedSet'])
@@ -116,9 +118,9 @@ function mapEntry(
   target: Target,
   context: Construction,
 ): { readonly key: string; readonly value: LoadedValue } | typeof refused {
-  const place = { path: `${target.path}.${entry.key.text}`, owner: target.owner, keySpan: entry.key.span }
-  const keyTarget: Target = { type: target.of?.[0] ?? 'Object', ...place }
-  const valueTarget: Target = { type: target.of?.[1] ?? 'Object', ...place }
+  const [path, owner, keySpan] = [`${target.path}.${entry.key.text}`, target.owner, entry.key.span]
+  const keyTarget: Target = { type: target.of?.[0] ?? 'Object', path, owner, keySpan }
+  const valueTarget: Target = { type: target.of?.[1] ?? 'Object', path, owner, keySpan }
   const key = construct(entry.key, keyTarget, context)
   const value = construct(entry.value, valueTarget.type === 'Map' ? targetOfAnyMap(valueTarget) : valueTarget, context)
   if (key === refused || value === refused) return refused
@@ -128,12 +130,10 @@ function mapEntry(
 }
 
 /** Of equal keys the last one. */
-export function lastEntries(mapping: YamlMapping): readonly YamlEntry[] {
-  const last = new Map<string, YamlEntry>()
-  for (const entry of mapping.entries) last.set(entry.key.text, entry)
-  return last.size === mapping.entries.length
-    ? mapping.entries
-    : mapping.entries.filter(entry => last.get(entry.key.text) === entry)
+export function lastEntries({ entries }: Pick<YamlMapping, 'entries'>): readonly YamlEntry[] {
+  if (entries.length < 2) return entries
+  const { last } = keysOf(entries)
+  return last.size === entries.length ? entries : entries.filter(({ key }, at) => last.get(key.text) === at)
 }
 
 /** Sets the properties of a nested class; refusals carry the path of keys. */
@@ -161,17 +161,30 @@ export function setProperty(
     return undefined
   }
   const target: Target = { type: found.type, of: found.of, path, owner, keySpan: key.span }
-  const value = construct(node, target, context)
+  const value =
+    node?.kind === 'scalar' ? scalarOfProperty(node, found, target, context) : construct(node, target, context)
   if (value === refused) return undefined
-  const field: LoadedField = {
-    value,
-    key: key.text,
-    keySpan: key.span,
-    ...(node ? { node, span: node.span } : { span: key.span }),
-  }
+  const field: LoadedField = node
+    ? { value, key: key.text, keySpan: key.span, node, span: node.span }
+    : { value, key: key.text, keySpan: key.span, span: key.span }
   if (value === null) return settleNull(field, found, target, context)
   if (found.renamed?.converter === undefined || value === unknownValue) return field
   return settleOldName(field, found, target, context)
+}
+
+/** What each property took last: the next host most likely has the same. */
+const lastTaken = new WeakMap<FoundProperty, Pick<YamlScalar, 'text' | 'style'> & { readonly value: LoadedValue }>()
+
+function scalarOfProperty(node: YamlScalar, found: FoundProperty, target: Target, context: Construction): Constructed {
+  const { text, style, tag, placeholder } = node
+  if (tag !== undefined || placeholder) return construct(node, target, context)
+  const last = lastTaken.get(found)
+  if (last?.text === text && last.style === style) return last.value
+  const value = construct(node, target, context)
+  // Beans have places in them.
+  if (value !== refused && (typeof value !== 'object' || isQuantity(value)))
+    lastTaken.set(found, { text, style, value })
+  return value
 }
 
 /** A property keeps null, or refuses it. */

@@ -45,8 +45,8 @@ export function targetOfType(type: string, target: Target): Target {
 }
 
 /** A map of whatever its keys and values are. */
-export function targetOfAnyMap(target: Target): Target {
-  return { ...targetOfType('Map', target), of: ['Object', 'Object'] }
+export function targetOfAnyMap({ path, owner, keySpan }: Target): Target {
+  return { type: 'Map', of: ['Object', 'Object'], path, owner, keySpan }
 }
 
 export function refuse(

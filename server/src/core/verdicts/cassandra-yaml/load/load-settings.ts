@@ -6,7 +6,7 @@ import { isSince } from '../../../catalog/release.ts'
 import { type ReleaseLine, releaseLines } from '../../../catalog/releases/release-lines.ts'
 import { classShape, type FoundProperty, findPath, topClass } from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import type { YamlEntry, YamlMapping } from '../../../syntax/yaml/yaml-tree.ts'
+import { keysOf, type YamlEntry, type YamlMapping } from '../../../syntax/yaml/yaml-tree.ts'
 import { memoWhile, once } from '../../../text/memo.ts'
 import { lastEntries, setProperty } from './construct-value.ts'
 import { type Construction, snakeOf } from './construction.ts'
@@ -43,50 +43,54 @@ const loadWithBothNames = memoWhile(treeOf, (root: YamlMapping, line: ReleaseLin
 )
 
 function load(root: YamlMapping, line: ReleaseLine, flags: LoadFlags): LoadedSettings {
+  const loaded = loadEntries(root.entries, line)
+  const twice = !flags.allowNewAndOldKeys && isSince(line, '4.1') ? twoNames(root.entries, line) : []
+  return twice.length === 0 ? loaded : { ...loaded, refusals: [...loaded.refusals, ...twice] }
+}
+
+/** Some entries of the top of a file, as if there were no others. */
+export function loadEntries(entries: readonly YamlEntry[], line: ReleaseLine): LoadedSettings {
   const context: Construction = { line, snake: snakeOf(line), refusals: [] }
   const fields = new Map<string, LoadedField>()
-  const entries = lastEntries(root)
-  for (const entry of entries) {
+  for (const entry of lastEntries({ entries })) {
     if (entry.key.placeholder) continue
     const steps = findPath(line, entry.key.text) ?? []
     const field = setProperty(entry, steps.at(-1), { path: entry.key.text, owner: topClass }, context)
     if (field) setPath(fields, steps, field)
   }
-  if (!flags.allowNewAndOldKeys && isSince(line, '4.1')) refuseTwoNames(entries, line, context)
   return { line, fields, refusals: context.refusals }
 }
 
 /** Sets a value below the beans of a dotted key; they are made when the file does not. */
 function setPath(fields: Map<string, LoadedField>, steps: readonly FoundProperty[], field: LoadedField): void {
-  const [step, ...rest] = steps
+  const step = steps[0]
   if (step === undefined) return
-  if (rest.length === 0) {
+  if (steps.length === 1) {
     fields.set(step.name, field)
     return
   }
   const before = fields.get(step.name)
   const inner = new Map(isBean(before?.value) ? before.value.fields : [])
-  setPath(inner, rest, field)
+  setPath(inner, steps.slice(1), field)
   const bean: LoadedBean = { kind: 'bean', className: step.type, fields: inner }
   fields.set(step.name, { ...(before ?? field), value: bean })
 }
 
 /** Old and new name of any class, both at the top: refused, even when the old name belongs to a nested class. */
-function refuseTwoNames(entries: readonly YamlEntry[], line: ReleaseLine, context: Construction): void {
-  const byName = new Map(entries.map(entry => [entry.key.text, entry]))
-  for (const { owner, old, by } of oldNames().get(line)!) {
-    const first = byName.get(old)
-    const second = first && byName.get(by)
-    if (!second) continue
-    context.refusals.push({
+function twoNames(entries: readonly YamlEntry[], line: ReleaseLine): readonly LoadRefusal[] {
+  const { last } = keysOf(entries)
+  const placeOf = (key: string) => entries[last.get(key)!]!.key.span
+  return oldNames()
+    .get(line)!
+    .filter(({ old, by }) => last.has(old) && last.has(by))
+    .map(({ owner, old, by }) => ({
       kind: 'old-and-new-name',
       path: old,
       owner,
-      at: first.key.span,
-      keySpan: first.key.span,
-      other: { name: by, span: second.key.span },
-    })
-  }
+      at: placeOf(old),
+      keySpan: placeOf(old),
+      other: { name: by, span: placeOf(by) },
+    }))
 }
 
 interface OldName {

@@ -53,8 +53,8 @@ export type LoadedValue =
   | readonly LoadedValue[]
   | UnknownValue
 
-export function loadedQuantity(quantity: Quantity): LoadedQuantity {
-  return { ...quantity, kind: 'quantity', of: quantity.kind }
+export function loadedQuantity({ kind, quantity, unit, amount }: Quantity): LoadedQuantity {
+  return { kind: 'quantity', of: kind, quantity, unit, amount }
 }
 
 export function isQuantity(value: LoadedValue | undefined): value is LoadedQuantity {

@@ -8,9 +8,9 @@ import { type ReleaseLine, releaseLines } from '../../../catalog/releases/releas
 import { classShape, findProperty, nameInLine, type PlainValue, topClass } from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import { absent, type Fact, known, type Unknown, unknown } from '../../../text/fact.ts'
-import { memoByKey } from '../../../text/memo.ts'
+import { memo, memoByKey } from '../../../text/memo.ts'
 import { unitOfOldName } from '../load/convert-old-name.ts'
-import { loadSettings } from '../load/load-settings.ts'
+import { loadEntries, loadSettings } from '../load/load-settings.ts'
 import {
   isBean,
   isMap,
@@ -86,28 +86,44 @@ function isTakenByOtherLine({ newest, nested }: SettingName): boolean {
 }
 
 const resolveWritten = memoByKey((file: FileInLine, name: string): ResolvedSetting => {
-  const { yaml, line } = file
-  const asked = parseName(line, name)
+  const { line } = file
+  const { asked } = unsetSetting(line, name)
   const written = writtenSetting(file, asked)
   const isWritten = written.entries.length > 0 && asked.field !== undefined
-  const top = isWritten ? loadSettings(yaml, line).fields.get(asked.field) : undefined
+  const top = isWritten ? loadedField(file, asked.field) : undefined
   const found = follow(line, asked, top)
   const doubt = doubtOf(file, asked, written, { top, found: found.field })
   if (doubt) return { asked, written, loaded: found.field, value: doubt, amount: doubt }
-  return { ...resolution(line, asked, found), written }
+  return resolution(line, asked, found, written)
 })
 
-function resolution(line: ReleaseLine, asked: SettingName, { field, fallback, type }: Found): ResolvedSetting {
+/** From its own entries alone: of a thousand files one setting may be all that is asked. */
+const loadedField = memoByKey(({ line, entries, byField }: FileInLine, field: string) =>
+  loadEntries(
+    byField.get(field)!.map(at => entries[at]!),
+    line,
+  ).fields.get(field),
+)
+
+function resolution(
+  line: ReleaseLine,
+  asked: SettingName,
+  { field, fallback, type }: Found,
+  written?: WrittenSetting,
+): ResolvedSetting {
   const value = field ? field.value : loadedDefault(fallback ?? null, type, line)
   const fact = value === null ? absent : known(value, field?.span)
-  return { asked, written: undefined, loaded: field, value: fact, amount: amountOf(asked, fact, type) }
+  return { asked, written, loaded: field, value: fact, amount: amountOf(asked, fact, type) }
 }
 
-function amountOf({ name, own, nested }: SettingName, fact: Fact<LoadedValue>, type: string): Fact<number> {
+const whyNoNumber = memo(({ name }: SettingName) => unknown(`${name} is no number`).why)
+
+function amountOf(asked: SettingName, fact: Fact<LoadedValue>, type: string): Fact<number> {
+  const { own, nested } = asked
   if (fact.kind !== 'known') return fact
   const { value, span } = fact
   if (isQuantity(value)) return known(value.amount, span)
-  if (typeof value !== 'number') return unknown(`${name} is no number`, span)
+  if (typeof value !== 'number') return { kind: 'unknown', why: whyNoNumber(asked), ...(span && { span }) }
   // Lines from 4.1 on convert while loading; before, the plain number is in the unit of its name.
   const hasUnit = own !== undefined && nested.length === 0 && !quantityType(type)
   return known(value * ((hasUnit ? unitOfOldName(own)?.amount : undefined) ?? 1), span)

@@ -1,18 +1,21 @@
 /** Where a cassandra.yaml writes a setting, under whichever of its names: the first half of every answer about it. */
+
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import { acceptsKey, findProperty, nameInLine, newestName, topClass } from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import type { YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
-import { memoWhile } from '../../../text/memo.ts'
+import { keysOf, type MappingKeys, type YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
+import { addTo } from '../../../text/groups.ts'
+import { memoByKey, memoWhile } from '../../../text/memo.ts'
 
 /** A file as a line reads it: its entries by the settings that they are of. */
 export interface FileInLine {
   readonly yaml: ParsedCassandraYaml
   readonly line: ReleaseLine
-  /** By the field of `Config` that they set, or set something in. */
-  readonly byField: ReadonlyMap<string, readonly YamlEntry[]>
-  /** The last entry whose key the line does not take, by the newest name of the setting. */
-  readonly misnamed: ReadonlyMap<string, YamlEntry>
+  readonly entries: readonly YamlEntry[]
+  /** Indexes of entries, by the field of `Config` that they set, or set something in. */
+  readonly byField: ReadonlyMap<string, readonly number[]>
+  /** Of the last entry whose key the line does not take, by the newest name of the setting. */
+  readonly misnamed: ReadonlyMap<string, number>
   /** What no entry writes may be set all the same. */
   readonly mayHoldMore: boolean
 }
@@ -20,21 +23,21 @@ export interface FileInLine {
 /** Of a file and a line always the same object, so that answers can be remembered with it. */
 const treeOf = (yaml: ParsedCassandraYaml) => yaml.root?.entries ?? yaml
 export const fileInLine = memoWhile(treeOf, (yaml: ParsedCassandraYaml, line: ReleaseLine): FileInLine => {
-  const byField = new Map<string, YamlEntry[]>()
-  const misnamed = new Map<string, YamlEntry>()
-  for (const entry of yaml.root?.entries ?? []) {
-    const { text, placeholder } = entry.key
-    if (placeholder) continue
+  const all = yaml.root?.entries ?? []
+  const entries = all.some(({ key }) => key.placeholder) ? all.filter(({ key }) => !key.placeholder) : all
+  const { byField, misnamed } = keysInLine(keysOf(entries), line)
+  return { yaml, line, entries, byField, misnamed, mayHoldMore: mayHoldMore(yaml) }
+})
+
+const keysInLine = memoByKey(({ texts }: MappingKeys, line: ReleaseLine) => {
+  const byField = new Map<string, number[]>()
+  const misnamed = new Map<string, number>()
+  for (const [at, text] of texts.entries()) {
     const field = findProperty(line, topClass, text.split('.')[0]!)?.name
-    if (field === undefined) {
-      if (!acceptsKey(line, text)) misnamed.set(newestName(text), entry)
-      continue
-    }
-    const there = byField.get(field)
-    if (there) there.push(entry)
-    else byField.set(field, [entry])
+    if (field !== undefined) addTo(byField, field, at)
+    else if (!acceptsKey(line, text)) misnamed.set(newestName(text), at)
   }
-  return { yaml, line, byField, misnamed, mayHoldMore: mayHoldMore(yaml) }
+  return { byField, misnamed }
 })
 
 /** Whether what no entry writes may be set all the same, for one setting by its newest name. */
@@ -79,14 +82,15 @@ export interface WrittenSetting {
 }
 
 export function writtenSetting(
-  { yaml, byField, misnamed }: FileInLine,
+  { yaml, entries: all, byField, misnamed }: FileInLine,
   { newest, field, nested }: SettingName,
 ): WrittenSetting {
-  const entries = (field === undefined ? undefined : byField.get(field)) ?? []
+  const entries = (field === undefined ? undefined : byField.get(field))?.map(at => all[at]!) ?? []
+  const other = misnamed.get(newest)
   return {
     entries,
     entry: entries.findLast(({ key }) => writes(key.text, nested)),
-    misnamed: misnamed.get(newest),
+    misnamed: other === undefined ? undefined : all[other],
     inBranches: yaml.template && entries.filter(({ key }) => !key.text.includes('.')).length > 1,
   }
 }
