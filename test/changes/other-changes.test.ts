@@ -1,7 +1,10 @@
 /** Edits outside of cassandra.yaml are listed, too: no cluster is said not to notice another heap or MTU. */
+
 import { expect, test } from 'vitest'
 import { changeReport } from '../../server/src/core/features/reports/change-report.ts'
+import { runCommand } from '../cli/run-command.ts'
 import { twoDatacenters } from '../features/plans/plan-of.ts'
+import { leaksIn, plantedSecrets } from '../secrets/planted-secrets.ts'
 
 const { snapshot } = twoDatacenters()
 const pathOf = (end: string) => [...snapshot.parsed.keys()].find(path => path.endsWith(end))!
@@ -45,4 +48,25 @@ test.each([
   [wireGuard, peer('AllowedIPs = 10.9.0.1/32, 10.9.0.2/32'), peer('AllowedIPs=10.9.0.2\nAllowedIPs=10.9.0.1')],
 ])('%s: %j is %j', (path, before, after) => {
   expect(changesOf(path, before, after)).toEqual([])
+})
+
+test.each(['json', 'markdown', 'pretty'])('%s shows no secret that an edit brings or takes away', async format => {
+  const { files, secrets } = plantedSecrets()
+  const without = (text: string) =>
+    text
+      .split('\n')
+      .filter(line => leaksIn(line, secrets).length === 0)
+      .join('\n')
+  const both = [...files].flatMap(([path, text]) => [
+    [`with/${path}`, text] as const,
+    [`without/${path}`, without(text)] as const,
+  ])
+  for (const folders of [
+    ['with', 'without'],
+    ['without', 'with'],
+  ]) {
+    const { output } = await runCommand(['diff', '--format', format, '--base', ...folders], both)
+    expect(output).toContain('-D')
+    expect(leaksIn(output, secrets)).toEqual([])
+  }
 })
