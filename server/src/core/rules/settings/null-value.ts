@@ -1,8 +1,10 @@
 /** A key without a value where a value must be. */
+
 import { findPath } from '../../catalog/settings-catalogue.ts'
 import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
 import { sentences } from '../../text/say.ts'
+import type { Span } from '../../text/span.ts'
 import { defaultSetting } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
@@ -40,6 +42,7 @@ seed_provider:
   *check(node) {
     for (const refusal of loadRefusalsOf(node)) {
       if (refusal.kind !== 'null-value') continue
+      if (isQuoted(refusal.keySpan) && !entryAt(node.yaml?.root, refusal.path)?.entry.value) continue
       const known = findPath(node.release.line, refusal.path)
         ? defaultSetting(node.release.line, refusal.path)
         : undefined
@@ -55,10 +58,17 @@ seed_provider:
         ),
         about: [settingOf(node, refusal.path)],
         fixes: () => {
-          const entry = entryAt(node.yaml?.root, refusal.path)?.entry
-          return entry ? [{ title: `Remove ${refusal.path}`, safe: true, edits: [deleteLines(entry.span)] }] : []
+          const written = entryAt(node.yaml?.root, refusal.path)
+          if (!written) return []
+          const { entry, siblings } = written
+          // Without it an earlier line of the same key would count.
+          const safe = siblings.indexOf(entry.key.text) === siblings.lastIndexOf(entry.key.text)
+          return [{ title: `Remove ${refusal.path}`, safe, edits: [deleteLines(entry.span)] }]
         },
       }
     }
   },
 })
+
+/** A quote follows the key: a value whose end is not found is not missing. */
+const isQuoted = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))
