@@ -2,7 +2,7 @@
 
 export const page = 'docs/benchmarks.md'
 export const mark = '<!-- Written by `UPDATE=1 npm run bench`: no number here is typed. -->'
-export const sizes = [12, 100, 1000, 5000]
+export const sizes = [12, 100, 1000, 5000, 10_000]
 
 export const rows = {
   initialise: ['Start, to the answer to `initialize`', 'yaml-language-server'],
@@ -14,11 +14,16 @@ export const rows = {
   memory: ['Memory with one file', 'yaml-language-server'],
   coldStart: ['Language server on 1,000 nodes, stock files: processor', 'reading them, and `yaml` alone'],
   check: ['`foretell check` on the sample of six nodes: processor', '`node -e 0`'],
+  diff: ['`foretell diff` of one edit in 1,000 nodes: processor', 'two runs of `foretell check`'],
   placement: ['Placing all ranges of 1,000 nodes × 16 tokens', "Cassandra's own Java"],
 }
 
 export const growth = {
   first: 'First pass, ms of the processor',
-  keystroke: 'Keystroke to findings, ms',
+  setting: 'Keystroke in a cassandra.yaml to its findings, ms',
+  rackdc: 'The same in a rackdc file',
+  wireguard: 'The same in a WireGuard file',
+  keyspace: 'The same in a keyspace',
+  declared: 'The same in foretell.yaml',
   memory: 'Memory after the first pass, MB',
 }

@@ -2,13 +2,15 @@
  * The table of benchmarks: Foretell beside others in one run, in turn, as ratios. With `UPDATE=1` it is written to the
  * page too. Other programs are installed into .cache/ and are no dependency.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { cpus, loadavg, totalmem } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { largeWorkspace } from '../large-workspace.mjs'
 import { openEditor } from './editor.mjs'
+import { hostileFiles } from './hostile-files.mjs'
 import { growth, mark, page, rows, sizes } from './rows.mjs'
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
@@ -74,7 +76,7 @@ async function conversation(server, folder, settings) {
     await said
   })
   await pause()
-  const changes = await typeInto(editor, text, 7)
+  const changes = await typeInto(editor, edits.setting, text, 7)
   const at = { textDocument: { uri: editor.uri(stockFile) }, position: { line: lineOfSetting(text), character: 3 } }
   const ask = async method => {
     const times = []
@@ -92,16 +94,25 @@ const pause = (milliseconds = 400) => new Promise(resolve => setTimeout(resolve,
 
 const lineOfSetting = text => text.split('\n').findIndex(line => line.startsWith('num_tokens'))
 
-/** Changes one setting again and again; how long each change took to be answered. */
-async function typeInto(editor, text, times) {
-  const line = lineOfSetting(text)
-  let before = text.split('\n')[line]
+/** In each kind of file a word, and a mistake in its place. */
+const edits = {
+  setting: { path: stockFile, right: 'num_tokens: 16', wrong: 'num_tokens: many' },
+  rackdc: { path: 'dc1/db1/cassandra-rackdc.properties', right: 'rack=r1', wrong: 'rak=r1' },
+  wireguard: { path: 'gateways/dc1/wg0.conf', right: 'MTU =', wrong: 'MTO =' },
+  keyspace: { path: 'schema.cql', right: 'CREATE KEYSPACE service1 WITH', wrong: 'CREATE KEYSPACE service1 WHIT' },
+  declared: { path: 'foretell.yaml', right: 'cassandra:', wrong: 'casandra:' },
+}
+
+/** Makes a mistake and mends it, in turn; how long each change took to be answered. */
+async function typeInto(editor, { path, right, wrong }, text, times) {
+  let before = text.includes(wrong) ? wrong : right
+  const line = text.split('\n').findIndex(each => each.startsWith(before))
   const took = []
   for (let i = 0; i < times; i++) {
-    const next = before === 'num_tokens: 16' ? 'num_tokens: many' : 'num_tokens: 16'
+    const next = before === right ? wrong : right
     const range = { start: { line, character: 0 }, end: { line, character: before.length } }
-    const said = editor.diagnostics(stockFile)
-    took.push((await timed(() => editor.edit(stockFile, range, next).then(() => said))).took)
+    const said = editor.diagnostics(path)
+    took.push((await timed(() => editor.edit(path, range, next).then(() => said))).took)
     before = next
     // As somebody types who looks at what is said.
     await pause()
@@ -109,21 +120,23 @@ async function typeInto(editor, text, times) {
   return took
 }
 
-/** The first pass over a folder, then keystrokes. */
-async function largeFolder(folder) {
+/** The first pass over a folder, then keystrokes of these kinds. */
+async function largeFolder(folder, kinds) {
   const editor = await openEditor(ours, folder)
   const pass = editor.pass()
   await editor.start()
   await pass
-  const first = editor.use().cpu
-  const settled = await settledMemory(editor)
-  const text = readFileSync(join(folder, stockFile), 'utf8')
-  const opened = editor.pass()
-  await editor.open(stockFile, text)
-  await opened
-  const typed = await typeInto(editor, text, 7)
+  const found = { first: editor.use().cpu, memory: await settledMemory(editor) }
+  for (const kind of kinds) {
+    const text = readFileSync(join(folder, edits[kind].path), 'utf8')
+    const opened = editor.pass()
+    await editor.open(edits[kind].path, text)
+    await opened
+    // An even number leaves the file right. Each edit of foretell.yaml is a whole pass.
+    found[kind] = middle(await typeInto(editor, edits[kind], text, { setting: 14, declared: 2 }[kind] ?? 6))
+  }
   await editor.close()
-  return { first, keystroke: middle(typed), typed, memory: settled }
+  return found
 }
 
 /** Once it no longer works. */
@@ -182,19 +195,44 @@ async function oneLargeWorkspace(folder) {
   const cold = []
   for (let i = 0; i < rounds; i++) {
     const alone = processorOf([join(root, 'tasks/bench/yaml-alone.mjs'), folder])
-    const { first, typed } = await largeFolder(folder)
+    const { first, setting } = await largeFolder(folder, ['setting'])
     cold.push([first, alone])
-    keystrokes.push(...typed)
+    keystrokes.push(setting)
   }
   return { keystrokes, cold }
 }
 
+const cli = join(root, 'dist/cli.cjs')
+
 function commandLine() {
   const pairs = Array.from({ length: rounds }, () => [
-    processorOf([join(root, 'dist/cli.cjs'), 'check', 'samples/two-datacenters'], 10),
+    processorOf([cli, 'check', 'samples/two-datacenters'], 10),
     processorOf(['-e', '0'], 10),
   ])
   return ratioOf(pairs)
+}
+
+function diffBesideCheck() {
+  const [before, after] = [workspaceOf(1000, true), join(cache, 'edited')]
+  cpSync(before, after, { recursive: true })
+  appendFileSync(join(after, stockFile), 'phi_convict_threshold: 10\n')
+  const pair = () => [processorOf([cli, 'diff', '--base', before, after]), 2 * processorOf([cli, 'check', after])]
+  return ratioOf(Array.from({ length: rounds }, pair))
+}
+
+/** A row for each: the whole size beside a quarter of it. */
+function hostileRows() {
+  const folder = join(cache, 'hostile')
+  return hostileFiles.map(({ what, name, most, text }) => {
+    const [quarter, whole] = [most / 4, most].map(count => {
+      rmSync(folder, { recursive: true, force: true })
+      mkdirSync(folder)
+      writeFileSync(join(folder, 'foretell.yaml'), 'exclude: []\n')
+      writeFileSync(join(folder, name), text(count))
+      return processorOf([cli, 'check', '--format', 'concise', folder])
+    })
+    return `| ${name} with ${most.toLocaleString('en')} ${what} | ${shown(whole / 1000)} | ${shown(whole / quarter)} |`
+  })
 }
 
 /** Cassandra's own code places the same ranges; undefined without Java. */
@@ -212,7 +250,7 @@ function besideJava() {
 
 async function costBySize() {
   const bySize = []
-  for (const nodes of sizes) bySize.push(await largeFolder(workspaceOf(nodes, true)))
+  for (const nodes of sizes) bySize.push(await largeFolder(workspaceOf(nodes, true), Object.keys(edits)))
   return bySize
 }
 
@@ -227,7 +265,7 @@ function exponentOf(costs) {
 
 const shown = value => (value >= 100 ? value.toFixed(0) : value.toPrecision(2))
 
-function textOf(found, bySize) {
+function textOf(found, bySize, hostile) {
   const lines = Object.entries(rows).map(([name, [what, peer]]) => {
     const one = found[name]
     return `| ${what} | ${peer} | ${one ? `${shown(one.ratio)} | ${shown(one.least)} to ${shown(one.most)}` : 'not measured | '} |`
@@ -258,12 +296,23 @@ cost grows with, from 100 nodes on: 1 is in step, 0 not at all.
 | | ${sizes.map(nodes => `${nodes.toLocaleString('en')} nodes`).join(' | ')} | Power |
 |---|${'---|'.repeat(sizes.length + 1)}
 ${costs.join('\n')}
+
+A keystroke is timed until the findings of its own file arrive. Findings about several nodes follow in a pass over everything, which grows with the
+workspace; an edit of foretell.yaml, and one that only such a pass can judge, waits for it.
+
+## Hostile sizes
+
+\`foretell check\` on one file. Beside a quarter of the size, 4 is linear and 16 is the square.
+
+| File | Seconds of the processor | Beside a quarter |
+|---|---|---|
+${hostile.join('\n')}
 `
 }
 
 export async function printTable() {
-  const found = { ...(await besidePeer()), check: commandLine(), placement: besideJava() }
-  const text = textOf(found, await costBySize())
+  const found = { ...(await besidePeer()), check: commandLine(), diff: diffBesideCheck(), placement: besideJava() }
+  const text = textOf(found, await costBySize(), hostileRows())
   console.log(text)
   if (process.env.UPDATE) writeFileSync(join(root, page), text)
 }
