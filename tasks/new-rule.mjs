@@ -32,12 +32,12 @@ export default rule({
   why: 'Why it matters, with a number and its source.',
   remedy: 'What to do.',
   sources: [''],
-  bad: \`
+  bad: () => \`
 #- db1/cassandra.yaml
 cluster_name: prod
 #             ^^^^ warning[${id}]
 \`,
-  good: \`
+  good: () => \`
 #- db1/cassandra.yaml
 cluster_name: prod
 \`,

@@ -55,18 +55,18 @@ function rulePage(rule: AnyRule): string {
     `**Why it matters.** ${rule.why}`,
     `**What to do.** ${rule.remedy}`,
     'Found in',
-    exampleMarkdown(rule.bad),
+    exampleMarkdown(rule.bad()),
     `where \`foretell ${rule.scope === 'change' ? 'diff' : 'check'}\` says`,
     fenced(outputOf(rule)),
     'Not found in',
-    exampleMarkdown(rule.good),
+    exampleMarkdown(rule.good()),
     `Sources: ${rule.sources.join(' · ')}`,
   ].join('\n\n')
 }
 
 /** What the terminal shows of the bad example, this rule's findings only; why and remedy stand above already. */
 function outputOf(rule: AnyRule): string {
-  const findings = judged(parseFixture(rule.bad)).findings.filter(finding => finding.rule === rule.id)
+  const findings = judged(parseFixture(rule.bad())).findings.filter(finding => finding.rule === rule.id)
   return printPretty({
     findings,
     files: 1,

@@ -144,15 +144,18 @@ export interface Rule<S extends Scope> {
    * be looked up is looked up (test/rule-sources.ts).
    */
   readonly sources: readonly [string, ...string[]]
-  /** A fixture (test/fixture.ts) that gives at least one finding of this rule; also the documentation's example. */
-  readonly bad: string
+  /**
+   * A fixture (test/fixture.ts) that gives at least one finding of this rule; also the documentation's example.
+   * Examples are made when they are asked for: all of them together would slow every start.
+   */
+  readonly bad: () => string
   /**
    * Fixtures for the effects that `bad` does not show, marked as `bad` is: each declared effect is shown once. Tests,
    * not documentation.
    */
-  readonly alsoBad?: readonly string[]
+  readonly alsoBad?: () => readonly string[]
   /** A fixture that gives none of this rule. */
-  readonly good: string
+  readonly good: () => string
   /** Which findings explain one of this rule. */
   readonly yieldsTo?: readonly Yield[]
   check(subject: Subjects[S]): Iterable<Report>

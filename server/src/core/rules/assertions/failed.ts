@@ -21,10 +21,11 @@ export default rule({
   why: 'foretell.yaml promises what the cluster survives, and these files do not keep it: there is a loss within the promise after which requests fail.',
   remedy: 'Change factors, racks, levels or tunnels until it holds; or change the promise.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Cassandra: NetworkTopologyStrategy'],
-  bad: files(`  - shop QUORUM from dc1 survives any 1 datacenter
+  bad: () =>
+    files(`  - shop QUORUM from dc1 survives any 1 datacenter
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[assertions/failed]: dc2
 `),
-  good: files('  - shop LOCAL_QUORUM from dc1 survives any 1 rack\n  - shop survives any 1 datacenter\n'),
+  good: () => files('  - shop LOCAL_QUORUM from dc1 survives any 1 rack\n  - shop survives any 1 datacenter\n'),
   *check(cluster) {
     for (const declared of cluster.declared.assertions) {
       const assertion = parseAssertion(declared)

@@ -27,16 +27,17 @@ export default rule({
   why: 'A promise or a workload about a keyspace, datacenter, rack or node that does not exist is never checked: a mistyped name looks like a kept promise. A promise about something that is nowhere is broken; of a workload it is a warning.',
   remedy: 'Use the name as the files have it; case counts.',
   sources: ['Foretell: names of foretell.yaml are those of the files'],
-  bad: files(`  - shop LOCAL_QUORUM from dc-1 survives any 1 rack
+  bad: () =>
+    files(`  - shop LOCAL_QUORUM from dc-1 survives any 1 rack
 #                          ^^^^ 💡 error[assertions/names-nothing]: dc1
 `),
-  alsoBad: [
+  alsoBad: () => [
     files(`workloads:
   - { keyspace: shop, read: ONE, write: ONE, clients: [dc-1] }
 #                                                      ^^^^ 💡 warning[assertions/names-nothing]: dc1 is meant
 `),
   ],
-  good: files('  - shop LOCAL_QUORUM from dc1 survives any 1 rack\n'),
+  good: () => files('  - shop LOCAL_QUORUM from dc1 survives any 1 rack\n'),
   *check({ declared, clusters }) {
     if (clusters.length === 0) return
     const said = new Set<string>()

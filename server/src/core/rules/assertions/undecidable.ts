@@ -24,10 +24,11 @@ export default rule({
   why: 'Whether the promise holds depends on something that these files do not say: tokens, a node that is not here, the datacenter of the clients. It is neither kept nor broken as far as can be seen.',
   remedy: 'Add the missing fact: the file of the node, its tokens, or the datacenter of the clients in foretell.yaml.',
   sources: ['Foretell: facts that are not known'],
-  bad: exampleCluster(
-    '1x6',
-    {},
-    `#- dc1/db4/cassandra-rackdc.properties
+  bad: () =>
+    exampleCluster(
+      '1x6',
+      {},
+      `#- dc1/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc1/db5/cassandra-rackdc.properties
@@ -46,8 +47,8 @@ assertions:
   - shop QUORUM survives any 1 rack
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[assertions/undecidable]: tokens
 `,
-  ),
-  good: `#- cluster: 1x3\n${schema}#- foretell.yaml\nassertions:\n  - shop LOCAL_QUORUM survives any 1 rack\n`,
+    ),
+  good: () => `#- cluster: 1x3\n${schema}#- foretell.yaml\nassertions:\n  - shop LOCAL_QUORUM survives any 1 rack\n`,
   *check({ declared, clusters }) {
     for (const { value, span } of declared.assertions) {
       const promise = parseAssertion({ value, span })

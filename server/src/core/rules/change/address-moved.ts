@@ -28,16 +28,17 @@ export default rule({
     { rule: 'seeds/seed-is-no-node', sharing: 'node' },
     { rule: 'seeds/not-the-broadcast-address', sharing: 'node' },
   ],
-  bad: exampleEdit(
-    '1x3',
-    { 'dc1/db3': address },
-    {
-      given: '#- dc1/db1/cassandra-topology.properties\n10.20.1.13=dc1:r3\n',
-      files:
-        '#- dc1/db1/cassandra-topology.properties\n10.20.1.13=dc1:r3\n#^^^^^^^^^ 💡 warning[change/address-moved]: 10.20.1.31\n',
-    },
-  ),
-  good: exampleEdit('1x3', { 'dc1/db3': address }),
+  bad: () =>
+    exampleEdit(
+      '1x3',
+      { 'dc1/db3': address },
+      {
+        given: '#- dc1/db1/cassandra-topology.properties\n10.20.1.13=dc1:r3\n',
+        files:
+          '#- dc1/db1/cassandra-topology.properties\n10.20.1.13=dc1:r3\n#^^^^^^^^^ 💡 warning[change/address-moved]: 10.20.1.31\n',
+      },
+    ),
+  good: () => exampleEdit('1x3', { 'dc1/db3': address }),
   *check(change) {
     for (const { before, after } of change.nodes) {
       const [was, is] = [before, after].map(node => knownValue(node.addresses.effectiveBroadcast))

@@ -23,8 +23,9 @@ export default rule({
   remedy:
     'Write `auto_bootstrap: false` for them, add the datacenter to the keyspaces once they have joined, and run `nodetool rebuild -- OLD` on each. Then take the line out.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'cassandra.yaml: auto_bootstrap'],
-  bad: `#- cluster: 2x3\n#- removed: dc2\n#- edit\n${exampleCluster('2x3', { 'dc2/db4': { cluster_name: `prod${mark}`, seeds }, 'dc2/db5': { seeds }, 'dc2/db6': { seeds } })}`,
-  good: '#- cluster: 2x2\n#- edit\n#- cluster: 2x2\n',
+  bad: () =>
+    `#- cluster: 2x3\n#- removed: dc2\n#- edit\n${exampleCluster('2x3', { 'dc2/db4': { cluster_name: `prod${mark}`, seeds }, 'dc2/db5': { seeds }, 'dc2/db6': { seeds } })}`,
+  good: () => '#- cluster: 2x2\n#- edit\n#- cluster: 2x2\n',
   *check({ before, after, added }) {
     const settled = new Set(before.datacenters.map(({ name }) => name as string))
     for (const datacenter of after.datacenters) {

@@ -27,8 +27,8 @@ export default rule({
     'cassandra.yaml: client_encryption_options',
     'Measured: plain clients after a restart, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: exampleEdit('1x3', options('\n#          ^^^^ warning[change/client-encryption-at-once]: optional: true')),
-  good: exampleEdit('1x3', options('\n  optional: true')),
+  bad: () => exampleEdit('1x3', options('\n#          ^^^^ warning[change/client-encryption-at-once]: optional: true')),
+  good: () => exampleEdit('1x3', options('\n  optional: true')),
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

@@ -21,8 +21,9 @@ export default rule({
   why: 'With NONE a node uses what nodes in the old mode do not understand yet. UPGRADING lies between: new formats on disk, old ones between nodes. From the first new table on there is no way back to 4.x.',
   remedy: 'Write UPGRADING on every node and restart them one after another, then NONE in the same way.',
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
-  bad: `${release}${exampleEdit('1x2', mode('NONE\n#                           ^^^^ 💡 warning[change/compatibility-at-once]: UPGRADING'), { before: mode('CASSANDRA_4') })}`,
-  good: `${release}${exampleEdit('1x2', mode('UPGRADING'), { before: mode('CASSANDRA_4') })}`,
+  bad: () =>
+    `${release}${exampleEdit('1x2', mode('NONE\n#                           ^^^^ 💡 warning[change/compatibility-at-once]: UPGRADING'), { before: mode('CASSANDRA_4') })}`,
+  good: () => `${release}${exampleEdit('1x2', mode('UPGRADING'), { before: mode('CASSANDRA_4') })}`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

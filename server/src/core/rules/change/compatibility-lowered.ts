@@ -26,8 +26,9 @@ export default rule({
     'Cassandra: StorageCompatibilityMode, BigFormat',
     'Measured: a restart of 5.0.9 in mode CASSANDRA_4 on data of mode NONE',
   ],
-  bad: `${release}${exampleEdit('1x1', mode('CASSANDRA_4\n#                           ^^^^^^^^^^^ 💡 error[change/compatibility-lowered]: NONE'), { before: mode('NONE') })}`,
-  good: `${release}${exampleEdit('1x1', mode('NONE'), { before: mode('CASSANDRA_4') })}`,
+  bad: () =>
+    `${release}${exampleEdit('1x1', mode('CASSANDRA_4\n#                           ^^^^^^^^^^^ 💡 error[change/compatibility-lowered]: NONE'), { before: mode('NONE') })}`,
+  good: () => `${release}${exampleEdit('1x1', mode('NONE'), { before: mode('CASSANDRA_4') })}`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       const { line } = after.release

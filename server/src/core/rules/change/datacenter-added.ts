@@ -30,11 +30,11 @@ export default rule({
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
   ],
-  bad: `#- cluster: 2x3\n${workload('THREE')}${comes(3)}${mark} warning[change/datacenter-added]: THREE\n`,
-  alsoBad: [
+  bad: () => `#- cluster: 2x3\n${workload('THREE')}${comes(3)}${mark} warning[change/datacenter-added]: THREE\n`,
+  alsoBad: () => [
     `#- cluster: 2x3\n${workload('LOCAL_QUORUM')}${comes(3)}${mark} info[change/datacenter-added]: rebuild -- dc1\n`,
   ],
-  good: `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}#- edit\n#- cluster: 2x3\n`,
+  good: () => `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}#- edit\n#- cluster: 2x3\n`,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs) {
       const factors = changedFactors(pair) ?? []

@@ -32,11 +32,11 @@ export default rule({
   remedy:
     'In this order: clients away, `nodetool repair --full` for what they wrote last, this statement, `nodetool decommission` on each node.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
-  bad: `${before('dc1')}#- edit\n${schema("'dc1': 3")}${statement} warning[change/datacenter-dropped]: dc2\n`,
-  alsoBad: [
+  bad: () => `${before('dc1')}#- edit\n${schema("'dc1': 3")}${statement} warning[change/datacenter-dropped]: dc2\n`,
+  alsoBad: () => [
     `${before('dc1, dc2', neverMet)}#- edit\n${schema("'dc1': 3")}${statement} error[change/datacenter-dropped]: LOCAL_QUORUM\n`,
   ],
-  good: `#- cluster: 1x3\n${schema("'dc1': 3")}#- edit\n${schema("'dc1': 3")}`,
+  good: () => `#- cluster: 1x3\n${schema("'dc1': 3")}#- edit\n${schema("'dc1': 3")}`,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs)
       for (const { datacenter, after } of changedFactors(pair) ?? []) {

@@ -25,18 +25,20 @@ export default rule({
     'cassandra.yaml: data_file_directories, commitlog_directory, hints_directory',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: exampleEdit(
-    '1x3',
-    directory('/mnt/log\n#                    ^^^^^^^^ 💡 warning[change/directory-moved]: commitlog'),
-    {
-      before: directory('/var/lib/cassandra/commitlog'),
-    },
-  ),
-  good: exampleEdit(
-    '1x3',
-    { 'dc1/db3': { data_file_directories: '[/srv/a, /srv/b]' } },
-    { before: { 'dc1/db3': { data_file_directories: '[/srv/a]' } } },
-  ),
+  bad: () =>
+    exampleEdit(
+      '1x3',
+      directory('/mnt/log\n#                    ^^^^^^^^ 💡 warning[change/directory-moved]: commitlog'),
+      {
+        before: directory('/var/lib/cassandra/commitlog'),
+      },
+    ),
+  good: () =>
+    exampleEdit(
+      '1x3',
+      { 'dc1/db3': { data_file_directories: '[/srv/a, /srv/b]' } },
+      { before: { 'dc1/db3': { data_file_directories: '[/srv/a]' } } },
+    ),
   *check({ nodes }) {
     for (const pair of nodes)
       for (const name of Object.keys(effects)) {

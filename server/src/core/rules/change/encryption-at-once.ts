@@ -35,8 +35,8 @@ export default rule({
     'Measured: a rolling restart of two nodes of 4.1.10 and 5.0.9',
   ],
   yieldsTo: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
-  bad: exampleEdit('1x2', both(options('all', mark)), { given: '#- foretell.yaml\ncassandra: "4.1"\n' }),
-  good: exampleEdit('1x2', both(options('all')), { before: both(options('none')) }),
+  bad: () => exampleEdit('1x2', both(options('all', mark)), { given: '#- foretell.yaml\ncassandra: "4.1"\n' }),
+  good: () => exampleEdit('1x2', both(options('all')), { before: both(options('none')) }),
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

@@ -22,10 +22,11 @@ export default rule({
     'Repair nodes after shorter outages than before, or keep the longer window. `nodetool setmaxhintwindow` changes it without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
   yieldsTo: [{ rule: 'hints/outlived-by-outage', sharing: 'setting' }],
-  bad: exampleEdit('1x3', {
-    'dc1/db3': { [name]: '30m\n#                ^^^ info[change/hint-window-lowered]: 3 h' },
-  }),
-  good: exampleEdit('1x3', { 'dc1/db3': { [name]: '180m' } }),
+  bad: () =>
+    exampleEdit('1x3', {
+      'dc1/db3': { [name]: '30m\n#                ^^^ info[change/hint-window-lowered]: 3 h' },
+    }),
+  good: () => exampleEdit('1x3', { 'dc1/db3': { [name]: '180m' } }),
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

@@ -26,13 +26,14 @@ export default rule({
     'Cassandra: StorageService (Using saved tokens)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: exampleEdit('1x3', {
-    'dc1/db3': {
-      allocate_tokens_for_local_replication_factor:
-        '3\n#                                             ^ info[change/ignored-edit]: keeps its tokens',
-    },
-  }),
-  good: exampleEdit('1x3', { 'dc1/db3': { auto_bootstrap: 'true' } }),
+  bad: () =>
+    exampleEdit('1x3', {
+      'dc1/db3': {
+        allocate_tokens_for_local_replication_factor:
+          '3\n#                                             ^ info[change/ignored-edit]: keeps its tokens',
+      },
+    }),
+  good: () => exampleEdit('1x3', { 'dc1/db3': { auto_bootstrap: 'true' } }),
   *check({ nodes }) {
     for (const pair of nodes) {
       yield* registeredFacts(pair)

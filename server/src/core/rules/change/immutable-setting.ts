@@ -31,15 +31,16 @@ export default rule({
     'Cassandra: StartupChecks (Cannot start node if snitch)',
     'Measured: restarts of nodes with data, 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: exampleEdit(
-    '1x3',
-    {},
-    {
-      files:
-        '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=row7\n#    ^^^^ 💡 error[change/immutable-setting]: r3\n',
-    },
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleEdit(
+      '1x3',
+      {},
+      {
+        files:
+          '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=row7\n#    ^^^^ 💡 error[change/immutable-setting]: r3\n',
+      },
+    ),
+  alsoBad: () => [
     exampleEdit('1x1', {
       'dc1/db1': {
         partitioner:
@@ -47,7 +48,7 @@ export default rule({
       },
     }),
   ],
-  good: exampleEdit('1x3', { 'dc1/db3': { partitioner: 'Murmur3Partitioner' } }),
+  good: () => exampleEdit('1x3', { 'dc1/db3': { partitioner: 'Murmur3Partitioner' } }),
   *check({ nodes }) {
     for (const pair of nodes) yield* reportsOf(pair)
   },

@@ -21,8 +21,9 @@ export default rule({
   why: 'A node in its own seed list takes itself for one of the first: it joins without a bootstrap, owns its ranges at once and answers reads of them with nothing.',
   remedy: 'Leave it out of its own list until it has joined; then every node may name it.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'Cassandra: DatabaseDescriptor.getSeeds'],
-  bad: `${before}${newNode('"10.20.1.11,10.20.1.14"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/joining-seed]: db4')}`,
-  good: `${before}${newNode('"10.20.1.11,10.20.1.12"')}`,
+  bad: () =>
+    `${before}${newNode('"10.20.1.11,10.20.1.14"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/joining-seed]: db4')}`,
+  good: () => `${before}${newNode('"10.20.1.11,10.20.1.12"')}`,
   *check({ before: cluster, after, added }) {
     const settled = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {

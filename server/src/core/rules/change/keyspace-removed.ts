@@ -17,8 +17,9 @@ export default rule({
   why: 'Nothing happens in the cluster: the keyspace and its data stay, and nobody who reads the files knows of them.',
   remedy: 'Run `DROP KEYSPACE` where it is to go, or leave the statement where it is.',
   sources: ['Cassandra: DropKeyspaceStatement'],
-  bad: `#- cluster: 1x3\n${schema('shop')}${schema('audit')}${mark}#- edit\n#- removed: audit.cql\n`,
-  good: `#- cluster: 1x3\n${schema('shop')}#- edit\n#- removed: shop.cql\n#- schema/all.cql\n${schema('shop').replace(/^.*\n/, '')}`,
+  bad: () => `#- cluster: 1x3\n${schema('shop')}${schema('audit')}${mark}#- edit\n#- removed: audit.cql\n`,
+  good: () =>
+    `#- cluster: 1x3\n${schema('shop')}#- edit\n#- removed: shop.cql\n#- schema/all.cql\n${schema('shop').replace(/^.*\n/, '')}`,
   *check({ after, keyspaces }) {
     for (const keyspace of keyspaces.removed) {
       if (keyspace.isSystem) continue

@@ -23,13 +23,14 @@ export default rule({
     'Cassandra: PasswordAuthenticator',
     'Measured: clients without a password after a restart, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: exampleEdit('1x3', {
-    'dc1/db3': {
-      authenticator:
-        'PasswordAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ warning[change/login-at-once]: system_auth',
-    },
-  }),
-  good: exampleEdit('1x3', { 'dc1/db3': { authenticator: open } }),
+  bad: () =>
+    exampleEdit('1x3', {
+      'dc1/db3': {
+        authenticator:
+          'PasswordAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ warning[change/login-at-once]: system_auth',
+      },
+    }),
+  good: () => exampleEdit('1x3', { 'dc1/db3': { authenticator: open } }),
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

@@ -21,8 +21,9 @@ export default rule({
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
     'Apache Cassandra documentation: adding nodes (nodetool cleanup)',
   ],
-  bad: `#- cluster: 1x4\n#- removed: dc1/db4\n#- edit\n${exampleCluster('1x4', { 'dc1/db4': { cluster_name: `prod${mark}` } })}`,
-  good: '#- cluster: 1x4\n#- edit\n#- cluster: 1x4\n',
+  bad: () =>
+    `#- cluster: 1x4\n#- removed: dc1/db4\n#- edit\n${exampleCluster('1x4', { 'dc1/db4': { cluster_name: `prod${mark}` } })}`,
+  good: () => '#- cluster: 1x4\n#- edit\n#- cluster: 1x4\n',
   *check({ before, after, added }) {
     for (const datacenter of after.datacenters) {
       if (!before.datacenters.some(({ name }) => name === datacenter.name)) continue

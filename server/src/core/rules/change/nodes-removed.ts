@@ -21,8 +21,8 @@ export default rule({
   remedy:
     'Run `nodetool decommission` on the node, wait for its end, then remove its files; one node at a time. A dead node is taken out with `nodetool removenode`.',
   sources: ['Cassandra: StorageService.decommission', 'Cassandra: NodeTool'],
-  bad: `${exampleCluster('1x4', { 'dc1/db4': { cluster_name: `prod${mark}` } })}#- edit\n#- removed: dc1/db4\n`,
-  good: '#- cluster: 1x4\n#- edit\n#- cluster: 1x4\n',
+  bad: () => `${exampleCluster('1x4', { 'dc1/db4': { cluster_name: `prod${mark}` } })}#- edit\n#- removed: dc1/db4\n`,
+  good: () => '#- cluster: 1x4\n#- edit\n#- cluster: 1x4\n',
   *check(change) {
     const { removed, before, after } = change
     const [first] = removed

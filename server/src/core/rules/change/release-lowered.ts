@@ -23,23 +23,24 @@ export default rule({
     'Cassandra: BigFormat, StorageCompatibilityMode',
     'Measured: 3.11.19 on data of 4.1.10, and 4.1.10 on data of 5.0.9 in both modes',
   ],
-  bad: exampleEdit(
-    '1x1',
-    { 'dc1/db1': {} },
-    {
-      before: { 'dc1/db1': { storage_compatibility_mode: 'NONE' } },
-      given: runs('5.0'),
-      files: `${runs('4.1')}#^^^^^^^^^^^^^^^ error[change/release-lowered]: newer\n`,
-    },
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleEdit(
+      '1x1',
+      { 'dc1/db1': {} },
+      {
+        before: { 'dc1/db1': { storage_compatibility_mode: 'NONE' } },
+        given: runs('5.0'),
+        files: `${runs('4.1')}#^^^^^^^^^^^^^^^ error[change/release-lowered]: newer\n`,
+      },
+    ),
+  alsoBad: () => [
     exampleEdit(
       '1x1',
       {},
       { given: runs('5.0'), files: `${runs('4.1')}#^^^^^^^^^^^^^^^ warning[change/release-lowered]: 4.1 read\n` },
     ),
   ],
-  good: exampleEdit('1x1', {}, { given: runs('4.1'), files: runs('5.0') }),
+  good: () => exampleEdit('1x1', {}, { given: runs('4.1'), files: runs('5.0') }),
   *check(change) {
     for (const { before, after, isLowered, nodes, at } of releaseChanges(change)) {
       if (!isLowered) continue

@@ -22,14 +22,15 @@ export default rule({
     'Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: exampleEdit(
-    '1x3',
-    {},
-    {
-      files: `${flag}=10.20.1.19\n#${'^'.repeat(37)} 💡 error[change/replace-flag-left]: db3\n`,
-    },
-  ),
-  good: exampleEdit('1x3', {}, { files: `${flag}_first_boot=10.20.1.19\n` }),
+  bad: () =>
+    exampleEdit(
+      '1x3',
+      {},
+      {
+        files: `${flag}=10.20.1.19\n#${'^'.repeat(37)} 💡 error[change/replace-flag-left]: db3\n`,
+      },
+    ),
+  good: () => exampleEdit('1x3', {}, { files: `${flag}_first_boot=10.20.1.19\n` }),
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       const found = before === after ? undefined : jvmFacts(after).properties.get(property)

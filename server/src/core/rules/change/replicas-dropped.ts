@@ -22,8 +22,8 @@ export default rule({
   remedy:
     'Lower it only where the fewer copies are enough, then run `nodetool cleanup` for the keyspace on each node of the datacenter.',
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
-  bad: `#- cluster: 1x5\n${schema(5)}#- edit\n${schema(3)}${mark} 💡 info[change/replicas-dropped]: cleanup\n`,
-  good: `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
+  bad: () => `#- cluster: 1x5\n${schema(5)}#- edit\n${schema(3)}${mark} 💡 info[change/replicas-dropped]: cleanup\n`,
+  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
   *check({ keyspaces }) {
     for (const pair of keyspaces.pairs) {
       const lowered = changedFactors(pair)?.filter(({ before, after }) => 0 < after && after < before) ?? []

@@ -31,8 +31,8 @@ export default rule({
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: altering a keyspace (run a full repair after increasing the replication factor)',
   ],
-  bad: `#- cluster: 1x3\n${schema(2)}#- edit\n${schema(3)}${mark} 💡 warning[change/replicas-moved]: 2 → 3\n`,
-  good: `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3).replace("'dc1': 3", "'dc1': '3'")}`,
+  bad: () => `#- cluster: 1x3\n${schema(2)}#- edit\n${schema(3)}${mark} 💡 warning[change/replicas-moved]: 2 → 3\n`,
+  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3).replace("'dc1': 3", "'dc1': '3'")}`,
   *check(change) {
     for (const pair of change.keyspaces.pairs) {
       const message = messageOf(pair, change)

@@ -34,8 +34,8 @@ export default rule({
     { rule: 'wireguard/peer-without-prefix', sharing: 'peer' },
     { rule: 'reach/missing-path', sharing: 'node' },
   ],
-  bad: `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(3, mark)}`,
-  good: `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(2)}`,
+  bad: () => `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(3, mark)}`,
+  good: () => `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(2)}`,
   *check(change) {
     for (const pair of changedEnds(change))
       for (const { text, at, from, to } of movedPrefixes(pair)) {

@@ -29,18 +29,19 @@ export default rule({
     'Measured: restarts of nodes with data, 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   yieldsTo: [{ rule: 'seeds/islands', sharing: 'cluster' }],
-  bad: exampleEdit(
-    '1x3',
-    list('"10.20.1.13"\n#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: one after another'),
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleEdit(
+      '1x3',
+      list('"10.20.1.13"\n#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: one after another'),
+    ),
+  alsoBad: () => [
     exampleEdit('1x1', {
       'dc1/db1': {
         seeds: '"10.20.1.77"\n#              ^^^^^^^^^^^^ 💡 error[change/seeds-replaced]: refuses to start',
       },
     }),
   ],
-  good: exampleEdit('1x3', list('"10.20.1.13,10.20.1.11"')),
+  good: () => exampleEdit('1x3', list('"10.20.1.13,10.20.1.11"')),
   *check(change) {
     const context = contextOf(change)
     for (const pair of change.nodes) {

@@ -21,8 +21,8 @@ export default rule({
     'Stop all nodes for it, or move to a new datacenter. From 4.0 on the seed lists need the port, too: `address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   yieldsTo: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
-  bad: exampleEdit('1x2', port('7100\n#             ^^^^ warning[change/storage-port-moved]: 7000')),
-  good: exampleEdit('1x2', port('7000')),
+  bad: () => exampleEdit('1x2', port('7100\n#             ^^^^ warning[change/storage-port-moved]: 7000')),
+  good: () => exampleEdit('1x2', port('7000')),
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

@@ -32,8 +32,8 @@ export default rule({
     { rule: 'consistency/*', sharing: 'keyspace', ifAtLeast: 'warning' },
     { rule: 'change/datacenter-dropped', sharing: 'keyspace' },
   ],
-  bad: `#- cluster: 1x3\n${quiet}${schema(3)}#- edit\n${schema(2)}${mark}`,
-  good: `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
+  bad: () => `#- cluster: 1x3\n${quiet}${schema(3)}#- edit\n${schema(2)}${mark}`,
+  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
   *check(change) {
     const lost = resilienceChanges(change).filter(({ before, after }) => survivesOne(before) && !survivesOne(after))
     for (const { before, after: keyspace } of change.keyspaces.pairs) {

@@ -26,8 +26,8 @@ export default rule({
   remedy: 'Open the new port in the firewall, then apply the files on the moved host first.',
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
   yieldsTo: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
-  bad: `${exampleMesh(2, {}, true)}#- edit\n${moved('\n#            ^^^^^ info[change/tunnel-moved]: 51821')}`,
-  good: `${exampleMesh(2, {}, true)}#- edit\n`,
+  bad: () => `${exampleMesh(2, {}, true)}#- edit\n${moved('\n#            ^^^^^ info[change/tunnel-moved]: 51821')}`,
+  good: () => `${exampleMesh(2, {}, true)}#- edit\n`,
   *check(change) {
     for (const { before, after } of changedEnds(change)) {
       const port = after.file.interface.listenPort

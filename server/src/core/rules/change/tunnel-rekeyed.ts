@@ -25,8 +25,8 @@ export default rule({
     'Apply the files everywhere within the hint window, at a time when the loss of that host is survived. Without a gap: a second interface with the new key, then the routes move there.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
   yieldsTo: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
-  bad: `${exampleMesh(2, {}, true)}#- edit\n${rekeyed(mark)}`,
-  good: `${exampleMesh(2, {}, true)}#- edit\n`,
+  bad: () => `${exampleMesh(2, {}, true)}#- edit\n${rekeyed(mark)}`,
+  good: () => `${exampleMesh(2, {}, true)}#- edit\n`,
   *check(change) {
     for (const { before, after } of changedEnds(change)) {
       if (!before.publicKey || !after.publicKey || before.publicKey === after.publicKey) continue

@@ -21,13 +21,14 @@ export default rule({
   remedy: 'Raise the limit, or run fewer compactors.',
   sources: ['cassandra.yaml: compaction_throughput', 'Cassandra: CompactionManager'],
   yieldsTo: [unlessOutOfRange],
-  bad: exampleCluster('1x1', {
-    'dc1/db1': {
-      concurrent_compactors: '16\n#                      ^^ info[compaction/throttle-per-compactor]: 2 MiB',
-      compaction_throughput: '32MiB/s',
-    },
-  }),
-  good: exampleCluster('1x1', { 'dc1/db1': { concurrent_compactors: '4', compaction_throughput: '64MiB/s' } }),
+  bad: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        concurrent_compactors: '16\n#                      ^^ info[compaction/throttle-per-compactor]: 2 MiB',
+        compaction_throughput: '32MiB/s',
+      },
+    }),
+  good: () => exampleCluster('1x1', { 'dc1/db1': { concurrent_compactors: '4', compaction_throughput: '64MiB/s' } }),
   *check(node) {
     const compactors = numberSetting(node, 'concurrent_compactors')
     const limit = numberSetting(node, 'compaction_throughput')

@@ -26,10 +26,11 @@ export default rule({
   why: 'A datacenter for analytics or search is kept apart so that long scans do not slow the operational one. Levels that count its copies send requests there again: they wait for its busiest hour.',
   remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the operational datacenter.',
   sources: ['Apache Cassandra documentation: Dynamo, multiple datacenters', 'Cassandra: ConsistencyLevel'],
-  bad: schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
+  bad: () =>
+    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ 💡 warning[consistency/analytics-in-the-path]: dc2
 `),
-  good: schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

@@ -42,15 +42,16 @@ export default rule({
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'replication/factor-exceeds-nodes', sharing: ['keyspace', 'datacenter'], upTo: 'info' },
   ],
-  bad: schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc2] }
+  bad: () =>
+    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc2] }
 #                           ^^^^^^^^^^^^ error[consistency/level-never-met]: dc2
 `),
-  alsoBad: [
+  alsoBad: () => [
     schema(
       '  - { keyspace: shop, clients: [dc2] }\n#               ^^^^ info[consistency/level-never-met]: LOCAL_QUORUM is assumed\n',
     ),
   ],
-  good: schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

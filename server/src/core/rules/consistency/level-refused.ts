@@ -38,10 +38,11 @@ export default rule({
     'Cassandra: ConsistencyLevel.validateForRead, validateForWrite',
     'Cassandra: Guardrails.readConsistencyLevels, writeConsistencyLevels',
   ],
-  bad: schema(`  - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
+  bad: () =>
+    schema(`  - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^ error[consistency/level-refused]: reads
 `),
-  good: schema('  - { keyspace: shop, read: LOCAL_ONE, write: ANY, clients: [dc1] }\n'),
+  good: () => schema('  - { keyspace: shop, read: LOCAL_ONE, write: ANY, clients: [dc1] }\n'),
   *check(keyspace) {
     const { cluster } = keyspace
     if (!cluster) return

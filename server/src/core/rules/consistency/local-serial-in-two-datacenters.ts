@@ -25,10 +25,11 @@ export default rule({
   why: 'LOCAL_SERIAL lets the copies of one datacenter decide who wins. Two datacenters that decide about the same row do not see each other: both conditional updates can be told that they won, and the later timestamp stays.',
   remedy: 'Use SERIAL, or make conditional updates of a keyspace in one datacenter only.',
   sources: ['Cassandra: Paxos, electorate of LOCAL_SERIAL'],
-  bad: schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }
+  bad: () =>
+    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }
 #                                                                      ^^^^^^^^^^^^ warning[consistency/local-serial-in-two-datacenters]: dc1 and dc2
 `),
-  alsoBad: [
+  alsoBad: () => [
     `#- cluster: 3x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3, 'dc3': 3};
@@ -40,9 +41,10 @@ workloads:
     clients: [dc1, dc2]
 `,
   ],
-  good: schema(
-    '  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1], failover: [dc2] }\n',
-  ),
+  good: () =>
+    schema(
+      '  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1], failover: [dc2] }\n',
+    ),
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

@@ -28,10 +28,11 @@ export default rule({
   why: 'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the copies of every datacenter. A request may then wait for a round trip over the WAN, and it depends on the link between the datacenters.',
   remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL unless the other datacenter must take part.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
-  bad: schema(`  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
+  bad: () =>
+    schema(`  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ 💡 info[consistency/non-local-level]: 80 ms
 `),
-  good: schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

@@ -29,15 +29,16 @@ export default rule({
   remedy:
     'Read and write at LOCAL_QUORUM within one datacenter; across datacenters write at EACH_QUORUM, or read and write at QUORUM.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Quorum arithmetic: R + W > N'],
-  bad: schema(`  - { keyspace: shop, read: ONE, write: ONE, strong: true, clients: [dc1] }
+  bad: () =>
+    schema(`  - { keyspace: shop, read: ONE, write: ONE, strong: true, clients: [dc1] }
 #                           ^^^ error[consistency/read-may-miss-write]: 1 + 1
 `),
-  alsoBad: [
+  alsoBad: () => [
     schema(
       '  - { keyspace: shop, read: ONE, write: ONE, clients: [dc1] }\n#                           ^^^ info[consistency/read-may-miss-write]: 1 + 1\n',
     ),
   ],
-  good: schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1] }\n'),
+  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1] }\n'),
   *check(keyspace) {
     const replication = placedReplication(keyspace)
     if (!keyspace.cluster || !replication) return

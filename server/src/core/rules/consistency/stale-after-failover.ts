@@ -24,10 +24,12 @@ export default rule({
   remedy:
     'Plan for it: move back only after hints are delivered, or after a repair when the outage was longer than the hint window. Data that must not be missed needs EACH_QUORUM writes, which stop when a datacenter does.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
-  bad: schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
+  bad: () =>
+    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
 #                                                ^^^^^^^^^^^^ info[consistency/stale-after-failover]: dc2
 `),
-  good: schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1], failover: [dc2] }\n'),
+  good: () =>
+    schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1], failover: [dc2] }\n'),
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

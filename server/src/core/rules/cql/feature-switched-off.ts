@@ -41,10 +41,11 @@ export default rule({
     'Cassandra: CreateViewStatement.apply, UDFunction.assertUdfsEnabled, CreateIndexStatement.apply, AlterTableStatement',
     "Cassandra: SchemaKeyspace (Only add CDC-enabled flag to schema if it's enabled on the node)",
   ],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    `#- cassandra: 4.1
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      `#- cassandra: 4.1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid)
@@ -54,15 +55,16 @@ CREATE MATERIALIZED VIEW shop.by_customer AS SELECT * FROM shop.orders
 --                            ^^^^^^^^^^^ error[cql/feature-switched-off]: materialized_views_enabled
   WHERE customer IS NOT NULL AND id IS NOT NULL PRIMARY KEY (customer, id);
 `,
-  ),
-  good: exampleCluster(
-    '1x3',
-    {},
-    `#- schema.cql
+    ),
+  good: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      `#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid);
 `,
-  ),
+    ),
   *check(keyspace) {
     const nodes = keyspace.cluster?.nodes ?? []
     const byFeature = new Map<SwitchedFeature, FeatureUse[]>()

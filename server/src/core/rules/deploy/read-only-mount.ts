@@ -34,7 +34,7 @@ export default rule({
     'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml ends with status 1',
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
-  bad: `
+  bad: () => `
 #- compose.yaml
 services:
   db1:
@@ -44,7 +44,7 @@ services:
       # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[deploy/read-only-mount]: stops
 #- cassandra.yaml
 ${yaml}`,
-  good: `
+  good: () => `
 #- compose.yaml
 services:
   db1:

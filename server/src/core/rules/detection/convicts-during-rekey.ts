@@ -37,18 +37,19 @@ export default rule({
   remedy: 'Set PersistentKeepalive = 25 on the peers, or phi_convict_threshold to 10 or more.',
   sources: ['Cassandra: FailureDetector', 'WireGuard protocol: REKEY_TIMEOUT and keepalive (measured)'],
   yieldsTo: [unlessOutOfRange],
-  bad: exampleCluster(
-    '2x1',
-    {
-      'dc1/db1': {
-        phi_convict_threshold: '6\n#                      ^ warning[detection/convicts-during-rekey]: 13.8 s',
+  bad: () =>
+    exampleCluster(
+      '2x1',
+      {
+        'dc1/db1': {
+          phi_convict_threshold: '6\n#                      ^ warning[detection/convicts-during-rekey]: 13.8 s',
+        },
+        'dc2/db2': { phi_convict_threshold: '6' },
       },
-      'dc2/db2': { phi_convict_threshold: '6' },
-    },
-    `#- dc1/db1/wg0.conf\n${end('10.20.1.11', '2', 'Yf3bMxSDTTcqEUaMSPZHUUVkTnMGOOqzI0HQhtNCRG8=', '')}` +
-      `#- dc2/db2/wg0.conf\n${end('10.20.2.11', '1', 'hTUMUAP8OgJTkTcsTDoQ8Ce1xu3pVbLBTAlxRe3PTlQ=', '')}`,
-  ),
-  good: '#- cluster: 2x1',
+      `#- dc1/db1/wg0.conf\n${end('10.20.1.11', '2', 'Yf3bMxSDTTcqEUaMSPZHUUVkTnMGOOqzI0HQhtNCRG8=', '')}` +
+        `#- dc2/db2/wg0.conf\n${end('10.20.2.11', '1', 'hTUMUAP8OgJTkTcsTDoQ8Ce1xu3pVbLBTAlxRe3PTlQ=', '')}`,
+    ),
+  good: () => '#- cluster: 2x1',
   *check(cluster) {
     const hasty = cluster.nodes.filter(isHasty)
     const first = hasty[0]

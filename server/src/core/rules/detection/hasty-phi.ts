@@ -31,20 +31,22 @@ export default rule({
     'DataStax documentation: phi_convict_threshold (12 in unreliable networks)',
   ],
   yieldsTo: [unlessOutOfRange, unlessMisspelt, { rule: 'detection/convicts-during-rekey', sharing: 'cluster' }],
-  bad: exampleCluster('2x1', {
-    'dc1/db1': { phi_convict_threshold: '6\n#                      ^ 💡 warning[detection/hasty-phi]: 13.8 s' },
-    'dc2/db2': { phi_convict_threshold: '6' },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': { phi_convict_threshold: '6\n#                      ^ 💡 warning[detection/hasty-phi]: 13.8 s' },
+      'dc2/db2': { phi_convict_threshold: '6' },
+    }),
+  alsoBad: () => [
     exampleCluster('2x1', {
       'dc1/db1': { phi_convict_threshold: '8\n#                      ^ 💡 info[detection/hasty-phi]: 18.4 s' },
       'dc2/db2': { phi_convict_threshold: '8' },
     }),
   ],
-  good: exampleCluster('2x1', {
-    'dc1/db1': { phi_convict_threshold: '12' },
-    'dc2/db2': { phi_convict_threshold: '12' },
-  }),
+  good: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': { phi_convict_threshold: '12' },
+      'dc2/db2': { phi_convict_threshold: '12' },
+    }),
   *check(cluster) {
     if (cluster.datacenters.length < 2 || areOnOneMachine(cluster.nodes)) return
     const below = (from: number, to: number) =>

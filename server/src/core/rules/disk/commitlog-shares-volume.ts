@@ -24,18 +24,19 @@ export default rule({
     'cassandra.yaml: commitlog_directory (when running on magnetic HDD, this should be a separate spindle)',
     'Apache Cassandra documentation: Hardware choices',
   ],
-  bad: exampleCluster(
-    '1x1',
-    {
-      'dc1/db1': {
-        data_file_directories: '[/data/cassandra]',
-        commitlog_directory:
-          '/data/commitlog\n#                    ^^^^^^^^^^^^^^^ info[disk/commitlog-shares-volume]: sdb',
+  bad: () =>
+    exampleCluster(
+      '1x1',
+      {
+        'dc1/db1': {
+          data_file_directories: '[/data/cassandra]',
+          commitlog_directory:
+            '/data/commitlog\n#                    ^^^^^^^^^^^^^^^ info[disk/commitlog-shares-volume]: sdb',
+        },
       },
-    },
-    '#- foretell.yaml\nnodes:\n  db1: { volumes: { /data: sdb } }\n',
-  ),
-  good: '#- cluster: 1x1',
+      '#- foretell.yaml\nnodes:\n  db1: { volumes: { /data: sdb } }\n',
+    ),
+  good: () => '#- cluster: 1x1',
   *check(node) {
     const { volumes } = node.declared
     const log = writtenSetting(node, 'commitlog_directory')

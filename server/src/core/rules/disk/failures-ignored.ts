@@ -20,15 +20,16 @@ export default rule({
   remedy: 'Write stop, as the shipped file does: the node leaves the cluster and stays for inspection.',
   sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy'],
   yieldsTo: [unlessMisspelt],
-  bad: exampleCluster('1x1', {
-    'dc1/db1': { disk_failure_policy: 'ignore\n#                    ^^^^^^ 💡 warning[disk/failures-ignored]: stop' },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': { disk_failure_policy: 'ignore\n#                    ^^^^^^ 💡 warning[disk/failures-ignored]: stop' },
+    }),
+  alsoBad: () => [
     exampleCluster('1x1', {
       'dc1/db1': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ 💡 info[disk/failures-ignored]: not set' },
     }),
   ],
-  good: exampleCluster('1x1', { 'dc1/db1': { disk_failure_policy: 'stop' } }),
+  good: () => exampleCluster('1x1', { 'dc1/db1': { disk_failure_policy: 'stop' } }),
   *check(node) {
     const policy = textSetting(node, 'disk_failure_policy')
     if (policy.kind === 'known' && policy.value.toLowerCase() === 'ignore' && policy.span) {

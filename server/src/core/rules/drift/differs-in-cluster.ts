@@ -44,19 +44,21 @@ export default rule({
     'Montecristo (Apache Cassandra health checks): configuration drift',
   ],
   yieldsTo: unlessWrongThere,
-  bad: exampleCluster('1x3', {
-    'dc1/db1': { authenticator: 'PasswordAuthenticator' },
-    'dc1/db2': { authenticator: 'PasswordAuthenticator' },
-    'dc1/db3': {
-      authenticator:
-        'AllowAllAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2',
-    },
-  }),
-  good: exampleCluster('1x3', {
-    'dc1/db1': { authenticator: 'PasswordAuthenticator' },
-    'dc1/db2': { authenticator: 'org.apache.cassandra.auth.PasswordAuthenticator' },
-    'dc1/db3': { authenticator: 'PasswordAuthenticator' },
-  }),
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { authenticator: 'PasswordAuthenticator' },
+      'dc1/db2': { authenticator: 'PasswordAuthenticator' },
+      'dc1/db3': {
+        authenticator:
+          'AllowAllAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2',
+      },
+    }),
+  good: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { authenticator: 'PasswordAuthenticator' },
+      'dc1/db2': { authenticator: 'org.apache.cassandra.auth.PasswordAuthenticator' },
+      'dc1/db3': { authenticator: 'PasswordAuthenticator' },
+    }),
   *check(cluster) {
     for (const { name, groups } of disagreements(cluster.nodes, compared)) {
       const [most, ...others] = groups

@@ -56,14 +56,16 @@ export default rule({
     'cassandra-analyzer: configuration comparison',
   ],
   yieldsTo: unlessWrongThere,
-  bad: exampleCluster('1x3', {
-    'dc1/db1': { phi_convict_threshold: '12' },
-    'dc1/db2': { phi_convict_threshold: '12' },
-    'dc1/db3': { phi_convict_threshold: '8\n#                      ^ 💡 info[drift/differs-in-datacenter]: 12' },
-  }),
-  good: exampleCluster('1x3', {
-    'dc1/db1': { phi_convict_threshold: '8' },
-  }),
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { phi_convict_threshold: '12' },
+      'dc1/db2': { phi_convict_threshold: '12' },
+      'dc1/db3': { phi_convict_threshold: '8\n#                      ^ 💡 info[drift/differs-in-datacenter]: 12' },
+    }),
+  good: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { phi_convict_threshold: '8' },
+    }),
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 3) return

@@ -55,8 +55,9 @@ export default rule({
     'Cassandra: GossipingPropertyFileSnitch',
   ],
   yieldsTo: unlessWrongThere,
-  bad: yaml(1) + rackdc(1) + yaml(2) + rackdc(2) + yaml(3, '\n#^^^^^^^^^^^^^^^^^ warning[drift/file-missing]: db3'),
-  good: exampleCluster('1x3', {}),
+  bad: () =>
+    yaml(1) + rackdc(1) + yaml(2) + rackdc(2) + yaml(3, '\n#^^^^^^^^^^^^^^^^^ warning[drift/file-missing]: db3'),
+  good: () => exampleCluster('1x3', {}),
   *check(cluster) {
     const { nodes } = cluster
     if (nodes.length < 3 || cluster.templates.length > 0) return

@@ -31,15 +31,16 @@ export default rule({
     { rule: 'replication/single-copy', sharing: 'keyspace' },
     unlessPromised,
   ],
-  bad: exampleCluster(
-    '1x4',
-    {
-      'dc1/db1': { num_tokens: '2', initial_token: tokens(0) },
-      'dc1/db2': { num_tokens: '2', initial_token: tokens(100) },
-      'dc1/db3': { num_tokens: '2', initial_token: tokens(200) },
-      'dc1/db4': { num_tokens: '2', initial_token: tokens(300) },
-    },
-    `#- dc1/db1/cassandra-rackdc.properties
+  bad: () =>
+    exampleCluster(
+      '1x4',
+      {
+        'dc1/db1': { num_tokens: '2', initial_token: tokens(0) },
+        'dc1/db2': { num_tokens: '2', initial_token: tokens(100) },
+        'dc1/db3': { num_tokens: '2', initial_token: tokens(200) },
+        'dc1/db4': { num_tokens: '2', initial_token: tokens(300) },
+      },
+      `#- dc1/db1/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc1/db2/cassandra-rackdc.properties
@@ -55,8 +56,8 @@ rack=r2
 CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};
 --                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: r1
 `,
-  ),
-  alsoBad: [
+    ),
+  alsoBad: () => [
     `#- cluster: 1x3
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc1
@@ -67,7 +68,8 @@ CREATE KEYSPACE shop WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[failure/data-in-one-rack]: may be in one rack
 `,
   ],
-  good: "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  good: () =>
+    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

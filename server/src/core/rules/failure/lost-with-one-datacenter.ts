@@ -32,18 +32,18 @@ export default rule({
   remedy: 'Use LOCAL_QUORUM; or, where a majority over datacenters is wanted, three datacenters with copies.',
   sources: ['Cassandra: ConsistencyLevel.blockFor'],
   yieldsTo: [...untilNamesAreRight, { rule: 'replication/unknown-datacenter', sharing: 'datacenter' }, unlessPromised],
-  bad: `#- cluster: 2x3
+  bad: () => `#- cluster: 2x3
 ${schema}  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ 💡 warning[failure/lost-with-one-datacenter]: dc2
 `,
-  alsoBad: [
+  alsoBad: () => [
     `#- cluster: 2x3
 ${schema}  - { keyspace: shop, clients: [dc1], failover: [dc2] }
 #               ^^^^ info[failure/lost-with-one-datacenter]: LOCAL_QUORUM is assumed
 datacenters: { dc2: { state: joining } }
 `,
   ],
-  good: `#- cluster: 2x3
+  good: () => `#- cluster: 2x3
 ${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(keyspace) {

@@ -37,15 +37,15 @@ export default rule({
     { rule: 'failure/lost-with-one-tunnel', sharing: 'use' },
     unlessPromised,
   ],
-  bad: `#- cluster: 1x3\n${spoke(1)}${spoke(2)}${spoke(3)}${hub}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  bad: () => `#- cluster: 1x3\n${spoke(1)}${spoke(2)}${spoke(3)}${hub}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^^^^^^^^^^ warning[failure/lost-with-one-gateway]: hub
 `,
-  alsoBad: [
+  alsoBad: () => [
     `#- cluster: 1x3\n${spoke(1)}${spoke(2)}${spoke(3)}${hub}${schema}  - { keyspace: shop, clients: [dc1] }
 #               ^^^^ info[failure/lost-with-one-gateway]: LOCAL_QUORUM is assumed
 `,
   ],
-  good: `#- cluster: 1x3\n${[1, 2, 3].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 3)}`).join('')}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  good: () => `#- cluster: 1x3\n${[1, 2, 3].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 3)}`).join('')}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return

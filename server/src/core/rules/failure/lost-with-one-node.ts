@@ -28,12 +28,13 @@ export default rule({
     { rule: 'replication/factor-exceeds-nodes', sharing: ['keyspace', 'datacenter'] },
     unlessPromised,
   ],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    `${schema}#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: ONE, clients: [dc1] }\n#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: any one node of dc1\n`,
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      `${schema}#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: ONE, clients: [dc1] }\n#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: any one node of dc1\n`,
+    ),
+  alsoBad: () => [
     `#- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop
@@ -41,7 +42,7 @@ CREATE KEYSPACE shop
 WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
 `,
   ],
-  good: exampleCluster('1x3', {}, schema.replace('2}', '3}')),
+  good: () => exampleCluster('1x3', {}, schema.replace('2}', '3}')),
   *check(keyspace) {
     for (const uses of bySmallest(usesOf(keyspace), 'node')) {
       const { workload, use } = uses[0]!

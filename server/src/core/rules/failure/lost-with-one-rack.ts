@@ -38,16 +38,17 @@ export default rule({
     { rule: 'topology/racks-fewer-than-factor', sharing: ['keyspace', 'datacenter'], upTo: 'info' },
     unlessPromised,
   ],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    `${twoRacks}#- foretell.yaml
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      `${twoRacks}#- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^^^^^^^^^^ warning[failure/lost-with-one-rack]: 2 of 3 copies
 `,
-  ),
-  alsoBad: [
+    ),
+  alsoBad: () => [
     exampleCluster(
       '1x3',
       {
@@ -65,7 +66,7 @@ WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
 `,
     ),
   ],
-  good: `#- cluster: 1x3
+  good: () => `#- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 #- foretell.yaml

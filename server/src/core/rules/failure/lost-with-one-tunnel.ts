@@ -33,10 +33,11 @@ export default rule({
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
     unlessPromised,
   ],
-  bad: files(`  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
+  bad: () =>
+    files(`  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: gw1/gw2
 `),
-  alsoBad: [
+  alsoBad: () => [
     // One datacenter on both sides of the tunnel.
     `${files(`  - { keyspace: shop, clients: [dc1] }
 #               ^^^^ info[failure/lost-with-one-tunnel]: LOCAL_QUORUM is assumed
@@ -51,7 +52,7 @@ dc=dc1
 rack=r3
 `,
   ],
-  good: files('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+  good: () => files('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
     for (const uses of bySmallest(usesOf(keyspace), 'tunnel')) {

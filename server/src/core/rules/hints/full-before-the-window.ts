@@ -28,17 +28,18 @@ export default rule({
   remedy:
     'Raise max_hints_size_per_host to what is written in max_hint_window, or repair after shorter outages already.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
-  bad: exampleCluster(
-    '2x3',
-    {
-      'dc1/db1': {
-        max_hints_size_per_host:
-          '512MiB\n#                        ^^^^^^ warning[hints/full-before-the-window]: about 63 min',
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {
+        'dc1/db1': {
+          max_hints_size_per_host:
+            '512MiB\n#                        ^^^^^^ warning[hints/full-before-the-window]: about 63 min',
+        },
       },
-    },
-    files,
-  ),
-  good: exampleCluster('2x3', { 'dc1/db1': { max_hints_size_per_host: '8GiB' } }, files),
+      files,
+    ),
+  good: () => exampleCluster('2x3', { 'dc1/db1': { max_hints_size_per_host: '8GiB' } }, files),
   *check(cluster) {
     const windows = cluster.nodes.flatMap(node => {
       const value = numberSetting(node, 'max_hint_window')

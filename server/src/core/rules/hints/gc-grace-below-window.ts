@@ -25,8 +25,10 @@ export default rule({
     'Set gc_grace_seconds to at least max_hint_window, better to more than the interval of repairs; or repair after every outage.',
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],
   yieldsTo: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
-  bad: "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;\n--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h\n",
-  good: "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;\n",
+  bad: () =>
+    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;\n--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h\n",
+  good: () =>
+    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;\n",
   *check(keyspace) {
     const { cluster, tables, name } = keyspace
     if (cluster && cluster.nodes.length < 2 && !cluster.mayHaveNodesElsewhere && cluster.templates.length === 0) return

@@ -25,12 +25,13 @@ export default rule({
     'Apache Cassandra documentation: Hints',
     'cassandra.yaml: max_hint_window',
   ],
-  bad: exampleCluster(
-    '2x3',
-    {},
-    '#- foretell.yaml\nlongestOutage: 6h\n#              ^^ warning[hints/outlived-by-outage]: 3 h\n',
-  ),
-  good: exampleCluster('2x3', {}, '#- foretell.yaml\nlongestOutage: 2h\n'),
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {},
+      '#- foretell.yaml\nlongestOutage: 6h\n#              ^^ warning[hints/outlived-by-outage]: 3 h\n',
+    ),
+  good: () => exampleCluster('2x3', {}, '#- foretell.yaml\nlongestOutage: 2h\n'),
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return

@@ -30,12 +30,13 @@ export default rule({
     'cassandra.yaml: hint_window_persistent_enabled, max_hint_window',
   ],
   yieldsTo: [{ rule: 'hints/slower-than-the-outage', sharing: 'cluster' }],
-  bad: exampleCluster(
-    '2x3',
-    {},
-    `${files(400)}longestOutage: 150m\n#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h\n`,
-  ),
-  good: exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {},
+      `${files(400)}longestOutage: 150m\n#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h\n`,
+    ),
+  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return

@@ -30,12 +30,13 @@ export default rule({
     'Cassandra: HintsDispatchExecutor.DispatchHintsTask',
     'cassandra.yaml: hinted_handoff_throttle, max_hints_delivery_threads',
   ],
-  bad: exampleCluster(
-    '2x3',
-    {},
-    `${files(5000)}longestOutage: 2h\n#              ^^ warning[hints/slower-than-the-outage]: at least 13 h\n`,
-  ),
-  good: exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {},
+      `${files(5000)}longestOutage: 2h\n#              ^^ warning[hints/slower-than-the-outage]: at least 13 h\n`,
+    ),
+  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return

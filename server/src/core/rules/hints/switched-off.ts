@@ -22,10 +22,11 @@ export default rule({
   remedy: 'Leave hinted_handoff_enabled at true; where hints are off on purpose, repair after every outage.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
   yieldsTo: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
-  bad: exampleCluster('1x3', {
-    'dc1/db1': { hinted_handoff_enabled: 'false\n#                       ^^^^^ 💡 warning[hints/switched-off]: db1' },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { hinted_handoff_enabled: 'false\n#                       ^^^^^ 💡 warning[hints/switched-off]: db1' },
+    }),
+  alsoBad: () => [
     exampleCluster('1x3', {
       'dc1/db1': {
         hinted_handoff_disabled_datacenters:
@@ -33,7 +34,7 @@ export default rule({
       },
     }),
   ],
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const off = cluster.nodes.filter(keepsNoHints)
     const places = placesOf(off, node => placeOf(booleanSetting(node, 'hinted_handoff_enabled')))

@@ -21,10 +21,13 @@ export default rule({
   remedy: 'Write the name as the nodes have it, letter by letter.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Cassandra: DatabaseDescriptor.hintedHandoffDisabledDCs'],
   yieldsTo: untilNamesAreRight,
-  bad: exampleCluster('2x1', {
-    'dc1/db1': { hinted_handoff_disabled_datacenters: '\n  - DC2\n#   ^^^ 💡 warning[hints/unknown-datacenter]: dc2' },
-  }),
-  good: '#- cluster: 2x2',
+  bad: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': {
+        hinted_handoff_disabled_datacenters: '\n  - DC2\n#   ^^^ 💡 warning[hints/unknown-datacenter]: dc2',
+      },
+    }),
+  good: () => '#- cluster: 2x2',
   *check(cluster) {
     if (!isComplete(cluster)) return
     const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))

@@ -28,10 +28,11 @@ export default rule({
     'Cassandra: SystemKeyspace (Saved cluster name)',
   ],
   yieldsTo: [{ rule: 'deploy/names-collide', sharing: 'node' }, unlessEntryPointBypassed],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': { cluster_name: 'Prod\n#             ^^^^ error[identity/cluster-name-differs]: prod' },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': { cluster_name: 'Prod\n#             ^^^^ error[identity/cluster-name-differs]: prod' },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const [most, ...others] = groupByValue(cluster.nodes, node => node.clusterName)
     if (!most) return

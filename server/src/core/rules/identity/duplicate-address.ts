@@ -22,10 +22,11 @@ export default rule({
     'Usually a file was copied and this line forgotten.',
   ),
   sources: ['Cassandra: StorageService.checkForEndpointCollision (A node with address … already exists)'],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': { listen_address: '10.20.1.12\n#               ^^^^^^^^^^ error[identity/duplicate-address]: db2' },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': { listen_address: '10.20.1.12\n#               ^^^^^^^^^^ error[identity/duplicate-address]: db2' },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     for (const { address, span, node, first } of sharedEndpoints(cluster)) {
       const there = first.addresses.effectiveBroadcast

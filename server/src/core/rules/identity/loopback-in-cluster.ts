@@ -31,17 +31,18 @@ export default rule({
     'Cassandra: DatabaseDescriptor.applyAddressConfig',
     'Apache Cassandra documentation: cassandra.yaml, listen_address and rpc_address',
   ],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': { listen_address: 'localhost\n#               ^^^^^^^^^ warning[identity/loopback-in-cluster]: db3' },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': { listen_address: 'localhost\n#               ^^^^^^^^^ warning[identity/loopback-in-cluster]: db3' },
+    }),
+  alsoBad: () => [
     exampleCluster('1x3', {
       'dc1/db3': {
         rpc_address: 'localhost\n#            ^^^^^^^^^ info[identity/loopback-in-cluster]: clients on the same host',
       },
     }),
   ],
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2 || runsOnOneHost(cluster)) return
     const unreachable = cluster.nodes.filter(node => isLoopback(knownValue(node.addresses.effectiveBroadcast) ?? ''))

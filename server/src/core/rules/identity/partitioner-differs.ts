@@ -20,13 +20,14 @@ export default rule({
   ),
   remedy: 'Give a new node the partitioner of the others. On a node with data it cannot be changed.',
   sources: ['Cassandra: GossipDigestSynVerbHandler (Partitioner mismatch)', 'Cassandra: DatabaseDescriptor'],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': {
-      partitioner:
-        'RandomPartitioner\n#            ^^^^^^^^^^^^^^^^^ error[identity/partitioner-differs]: Murmur3Partitioner',
-    },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': {
+        partitioner:
+          'RandomPartitioner\n#            ^^^^^^^^^^^^^^^^^ error[identity/partitioner-differs]: Murmur3Partitioner',
+      },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const [most, ...others] = groupByValue(cluster.nodes, node => node.partitioner)
     if (!most) return

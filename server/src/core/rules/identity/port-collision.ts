@@ -25,12 +25,13 @@ export default rule({
   ),
   remedy: 'Give each service a port of its own: 7000 between nodes, 9042 for clients, 7199 for JMX are usual.',
   sources: ['bind(2): EADDRINUSE', 'cassandra.yaml: storage_port, native_transport_port'],
-  bad: exampleCluster('1x1', {
-    'dc1/db1': {
-      native_transport_port: '7000\n#                      ^^^^ error[identity/port-collision]: storage_port',
-    },
-  }),
-  good: '#- cluster: 1x1',
+  bad: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        native_transport_port: '7000\n#                      ^^^^ error[identity/port-collision]: storage_port',
+      },
+    }),
+  good: () => '#- cluster: 1x1',
   *check(node) {
     const listeners = listenersOf(node)
     for (let i = 0; i < listeners.length; i++)

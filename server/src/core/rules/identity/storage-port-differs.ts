@@ -26,12 +26,13 @@ export default rule({
   remedy: 'Use one port on all nodes. From 4.0 ports may differ.',
   sources: ['Cassandra: OutboundTcpConnectionPool', 'NEWS 4.0: nodes may use different ports'],
   yieldsTo: [{ rule: 'seeds/port-mismatch', sharing: 'node' }],
-  bad: `#- cassandra: 3.11\n${exampleCluster('1x3', {
-    'dc1/db1': old,
-    'dc1/db2': old,
-    'dc1/db3': { ...old, storage_port: '7010\n#             ^^^^ error[identity/storage-port-differs]: 7000' },
-  })}`,
-  good: '#- cassandra: 3.11\n#- cluster: 1x3',
+  bad: () =>
+    `#- cassandra: 3.11\n${exampleCluster('1x3', {
+      'dc1/db1': old,
+      'dc1/db2': old,
+      'dc1/db3': { ...old, storage_port: '7010\n#             ^^^^ error[identity/storage-port-differs]: 7000' },
+    })}`,
+  good: () => '#- cassandra: 3.11\n#- cluster: 1x3',
   *check(cluster) {
     const encrypted = cluster.nodes.some(node => (knownValue(internodeEncryption(node)) ?? 'none') !== 'none')
     for (const name of ['storage_port', ...(encrypted ? ['ssl_storage_port'] : [])]) {

@@ -21,12 +21,13 @@ export default rule({
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
     'Apache Cassandra documentation: Hardware choices, Memory',
   ],
-  bad: exampleCluster(
-    '1x1',
-    {},
-    '#- dc1/db1/jvm-server.options\n-Xms32G\n-Xmx32G\n#^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB\n-XX:+UseG1GC\n',
-  ),
-  good: exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms31G\n-Xmx31G\n-XX:+UseG1GC\n'),
+  bad: () =>
+    exampleCluster(
+      '1x1',
+      {},
+      '#- dc1/db1/jvm-server.options\n-Xms32G\n-Xmx32G\n#^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB\n-XX:+UseG1GC\n',
+    ),
+  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms31G\n-Xmx31G\n-XX:+UseG1GC\n'),
   *check(node) {
     const { maxHeapBytes, collector, flags } = jvmFacts(node)
     const heap = knownValue(maxHeapBytes)

@@ -18,16 +18,18 @@ export default rule({
   why: 'Beside the heap, Cassandra keeps memtables, bloom filters and buffers off-heap, and reads data through the page cache. Without room for them the node swaps or is killed.',
   remedy: 'Give the heap at most half of the memory; a quarter is usual.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
-  bad: exampleCluster(
-    '1x1',
-    {},
-    '#- dc1/db1/jvm-server.options\n-Xms12G\n-Xmx12G\n#^^^^^^ warning[jvm/heap-beyond-memory]: 16 GiB\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 16GiB }\n',
-  ),
-  good: exampleCluster(
-    '1x1',
-    {},
-    '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 32GiB }\n',
-  ),
+  bad: () =>
+    exampleCluster(
+      '1x1',
+      {},
+      '#- dc1/db1/jvm-server.options\n-Xms12G\n-Xmx12G\n#^^^^^^ warning[jvm/heap-beyond-memory]: 16 GiB\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 16GiB }\n',
+    ),
+  good: () =>
+    exampleCluster(
+      '1x1',
+      {},
+      '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 32GiB }\n',
+    ),
   *check(node) {
     const { maxHeapBytes } = jvmFacts(node)
     const heap = knownValue(maxHeapBytes)

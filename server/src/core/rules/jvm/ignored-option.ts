@@ -21,8 +21,9 @@ export default rule({
   remedy: 'Begin the line with the dash, put it into the file that is read, and keep one value per flag.',
   sources: ['cassandra.in.sh (grep "^-")', 'Cassandra: YamlConfigurationLoader (cassandra.settings.)'],
   yieldsTo: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
-  bad: exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\nXss1m\n#^^^^ 💡 warning[jvm/ignored-option]: dash\n'),
-  good: exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xss1m\n'),
+  bad: () =>
+    exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\nXss1m\n#^^^^ 💡 warning[jvm/ignored-option]: dash\n'),
+  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xss1m\n'),
   *check(node) {
     for (const file of node.jvmOptions) {
       if (file.audience === 'clients') continue

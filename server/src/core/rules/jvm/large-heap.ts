@@ -27,12 +27,13 @@ export default rule({
     { rule: 'jvm/heap-beyond-memory', sharing: 'node' },
     { rule: 'jvm/compressed-oops-lost', sharing: 'node' },
   ],
-  bad: exampleCluster(
-    '1x1',
-    {},
-    '#- dc1/db1/jvm-server.options\n-Xms24G\n-Xmx24G\n#^^^^^^ info[jvm/large-heap]: 24 GiB\n-XX:+UseG1GC\n',
-  ),
-  good: exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms16G\n-Xmx16G\n-XX:+UseG1GC\n'),
+  bad: () =>
+    exampleCluster(
+      '1x1',
+      {},
+      '#- dc1/db1/jvm-server.options\n-Xms24G\n-Xmx24G\n#^^^^^^ info[jvm/large-heap]: 24 GiB\n-XX:+UseG1GC\n',
+    ),
+  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms16G\n-Xmx16G\n-XX:+UseG1GC\n'),
   *check(node) {
     const { maxHeapBytes, collector } = jvmFacts(node)
     const heap = knownValue(maxHeapBytes)

@@ -18,12 +18,14 @@ export default rule({
   remedy: 'Use replace_address_first_boot, which later starts ignore, or remove the line once the node has joined.',
   sources: ['Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)'],
   yieldsTo: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address=10.20.1.19\n#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/replace-address-left]\n',
-  ),
-  good: exampleCluster('1x3', {}, '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address_first_boot=10.20.1.19\n'),
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address=10.20.1.19\n#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/replace-address-left]\n',
+    ),
+  good: () =>
+    exampleCluster('1x3', {}, '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address_first_boot=10.20.1.19\n'),
   *check(node) {
     const flag = jvmFacts(node).properties.get('cassandra.replace_address')
     if (!flag || flag.value === '') return

@@ -33,10 +33,11 @@ export default rule({
     'Cassandra: DatabaseDescriptor.getReplaceAddress, StorageService.prepareForReplacement',
   ],
   yieldsTo: [{ rule: 'migration/version-contradicted', sharing: 'node' }],
-  bad: exampleCluster(
-    '1x1',
-    {},
-    `#- dc1/db1/jvm11-server.options
+  bad: () =>
+    exampleCluster(
+      '1x1',
+      {},
+      `#- dc1/db1/jvm11-server.options
 -Xms8G
 -Xmx8GB
 #^^^^^^ 💡 error[jvm/startup-refused]: k, m or g
@@ -48,8 +49,8 @@ export default rule({
 #                           ^^ error[jvm/startup-refused]: ExitOnOutOfMemoryError
 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED
 `,
-  ),
-  good: exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n'),
+    ),
+  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n'),
   *check(node) {
     const { flags } = jvmFacts(node)
     for (const { at, message, see, fixes } of heapConflicts(node, flags))

@@ -26,8 +26,8 @@ export default rule({
   why: 'Reads of a lost node are answered by the other replicas of its ranges: of three nodes with three copies each one that is left answers half as many again at LOCAL_QUORUM. Nodes that are at their limit before do not bear that, and the outage spreads.',
   remedy: 'Add nodes, or read less: a cluster has to serve its load with one rack lost.',
   sources: ['Cassandra: ReplicaPlans.contactForRead', 'Foretell: a load that is spread evenly over the live replicas'],
-  bad: exampleCluster('1x3', {}, files(8000, '# ^^^ warning[load/survivors-overloaded]: about 9000 reads\n')),
-  good: exampleCluster('1x3', {}, files(10000)),
+  bad: () => exampleCluster('1x3', {}, files(8000, '# ^^^ warning[load/survivors-overloaded]: about 9000 reads\n')),
+  good: () => exampleCluster('1x3', {}, files(10000)),
   *check(cluster) {
     const atRest = readsPerNode(cluster, nothingLost)
     if (!atRest) return

@@ -33,14 +33,15 @@ export default rule({
     { rule: 'mesh/duplicate-address', sharing: 'node' },
     { rule: 'mesh/duplicate-address', sharing: 'tunnel' },
   ],
-  bad: exampleMesh(2, {
-    1: {
-      peers: {
-        2: { AllowedIPs: '10.20.1.22/32\n#            ^^^^^^^^^^^^^ 💡 error[mesh/address-not-allowed]: 10.20.1.12' },
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: {
+          2: { AllowedIPs: '10.20.1.22/32\n#            ^^^^^^^^^^^^^ 💡 error[mesh/address-not-allowed]: 10.20.1.12' },
+        },
       },
-    },
-  }),
-  alsoBad: [
+    }),
+  alsoBad: () => [
     exampleMesh(
       2,
       {
@@ -57,7 +58,7 @@ export default rule({
       true,
     ),
   ],
-  good: exampleMesh(2),
+  good: () => exampleMesh(2),
   *check(mesh) {
     for (const peer of bothWays(mesh)) {
       if (peer.prefixes.length === 0 || peer.prefixes.some(({ lost }) => lost)) continue

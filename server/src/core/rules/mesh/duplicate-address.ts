@@ -26,15 +26,16 @@ export default rule({
   remedy: 'Give every host an address of its own.',
   sources: ['Measured with three nodes: two nodes with one Address, the second one’s packets are dropped'],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(3, {
-    3: {
-      interface: { Address: '10.20.1.12/24\n#         ^^^^^^^^^^^^^ error[mesh/duplicate-address]: db2' },
-      peers: { 2: undefined },
-    },
-    1: { peers: { 3: { AllowedIPs: '10.20.1.13/32' } } },
-    2: { peers: { 3: undefined } },
-  }).replace('AllowedIPs = 10.20.1.13/32', 'AllowedIPs = 10.20.1.0/24'),
-  good: exampleMesh(3),
+  bad: () =>
+    exampleMesh(3, {
+      3: {
+        interface: { Address: '10.20.1.12/24\n#         ^^^^^^^^^^^^^ error[mesh/duplicate-address]: db2' },
+        peers: { 2: undefined },
+      },
+      1: { peers: { 3: { AllowedIPs: '10.20.1.13/32' } } },
+      2: { peers: { 3: undefined } },
+    }).replace('AllowedIPs = 10.20.1.13/32', 'AllowedIPs = 10.20.1.0/24'),
+  good: () => exampleMesh(3),
   *check(mesh) {
     const holders = new Map<string | number, Holder>()
     for (const end of mesh.ends)

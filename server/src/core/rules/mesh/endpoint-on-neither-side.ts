@@ -31,19 +31,20 @@ export default rule({
     'Measured with two nodes: no Endpoint on either side, nothing is ever sent',
   ],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(2, {
-    1: {
-      peers: {
-        2: {
-          Endpoint: undefined,
-          PublicKey:
-            'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\n#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/endpoint-on-neither-side]: db2',
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: {
+          2: {
+            Endpoint: undefined,
+            PublicKey:
+              'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\n#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/endpoint-on-neither-side]: db2',
+          },
         },
       },
-    },
-    2: { peers: { 1: { Endpoint: undefined } } },
-  }),
-  alsoBad: [
+      2: { peers: { 1: { Endpoint: undefined } } },
+    }),
+  alsoBad: () => [
     exampleMesh(
       2,
       {
@@ -61,7 +62,7 @@ export default rule({
       true,
     ),
   ],
-  good: exampleMesh(2, { 1: { peers: { 2: { Endpoint: undefined } } } }),
+  good: () => exampleMesh(2, { 1: { peers: { 2: { Endpoint: undefined } } } }),
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
       if (!hasNoEndpoint(a) || !hasNoEndpoint(b)) continue

@@ -33,8 +33,8 @@ export default rule({
   remedy: 'Write the address at which the other hosts of this datacenter dial the peer.',
   sources: ['RFC 1918, section 3', 'Measured with two nodes: Endpoint on one side only'],
   yieldsTo: untilPeersMeet,
-  bad: mesh('192.168.208.5:51820\n#          ^^^^^^^^^^^^^ 💡 warning[mesh/endpoint-out-of-reach]: 192.0.2.4'),
-  good: mesh('192.0.2.4:51820'),
+  bad: () => mesh('192.168.208.5:51820\n#          ^^^^^^^^^^^^^ 💡 warning[mesh/endpoint-out-of-reach]: 192.0.2.4'),
+  good: () => mesh('192.0.2.4:51820'),
   *check(mesh) {
     for (const end of mesh.ends)
       for (const peer of end.peers) {

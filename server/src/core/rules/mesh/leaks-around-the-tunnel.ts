@@ -27,21 +27,22 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured with wireguard-tools 1.0.20210914: ip route get shows the default gateway',
   ],
-  bad: exampleMesh(
-    2,
-    {
-      1: {
-        interface: {
-          Address: '10.20.9.11/32',
-          PostUp: 'ip addr add 10.20.1.11/32 dev %i',
-          Table: 'off\n#^^^^^^^^^^ 💡 warning[mesh/leaks-around-the-tunnel]: 10.20.1.12',
+  bad: () =>
+    exampleMesh(
+      2,
+      {
+        1: {
+          interface: {
+            Address: '10.20.9.11/32',
+            PostUp: 'ip addr add 10.20.1.11/32 dev %i',
+            Table: 'off\n#^^^^^^^^^^ 💡 warning[mesh/leaks-around-the-tunnel]: 10.20.1.12',
+          },
         },
+        2: { peers: { 1: { AllowedIPs: '10.20.9.11/32, 10.20.1.11/32' } } },
       },
-      2: { peers: { 1: { AllowedIPs: '10.20.9.11/32, 10.20.1.11/32' } } },
-    },
-    true,
-  ),
-  good: exampleMesh(2, { 1: { interface: { Table: 'off' } } }, true),
+      true,
+    ),
+  good: () => exampleMesh(2, { 1: { interface: { Table: 'off' } } }, true),
   *check(mesh) {
     const dialled = mesh.hosts.flatMap(({ node, name }) => {
       const text = node && (knownValue(node.addresses.effectiveBroadcast) ?? knownValue(node.addresses.listen))

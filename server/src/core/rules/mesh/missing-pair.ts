@@ -36,14 +36,15 @@ export default rule({
     'Cassandra: OutboundConnections, one set of connections to every peer',
   ],
   yieldsTo: [...untilPeersMeet, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  bad: aside({
-    1: {
-      peers: { 3: undefined },
-      interface: { Address: '10.99.0.1/24\n#         ^^^^^^^^^^^^ 💡 warning[mesh/missing-pair]: db3' },
-    },
-    3: { peers: { 1: undefined }, interface: { Address: '10.99.0.3/24' } },
-  }),
-  good: aside({}),
+  bad: () =>
+    aside({
+      1: {
+        peers: { 3: undefined },
+        interface: { Address: '10.99.0.1/24\n#         ^^^^^^^^^^^^ 💡 warning[mesh/missing-pair]: db3' },
+      },
+      3: { peers: { 1: undefined }, interface: { Address: '10.99.0.3/24' } },
+    }),
+  good: () => aside({}),
   *check(mesh) {
     const ends = mesh.ends.filter(
       end =>

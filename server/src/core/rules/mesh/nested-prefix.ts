@@ -27,18 +27,19 @@ export default rule({
     'Measured with three nodes: /24 on one peer and /32 on another',
   ],
   yieldsTo: untilPrefixesHaveOnePeer,
-  bad: exampleMesh(3, {
-    1: {
-      peers: {
-        2: { AllowedIPs: '10.20.1.12/32, 10.30.0.0/16' },
-        3: {
-          AllowedIPs:
-            '10.20.1.13/32, 10.30.5.0/24\n#                           ^^^^^^^^^^^^ info[mesh/nested-prefix]: 10.30.0.0/16',
+  bad: () =>
+    exampleMesh(3, {
+      1: {
+        peers: {
+          2: { AllowedIPs: '10.20.1.12/32, 10.30.0.0/16' },
+          3: {
+            AllowedIPs:
+              '10.20.1.13/32, 10.30.5.0/24\n#                           ^^^^^^^^^^^^ info[mesh/nested-prefix]: 10.30.0.0/16',
+          },
         },
       },
-    },
-  }),
-  good: exampleMesh(3),
+    }),
+  good: () => exampleMesh(3),
   *check(mesh) {
     for (const end of mesh.ends) yield* nestedIn(end)
   },

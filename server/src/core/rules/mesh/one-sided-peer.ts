@@ -22,18 +22,19 @@ export default rule({
   remedy: 'Add the missing [Peer] block, or delete the one that stands alone.',
   sources: ['Measured with three nodes: A lists B, B does not list A; no handshake, no message'],
   yieldsTo: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
-  bad: exampleMesh(2, {
-    1: {
-      peers: {
-        2: {
-          PublicKey:
-            'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\n#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/one-sided-peer]: db2 does not list db1',
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: {
+          2: {
+            PublicKey:
+              'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\n#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/one-sided-peer]: db2 does not list db1',
+          },
         },
       },
-    },
-    2: { peers: { 1: undefined } },
-  }),
-  alsoBad: [
+      2: { peers: { 1: undefined } },
+    }),
+  alsoBad: () => [
     exampleMesh(
       3,
       {
@@ -50,7 +51,7 @@ export default rule({
       true,
     ),
   ],
-  good: exampleMesh(2),
+  good: () => exampleMesh(2),
   *check(mesh) {
     const awaited = new Map<MeshEnd, Set<MeshEnd>>()
     for (const { from, meant } of mesh.misdirected)

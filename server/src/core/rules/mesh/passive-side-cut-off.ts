@@ -24,22 +24,23 @@ export default rule({
   remedy: 'Write PersistentKeepalive = 25 on the side that has the Endpoint, or an Endpoint on both.',
   sources: ['Measured with two nodes: Endpoint on one side only, 0 of 3 packets; with keepalive a restart costs 0.0 s'],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(
-    2,
-    {
-      1: {
-        peers: {
-          2: {
-            Endpoint: '192.0.2.2:51820\n#          ^^^^^^^^^^^^^^^ 💡 warning[mesh/passive-side-cut-off]: db2',
-            PersistentKeepalive: undefined,
+  bad: () =>
+    exampleMesh(
+      2,
+      {
+        1: {
+          peers: {
+            2: {
+              Endpoint: '192.0.2.2:51820\n#          ^^^^^^^^^^^^^^^ 💡 warning[mesh/passive-side-cut-off]: db2',
+              PersistentKeepalive: undefined,
+            },
           },
         },
+        2: { peers: { 1: { Endpoint: undefined } } },
       },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    },
-    true,
-  ),
-  alsoBad: [
+      true,
+    ),
+  alsoBad: () => [
     exampleMesh(2, {
       1: {
         peers: {
@@ -52,7 +53,7 @@ export default rule({
       2: { peers: { 1: { Endpoint: undefined } } },
     }),
   ],
-  good: exampleMesh(2, { 2: { peers: { 1: { Endpoint: undefined } } } }),
+  good: () => exampleMesh(2, { 2: { peers: { 1: { Endpoint: undefined } } } }),
   *check(mesh) {
     for (const tunnel of mesh.tunnels) {
       const caller = onlyCaller(tunnel)

@@ -23,21 +23,22 @@ export default rule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'digitalis.io: Meshing with Cassandra, advertise only the Cassandra subnets',
   ],
-  bad: exampleMesh(
-    3,
-    {
-      1: {
-        peers: {
-          2: {
-            AllowedIPs:
-              '10.20.1.12/32, 10.99.0.0/24\n#                           ^^^^^^^^^^^^ info[mesh/prefix-without-node]: 10.99.0.0/24',
+  bad: () =>
+    exampleMesh(
+      3,
+      {
+        1: {
+          peers: {
+            2: {
+              AllowedIPs:
+                '10.20.1.12/32, 10.99.0.0/24\n#                           ^^^^^^^^^^^^ info[mesh/prefix-without-node]: 10.99.0.0/24',
+            },
           },
         },
       },
-    },
-    true,
-  ),
-  good: exampleMesh(3, {}, true),
+      true,
+    ),
+  good: () => exampleMesh(3, {}, true),
   *check(mesh) {
     const nodes = mesh.ends.filter(end => end.node)
     if (

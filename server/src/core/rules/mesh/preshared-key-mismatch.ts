@@ -27,19 +27,20 @@ export default rule({
     'Measured with two nodes: a preshared key on one side, "Received invalid response message" in the debug log alone',
   ],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(2, {
-    1: {
-      peers: {
-        2: {
-          PresharedKey: [
-            exampleKeys[3].private,
-            `#              ${'^'.repeat(44)} error[mesh/preshared-key-mismatch]: db2`,
-          ].join('\n'),
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: {
+          2: {
+            PresharedKey: [
+              exampleKeys[3].private,
+              `#              ${'^'.repeat(44)} error[mesh/preshared-key-mismatch]: db2`,
+            ].join('\n'),
+          },
         },
       },
-    },
-  }),
-  alsoBad: [
+    }),
+  alsoBad: () => [
     exampleMesh(
       2,
       {
@@ -56,7 +57,7 @@ export default rule({
       true,
     ),
   ],
-  good: exampleMesh(2),
+  good: () => exampleMesh(2),
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
       if (mayBeElsewhere(a) || mayBeElsewhere(b) || presharedKeysAgree(a.peer, b.peer) !== false) continue

@@ -25,17 +25,19 @@ export default rule({
   remedy: 'Forward a port of its own to each host, and write it in the Endpoint.',
   sources: ['wireguard-go: device/receive.go (a handshake for another key is dropped)', 'udp(7): bind, EADDRINUSE'],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(3, {
-    1: {
-      peers: {
-        2: { Endpoint: '192.0.2.9:51820' },
-        3: { Endpoint: '192.0.2.9:51820\n#          ^^^^^^^^^^^^^^^ error[mesh/shared-endpoint]: db2' },
+  bad: () =>
+    exampleMesh(3, {
+      1: {
+        peers: {
+          2: { Endpoint: '192.0.2.9:51820' },
+          3: { Endpoint: '192.0.2.9:51820\n#          ^^^^^^^^^^^^^^^ error[mesh/shared-endpoint]: db2' },
+        },
       },
-    },
-  }),
-  good: exampleMesh(3, {
-    1: { peers: { 2: { Endpoint: '192.0.2.9:51820' }, 3: { Endpoint: '192.0.2.9:51821' } } },
-  }),
+    }),
+  good: () =>
+    exampleMesh(3, {
+      1: { peers: { 2: { Endpoint: '192.0.2.9:51820' }, 3: { Endpoint: '192.0.2.9:51821' } } },
+    }),
   *check(mesh) {
     for (const end of mesh.ends) yield* sharedIn(end)
   },

@@ -24,16 +24,17 @@ export default rule({
   remedy: 'Make a new key for one of the two and tell its peers.',
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(2, {
-    2: {
-      interface: {
-        PrivateKey: `${exampleKeys[0].private}\n#            ${'^'.repeat(44)} error[mesh/shared-private-key]: db1`,
+  bad: () =>
+    exampleMesh(2, {
+      2: {
+        interface: {
+          PrivateKey: `${exampleKeys[0].private}\n#            ${'^'.repeat(44)} error[mesh/shared-private-key]: db1`,
+        },
+        peers: { 1: { PublicKey: exampleKeys[2].public } },
       },
-      peers: { 1: { PublicKey: exampleKeys[2].public } },
-    },
-    1: { peers: { 2: { PublicKey: exampleKeys[2].public } } },
-  }),
-  good: exampleMesh(2),
+      1: { peers: { 2: { PublicKey: exampleKeys[2].public } } },
+    }),
+  good: () => exampleMesh(2),
   *check(mesh) {
     for (const ends of mesh.endsByKey.values()) {
       const [first, ...rest] = ends

@@ -30,17 +30,20 @@ export default rule({
     'Measured with two nodes: a restart costs 16.1 s without keepalive, 0.0 s with it',
   ],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(2, {
-    1: { peers: { 2: { PersistentKeepalive: '60\n#                     ^^ 💡 warning[mesh/slow-keepalive]: 30 s' } } },
-    2: { peers: { 1: { Endpoint: undefined } } },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: { 2: { PersistentKeepalive: '60\n#                     ^^ 💡 warning[mesh/slow-keepalive]: 30 s' } },
+      },
+      2: { peers: { 1: { Endpoint: undefined } } },
+    }),
+  alsoBad: () => [
     exampleMesh(2, { 1: { peers: { 2: { PersistentKeepalive: undefined } } } }, true).replace(
       '[Peer]\n',
       '[Peer]\n#^^^^^ 💡 hint[mesh/slow-keepalive]: 16 s\n',
     ),
   ],
-  good: exampleMesh(2),
+  good: () => exampleMesh(2),
   *check(mesh) {
     for (const end of mesh.ends) {
       for (const peer of end.peers) {

@@ -28,21 +28,23 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured in a network namespace: "RTNETLINK answers: File exists"',
   ],
-  bad: [
-    `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
-    `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
-    examplePeer(4, {
-      AllowedIPs:
-        '10.98.0.0/24, 10.20.1.0/24\n#                          ^^^^^^^^^^^^ error[mesh/two-interfaces-one-prefix]: wg0',
-    }),
-    '#- cluster: 1x2\n',
-  ].join('\n'),
-  good: [
-    `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
-    `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
-    examplePeer(4, { AllowedIPs: '10.98.0.0/24' }),
-    '#- cluster: 1x2\n',
-  ].join('\n'),
+  bad: () =>
+    [
+      `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
+      `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
+      examplePeer(4, {
+        AllowedIPs:
+          '10.98.0.0/24, 10.20.1.0/24\n#                          ^^^^^^^^^^^^ error[mesh/two-interfaces-one-prefix]: wg0',
+      }),
+      '#- cluster: 1x2\n',
+    ].join('\n'),
+  good: () =>
+    [
+      `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
+      `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
+      examplePeer(4, { AllowedIPs: '10.98.0.0/24' }),
+      '#- cluster: 1x2\n',
+    ].join('\n'),
   *check(mesh) {
     for (const host of mesh.hosts) if (host.node && host.ends.length > 1) yield* conflictsOf(host)
   },

@@ -11,6 +11,8 @@ import { rule } from '../rule.ts'
 /** From here on a list is worth a summary. */
 const many = 8
 
+const manyPrefixes = ['10.20.1.12/32', ...Array.from({ length: 8 }, (_, n) => `10.30.${n}.0/24`)].join(', ')
+
 export default rule({
   id: 'mesh/unsummarised-prefixes',
   scope: 'mesh',
@@ -27,16 +29,17 @@ export default rule({
     'digitalis.io: Meshing with Cassandra, summarised prefixes on gateways',
     'Measured with wireguard-tools 1.0.20210914: one ip route for each prefix',
   ],
-  bad: exampleMesh(2, {
-    1: {
-      peers: {
-        2: {
-          AllowedIPs: `10.20.1.12/32, ${[0, 1, 2, 3, 4, 5, 6, 7].map(n => `10.30.${n}.0/24`).join(', ')}\n#            ${'^'.repeat(15 + 8 * 12 + 7 * 2 - 0)} 💡 hint[mesh/unsummarised-prefixes]: 10.30.0.0/21`,
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: {
+          2: {
+            AllowedIPs: `${manyPrefixes}\n#            ${'^'.repeat(manyPrefixes.length)} 💡 hint[mesh/unsummarised-prefixes]: 10.30.0.0/21`,
+          },
         },
       },
-    },
-  }),
-  good: exampleMesh(2, { 1: { peers: { 2: { AllowedIPs: '10.20.1.12/32, 10.30.0.0/21' } } } }),
+    }),
+  good: () => exampleMesh(2, { 1: { peers: { 2: { AllowedIPs: '10.20.1.12/32, 10.30.0.0/21' } } } }),
   *check(mesh) {
     for (const end of mesh.ends)
       for (const peer of end.peers) {

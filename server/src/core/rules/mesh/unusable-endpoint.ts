@@ -28,10 +28,13 @@ export default rule({
     'Measured with wireguard-tools 1.0.20210914: an endpoint inside AllowedIPs',
   ],
   yieldsTo: untilPeersMeet,
-  bad: exampleMesh(2, {
-    1: { peers: { 2: { Endpoint: '10.20.1.12:51820\n#          ^^^^^^^^^^ error[mesh/unusable-endpoint]: tunnel' } } },
-  }),
-  good: exampleMesh(2),
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: { 2: { Endpoint: '10.20.1.12:51820\n#          ^^^^^^^^^^ error[mesh/unusable-endpoint]: tunnel' } },
+      },
+    }),
+  good: () => exampleMesh(2),
   *check(mesh) {
     for (const end of mesh.ends)
       for (const peer of end.peers) {

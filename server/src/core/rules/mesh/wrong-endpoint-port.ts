@@ -28,14 +28,15 @@ export default rule({
     'wg(8): ListenPort, chosen randomly if not given',
   ],
   yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
-  bad: exampleMesh(4, {
-    1: {
-      peers: {
-        2: { Endpoint: '192.0.2.2:51821\n#                    ^^^^^ 💡 warning[mesh/wrong-endpoint-port]: 51820' },
+  bad: () =>
+    exampleMesh(4, {
+      1: {
+        peers: {
+          2: { Endpoint: '192.0.2.2:51821\n#                    ^^^^^ 💡 warning[mesh/wrong-endpoint-port]: 51820' },
+        },
       },
-    },
-  }),
-  alsoBad: [
+    }),
+  alsoBad: () => [
     exampleMesh(4, {
       1: {
         peers: {
@@ -48,7 +49,7 @@ export default rule({
       2: { peers: { 1: { Endpoint: undefined } } },
     }),
   ],
-  good: exampleMesh(4),
+  good: () => exampleMesh(4),
   *check(mesh) {
     for (const end of mesh.ends)
       for (const peer of end.peers) {

@@ -25,16 +25,17 @@ export default rule({
     'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" in the debug log alone',
     'Measured: a private key as PublicKey is accepted',
   ],
-  bad: exampleMesh(2, {
-    1: {
-      peers: {
-        2: {
-          PublicKey: `${exampleKeys[3].public}\n#           ${'^'.repeat(44)} 💡 error[mesh/wrong-public-key]: db2`,
+  bad: () =>
+    exampleMesh(2, {
+      1: {
+        peers: {
+          2: {
+            PublicKey: `${exampleKeys[3].public}\n#           ${'^'.repeat(44)} 💡 error[mesh/wrong-public-key]: db2`,
+          },
         },
       },
-    },
-  }),
-  good: exampleMesh(2),
+    }),
+  good: () => exampleMesh(2),
   *check(mesh) {
     for (const { from, meant, why } of mesh.misdirected) {
       const [here, there] = [nameOfEnd(from.end), nameOfEnd(meant)]

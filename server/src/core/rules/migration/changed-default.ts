@@ -40,7 +40,7 @@ export default rule({
   why: 'What the file does not say is decided by the release. After the upgrade the node behaves differently, and nothing in the file has changed.',
   remedy: 'Write the old value into the file before the upgrade, or let the new one come.',
   sources: ['Cassandra: Config of each release', 'Apache Cassandra NEWS'],
-  bad: `#- foretell.yaml
+  bad: () => `#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.0"
 ${exampleOfOldFile({
@@ -52,7 +52,7 @@ ${exampleOfOldFile({
     '#^^^^^^^^^^^ 💡 info[migration/changed-default]: cross_node_timeout',
   ].join('\n'),
 })}`,
-  good: '#- cluster: 1x1',
+  good: () => '#- cluster: 1x1',
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line
     if (target === undefined) return

@@ -24,14 +24,14 @@ export default rule({
   why: 'With CASSANDRA_4, which is the default, 5.0 gives up what 4.x could not read: times to live end in 2038, and the format bti is refused.',
   remedy: 'When no node will go back to 4.x, set UPGRADING on all nodes, and when all run with it, NONE.',
   sources: ['Cassandra: StorageCompatibilityMode (Deletion times will be limited to 2038)'],
-  bad: `#- cassandra: 5.0
+  bad: () => `#- cassandra: 5.0
 ${exampleCluster('1x3', {
   'dc1/db1': {
     storage_compatibility_mode:
       'CASSANDRA_4\n#                           ^^^^^^^^^^^ info[migration/compatibility-mode-left]: 2038',
   },
 })}`,
-  good: `#- cassandra: 5.0
+  good: () => `#- cassandra: 5.0
 ${exampleCluster('1x3', {
   'dc1/db1': { storage_compatibility_mode: 'NONE' },
   'dc1/db2': { storage_compatibility_mode: 'NONE' },

@@ -26,8 +26,8 @@ export default rule({
   why: 'The facts behind the rules were taken from 3.11 and later. 3.0 reads nearly the same configuration, but not all of it: a key that came with 3.11 is refused there.',
   remedy: 'Read verdicts about single settings with that in mind, or move on to 3.11, which takes the data of 3.0.',
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
-  bad: `#- cassandra: 3.0\n${settings('#^^^^^^^^^^^^^^^^^ info[migration/judged-as-later-release]: 3.11\n')}`,
-  good: `#- cassandra: 3.11\n${settings()}`,
+  bad: () => `#- cassandra: 3.0\n${settings('#^^^^^^^^^^^^^^^^^ info[migration/judged-as-later-release]: 3.11\n')}`,
+  good: () => `#- cassandra: 3.11\n${settings()}`,
   *check(cluster) {
     const node = cluster.nodes.find(({ release }) => release.judgedAs30)
     if (!node) return

@@ -20,14 +20,14 @@ export default rule({
   why: 'Nodes of 3.x dial ssl_storage_port for TLS. From 4.0 on a node listens there only with legacy_ssl_storage_port_enabled: without it old nodes do not reach upgraded ones.',
   remedy: 'Give each upgraded node legacy_ssl_storage_port_enabled: true until the last one is upgraded.',
   sources: ['Cassandra: InboundSockets (legacy_ssl_storage_port_enabled)'],
-  bad: `#- foretell.yaml
+  bad: () => `#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.1"
 ${exampleOfOldFile({
   server_encryption_options:
     '\n  internode_encryption: all\n#                       ^^^ warning[migration/legacy-ssl-port]: until all are upgraded',
 })}`,
-  good: `#- foretell.yaml
+  good: () => `#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.1"
 #- cluster: 1x3

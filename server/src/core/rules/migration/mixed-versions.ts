@@ -19,14 +19,14 @@ export default rule({
   why: 'While releases are mixed, schema changes, repairs and new nodes wait: each may fail between nodes that speak different versions.',
   remedy: 'Finish the upgrade. Until then leave 5.0 nodes in their compatibility mode.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
-  bad: `#- foretell.yaml
+  bad: () => `#- foretell.yaml
 cassandra: "4.1"
 nodes:
   db3: { cassandra: "5.0" }
 ${exampleCluster('1x3', {
   'dc1/db3': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/mixed-versions]: 5.0' },
 })}`,
-  alsoBad: [
+  alsoBad: () => [
     `#- foretell.yaml
 cassandra: "4.1"
 nodes:
@@ -38,7 +38,7 @@ ${exampleCluster('1x3', {
   },
 })}`,
   ],
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const stated = cluster.nodes.filter(node => node.release.stated)
     const byLine = new Map<ReleaseLine, Node[]>()

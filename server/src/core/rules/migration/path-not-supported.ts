@@ -15,13 +15,13 @@ export default rule({
   why: 'During an upgrade old and new nodes talk to each other. 5.0 and later speak only to 4.0 and later: the first upgraded node would find no cluster.',
   remedy: 'Upgrade all nodes to the release between, then go on.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: MessagingService.accept_messaging'],
-  bad: `#- foretell.yaml
+  bad: () => `#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "5.0"
 ${exampleOfOldFile({
   cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ error[migration/path-not-supported]: 4.1 first',
 })}`,
-  good: '#- cluster: 1x1',
+  good: () => '#- cluster: 1x1',
   *check(cluster) {
     const target = cluster.declared.upgradeTo
     if (!target) return

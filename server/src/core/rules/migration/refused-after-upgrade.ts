@@ -36,7 +36,7 @@ export default rule({
     'Cassandra: Config of each release',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: `#- foretell.yaml
+  bad: () => `#- foretell.yaml
 cassandra: "4.0"
 upgradeTo: "5.0"
 ${exampleOfOldFile({
@@ -51,7 +51,7 @@ ${exampleOfOldFile({
     `#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint${own}: user_defined_functions_threads_enabled`,
   ].join('\n'),
 })}`,
-  alsoBad: [
+  alsoBad: () => [
     exampleCluster(
       '1x1',
       { 'dc1/db1': { user_defined_functions_enabled: 'true' } },
@@ -72,7 +72,7 @@ CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANG
 `,
     ),
   ],
-  good: '#- cluster: 1x1',
+  good: () => '#- cluster: 1x1',
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line
     if (target === undefined) return

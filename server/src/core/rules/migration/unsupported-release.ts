@@ -18,11 +18,11 @@ export default rule({
     'Foretell: catalog/release-support.ts, the dates',
     'Apache Cassandra: End-of-Life Announcement for 3.0.x and 3.11.x',
   ],
-  bad: `#- cassandra: 3.11
+  bad: () => `#- cassandra: 3.11
 ${exampleOfOldFile({
   cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/unsupported-release]: 2024-09-05',
 })}`,
-  good: '#- cassandra: 5.0\n#- cluster: 1x3',
+  good: () => '#- cassandra: 5.0\n#- cluster: 1x3',
   *check(cluster) {
     const node = cluster.nodes.find(({ release }) => release.stated && endOfSupport[release.line] !== undefined)
     if (!node || cluster.declared.upgradeTo) return

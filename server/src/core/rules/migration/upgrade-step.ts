@@ -24,13 +24,13 @@ export default rule({
     'cassandra.in.sh (Cassandra … requires Java …)',
   ],
   yieldsTo: [{ rule: 'migration/path-not-supported', sharing: 'cluster' }],
-  bad: `#- foretell.yaml
+  bad: () => `#- foretell.yaml
 cassandra: "4.1"
 upgradeTo: "5.0"
 ${exampleCluster('1x3', {
   'dc1/db1': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/upgrade-step]: UPGRADING' },
 })}`,
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line
     const first = cluster.nodes.find(({ release }) => release.stated)

@@ -31,9 +31,9 @@ export default rule({
     'Measured: 38 of 38 underlays; small messages pass, 64 KiB frames and streams stall',
     'Cassandra: OutboundConnections, urgent, small and large messages',
   ],
-  bad:
+  bad: () =>
     exampleMesh(2, { 1: { interface: { MTU: '1500\n#     ^^^^ 💡 warning[mtu/above-underlay]: 1440' } } }) + declared,
-  good: exampleMesh(2) + declared,
+  good: () => exampleMesh(2) + declared,
   *check(mesh) {
     for (const end of mesh.ends) {
       const mtu = writtenMtu(end)

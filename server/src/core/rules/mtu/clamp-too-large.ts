@@ -30,7 +30,7 @@ export default rule({
     'wireguard-go: device/send.go, calculatePaddingSize',
     'Measured: 90 of 90 packet lengths; a clamp of 1280 on a path of 1400 bytes works',
   ],
-  bad:
+  bad: () =>
     exampleMesh(2, {
       1: {
         interface: {
@@ -39,7 +39,7 @@ export default rule({
         },
       },
     }) + declared,
-  good: exampleMesh(2, { 1: { interface: { MTU: '1500', PostUp: clamp(1380) } } }) + declared,
+  good: () => exampleMesh(2, { 1: { interface: { MTU: '1500', PostUp: clamp(1380) } } }) + declared,
   *check(mesh) {
     for (const end of mesh.ends) {
       const mtu = writtenMtu(end)

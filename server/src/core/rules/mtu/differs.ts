@@ -30,8 +30,8 @@ export default rule({
     { rule: 'mtu/above-underlay', sharing: 'node' },
     { rule: 'mtu/above-underlay', sharing: 'setting' },
   ],
-  bad: exampleMesh(3, { 2: { interface: { MTU: '1340\n#     ^^^^ 💡 info[mtu/differs]: 1404' } } }),
-  good: exampleMesh(3),
+  bad: () => exampleMesh(3, { 2: { interface: { MTU: '1340\n#     ^^^^ 💡 info[mtu/differs]: 1404' } } }),
+  good: () => exampleMesh(3),
   *check(mesh) {
     const told = new Set<MeshPeer>()
     for (const [end, peers] of unequalPeers(mesh)) {

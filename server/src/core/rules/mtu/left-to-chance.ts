@@ -31,11 +31,12 @@ export default rule({
     'wireguard-tools: commit 5150cd6',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223: 16 cases',
   ],
-  bad: exampleMesh(2, { 1: { interface: { MTU: undefined, PrivateKey: exampleKeys[0].private } } }, true).replace(
-    header,
-    `${header}#^^^^^^^^^^ info[mtu/left-to-chance]: 1420\n`,
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleMesh(2, { 1: { interface: { MTU: undefined, PrivateKey: exampleKeys[0].private } } }, true).replace(
+      header,
+      `${header}#^^^^^^^^^^ info[mtu/left-to-chance]: 1420\n`,
+    ),
+  alsoBad: () => [
     `${exampleMesh(2, { 1: { interface: { MTU: undefined } } }, true).replace(
       header,
       `${header}#^^^^^^^^^^ 💡 warning[mtu/left-to-chance]: 8940\n`,
@@ -43,7 +44,7 @@ export default rule({
 network: { underlayMtu: 9000 }
 `,
   ],
-  good: exampleMesh(2, {}, true),
+  good: () => exampleMesh(2, {}, true),
   *check(mesh) {
     for (const end of mesh.ends) if (end.node && hasNoMtu(end)) yield leftToChance(mesh, end)
   },

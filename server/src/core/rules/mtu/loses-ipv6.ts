@@ -24,13 +24,14 @@ export default rule({
     'RFC 8200, section 5',
     'Measured with wireguard-tools 1.0.20210914: fd00::1/64 with MTU 1279, exit status 0, no address',
   ],
-  bad: exampleFile(
-    exampleInterface(1, {
-      Address: '10.20.1.11/24, fd00::1/64',
-      MTU: '1200\n#     ^^^^ 💡 error[mtu/loses-ipv6]: fd00::1',
-    }),
-  ),
-  good: exampleFile(exampleInterface(1, { Address: '10.20.1.11/24, fd00::1/64', MTU: '1280' })),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1, {
+        Address: '10.20.1.11/24, fd00::1/64',
+        MTU: '1200\n#     ^^^^ 💡 error[mtu/loses-ipv6]: fd00::1',
+      }),
+    ),
+  good: () => exampleFile(exampleInterface(1, { Address: '10.20.1.11/24, fd00::1/64', MTU: '1280' })),
   *check({ parsed, underlayMtu }) {
     if (parsed.kind !== 'wireguard') return
     const { mtu, addresses, settings, headers } = parsed.interface

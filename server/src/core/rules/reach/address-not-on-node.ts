@@ -28,12 +28,13 @@ export default rule({
   remedy: 'Write the node’s own Address, or give the interface that address.',
   sources: ['POSIX: bind, EADDRNOTAVAIL', 'Cassandra: InboundSockets'],
   yieldsTo: [unlessLoopback, { rule: 'mesh/duplicate-address', sharing: 'node' }],
-  bad: exampleCluster(
-    '1x2',
-    { 'dc1/db1': { rpc_address: '10.20.1.12\n#            ^^^^^^^^^^ 💡 error[reach/address-not-on-node]: db2' } },
-    files,
-  ),
-  good: exampleCluster('1x2', {}, files),
+  bad: () =>
+    exampleCluster(
+      '1x2',
+      { 'dc1/db1': { rpc_address: '10.20.1.12\n#            ^^^^^^^^^^ 💡 error[reach/address-not-on-node]: db2' } },
+      files,
+    ),
+  good: () => exampleCluster('1x2', {}, files),
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

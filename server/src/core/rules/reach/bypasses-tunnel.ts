@@ -40,18 +40,19 @@ export default rule({
     'Measured with three nodes: an address outside AllowedIPs leaves by the default route',
   ],
   yieldsTo: [unlessLoopback],
-  bad: exampleCluster(
-    '2x1',
-    {
-      'dc1/db1': tunnelled(1),
-      'dc2/db2': {
-        ...tunnelled(2),
-        broadcast_address: '192.0.2.2\n#                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2',
+  bad: () =>
+    exampleCluster(
+      '2x1',
+      {
+        'dc1/db1': tunnelled(1),
+        'dc2/db2': {
+          ...tunnelled(2),
+          broadcast_address: '192.0.2.2\n#                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2',
+        },
       },
-    },
-    files,
-  ),
-  good: exampleCluster('2x1', { 'dc1/db1': tunnelled(1), 'dc2/db2': tunnelled(2) }, files),
+      files,
+    ),
+  good: () => exampleCluster('2x1', { 'dc1/db1': tunnelled(1), 'dc2/db2': tunnelled(2) }, files),
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

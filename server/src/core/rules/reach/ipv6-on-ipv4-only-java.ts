@@ -33,8 +33,8 @@ export default rule({
     'jvm-server.options of Cassandra: -Djava.net.preferIPv4Stack=true',
   ],
   yieldsTo: [unlessLoopback],
-  bad: exampleCluster('1x1', { 'dc1/db1': addresses }, options('-Djava.net.preferIPv4Stack=true\n')),
-  good: exampleCluster('1x1', { 'dc1/db1': { ...addresses, listen_address: 'fd00:20::11' } }, options('')),
+  bad: () => exampleCluster('1x1', { 'dc1/db1': addresses }, options('-Djava.net.preferIPv4Stack=true\n')),
+  good: () => exampleCluster('1x1', { 'dc1/db1': { ...addresses, listen_address: 'fd00:20::11' } }, options('')),
   *check(node) {
     const flag = jvmFacts(node).properties.get('java.net.preferIPv4Stack')
     if (flag?.value !== 'true' || flag.placeholder) return

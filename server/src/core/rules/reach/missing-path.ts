@@ -33,21 +33,22 @@ export default rule({
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
     { rule: 'mesh/preshared-key-mismatch', sharing: 'tunnel' },
   ],
-  bad: exampleMesh(
-    3,
-    {
-      1: {
-        interface: { Address: '10.20.1.11/24\n#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db3' },
-        peers: { 3: undefined },
+  bad: () =>
+    exampleMesh(
+      3,
+      {
+        1: {
+          interface: { Address: '10.20.1.11/24\n#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db3' },
+          peers: { 3: undefined },
+        },
+        3: {
+          interface: { Address: '10.20.1.13/24\n#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db1' },
+          peers: { 1: undefined },
+        },
       },
-      3: {
-        interface: { Address: '10.20.1.13/24\n#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db1' },
-        peers: { 1: undefined },
-      },
-    },
-    true,
-  ),
-  good: exampleMesh(3, {}, true),
+      true,
+    ),
+  good: () => exampleMesh(3, {}, true),
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

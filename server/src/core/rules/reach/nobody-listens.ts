@@ -30,21 +30,23 @@ export default rule({
     'Cassandra: InboundSockets.withDefaultBindAddresses',
     'Cassandra: DatabaseDescriptor.shouldListenOnBroadcastAddress',
   ],
-  bad: exampleCluster(
-    '1x2',
-    {
-      'dc1/db1': {
-        ...settings,
-        broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ 💡 error[reach/nobody-listens]: 172.16.1.11',
+  bad: () =>
+    exampleCluster(
+      '1x2',
+      {
+        'dc1/db1': {
+          ...settings,
+          broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ 💡 error[reach/nobody-listens]: 172.16.1.11',
+        },
       },
-    },
-    files,
-  ),
-  good: exampleCluster(
-    '1x2',
-    { 'dc1/db1': { ...settings, broadcast_address: '10.20.1.11', listen_on_broadcast_address: 'true' } },
-    files,
-  ),
+      files,
+    ),
+  good: () =>
+    exampleCluster(
+      '1x2',
+      { 'dc1/db1': { ...settings, broadcast_address: '10.20.1.11', listen_on_broadcast_address: 'true' } },
+      files,
+    ),
   *check(cluster) {
     const nodes = cluster.nodes.filter(node => unheardAddress(node) !== undefined)
     const [first, ...rest] = nodes

@@ -27,17 +27,18 @@ export default rule({
   remedy: 'Add the address to the AllowedIPs of a peer, or take the seed off the list.',
   sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address that no AllowedIPs hold'],
   yieldsTo: [unlessLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  bad: exampleCluster(
-    '1x2',
-    {
-      'dc1/db1': {
-        seeds:
-          '"10.20.1.11,10.20.1.12,10.20.1.99"\n#                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99',
+  bad: () =>
+    exampleCluster(
+      '1x2',
+      {
+        'dc1/db1': {
+          seeds:
+            '"10.20.1.11,10.20.1.12,10.20.1.99"\n#                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99',
+        },
       },
-    },
-    files(1) + files(2),
-  ),
-  good: exampleCluster('1x2', {}, files(1) + files(2)),
+      files(1) + files(2),
+    ),
+  good: () => exampleCluster('1x2', {}, files(1) + files(2)),
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

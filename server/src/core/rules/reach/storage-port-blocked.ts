@@ -22,27 +22,31 @@ export default rule({
   remedy: 'Accept the port on the interface before the command that drops the rest.',
   sources: ['cassandra.yaml: storage_port, ssl_storage_port', 'iptables(8): the first rule that matches decides'],
   yieldsTo: [unlessLoopback],
-  bad: exampleMesh(
-    2,
-    {
-      1: {
-        interface: {
-          PostUp:
-            'iptables -A INPUT -i %i -p tcp --dport 9042 -j ACCEPT; iptables -A INPUT -i %i -j DROP\n#        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[reach/storage-port-blocked]: 7000',
+  bad: () =>
+    exampleMesh(
+      2,
+      {
+        1: {
+          interface: {
+            PostUp:
+              'iptables -A INPUT -i %i -p tcp --dport 9042 -j ACCEPT; iptables -A INPUT -i %i -j DROP\n#        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[reach/storage-port-blocked]: 7000',
+          },
         },
       },
-    },
-    true,
-  ),
-  good: exampleMesh(
-    2,
-    {
-      1: {
-        interface: { PostUp: 'iptables -A INPUT -i %i -p tcp --dport 7000 -j ACCEPT; iptables -A INPUT -i %i -j DROP' },
+      true,
+    ),
+  good: () =>
+    exampleMesh(
+      2,
+      {
+        1: {
+          interface: {
+            PostUp: 'iptables -A INPUT -i %i -p tcp --dport 7000 -j ACCEPT; iptables -A INPUT -i %i -j DROP',
+          },
+        },
       },
-    },
-    true,
-  ),
+      true,
+    ),
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -35,11 +35,12 @@ export default rule({
     'Repair more often or in smaller parts, or raise gc_grace_seconds above the interval and the length of a repair together.',
   sources: ['Cassandra: TableParams.gcGraceSeconds', 'Apache Cassandra documentation: Repair, and Tombstones'],
   yieldsTo: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
-  bad: exampleCluster('1x3', {}, files('10MB/s')).replace(
-    'gc_grace_seconds = 691200;\n',
-    'gc_grace_seconds = 691200;\n--                                                                   ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d\n',
-  ),
-  good: exampleCluster('1x3', {}, files('100MB/s')),
+  bad: () =>
+    exampleCluster('1x3', {}, files('10MB/s')).replace(
+      'gc_grace_seconds = 691200;\n',
+      'gc_grace_seconds = 691200;\n--                                                                   ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d\n',
+    ),
+  good: () => exampleCluster('1x3', {}, files('100MB/s')),
   *check(keyspace) {
     const { cluster } = keyspace
     const interval = cluster?.declared.repairIntervalMillis

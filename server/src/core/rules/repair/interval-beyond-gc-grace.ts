@@ -19,16 +19,18 @@ export default rule({
   why: 'A deletion leaves a tombstone for gc_grace_seconds. A replica that missed it and is not repaired in that time brings the deleted row back to all others.',
   remedy: 'Repair every table well within its gc_grace_seconds, or raise that.',
   sources: ['Apache Cassandra documentation: Repair, and Tombstones', 'Cassandra: TableParams.gcGraceSeconds'],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;\n--                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 d\n",
-  ),
-  good: exampleCluster(
-    '1x3',
-    {},
-    "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
-  ),
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;\n--                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 d\n",
+    ),
+  good: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+    ),
   *check(keyspace) {
     const interval = keyspace.cluster?.declared.repairIntervalMillis
     if (!interval || keyspace.isSystem) return

@@ -23,16 +23,18 @@ export default rule({
   why: 'A repair compares and streams data between all replicas, over the link between datacenters too. Two at once share it, and each validates what the other is changing.',
   remedy: 'Let the windows of datacenters follow each other.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter', 'Apache Cassandra documentation: Repair, best practices'],
-  bad: exampleCluster(
-    '2x3',
-    {},
-    '#- foretell.yaml\nrepair:\n  windows:\n    dc1: "Sat 02:00-06:00"\n    dc2: "Sat 05:00-08:00"\n#        ^^^^^^^^^^^^^^^^^ info[repair/windows-overlap]: Sat 05:00\n',
-  ),
-  good: exampleCluster(
-    '2x3',
-    {},
-    '#- foretell.yaml\nrepair:\n  windows:\n    dc1: "Sat 02:00-06:00"\n    dc2: "Sun 02:00-06:00"\n',
-  ),
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {},
+      '#- foretell.yaml\nrepair:\n  windows:\n    dc1: "Sat 02:00-06:00"\n    dc2: "Sat 05:00-08:00"\n#        ^^^^^^^^^^^^^^^^^ info[repair/windows-overlap]: Sat 05:00\n',
+    ),
+  good: () =>
+    exampleCluster(
+      '2x3',
+      {},
+      '#- foretell.yaml\nrepair:\n  windows:\n    dc1: "Sat 02:00-06:00"\n    dc2: "Sun 02:00-06:00"\n',
+    ),
   *check(cluster) {
     const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
     const windows = [...cluster.declared.repairWindows]

@@ -23,8 +23,10 @@ export default rule({
   remedy: 'Set the factor to the number of nodes, or add nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy.maybeWarnOnOptions, ConsistencyLevel.blockFor'],
   yieldsTo: untilNamesAreRight,
-  bad: "#- cluster: 2x2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};\n--                                                                                            ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes\n",
-  good: "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  bad: () =>
+    "#- cluster: 2x2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};\n--                                                                                            ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes\n",
+  good: () =>
+    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   *check(keyspace) {
     const known = knownDatacenters(keyspace.cluster)
     // The server warns of none of its own keyspaces.

@@ -29,8 +29,9 @@ export default rule({
     'Cassandra: AuthKeyspace',
   ],
   yieldsTo: [{ rule: 'replication/statement-refused', sharing: 'keyspace' }],
-  bad: "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n--              ^^^^ 💡 info[replication/system-keyspace-not-per-datacenter]: system_auth\n",
-  alsoBad: [
+  bad: () =>
+    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n--              ^^^^ 💡 info[replication/system-keyspace-not-per-datacenter]: system_auth\n",
+  alsoBad: () => [
     exampleCluster(
       '1x2',
       {
@@ -44,7 +45,8 @@ ALTER KEYSPACE system_auth WITH replication =
 `,
     ),
   ],
-  good: "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\nALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  good: () =>
+    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\nALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const own = cluster.keyspaces.filter(({ name }) => replicatedSystemKeyspaces.includes(name))

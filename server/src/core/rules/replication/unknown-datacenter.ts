@@ -20,8 +20,9 @@ export default rule({
   remedy: 'Write the name as the nodes have it, or add the datacenter before the statement runs.',
   sources: ['Cassandra: AbstractReplicationStrategy.validateExpectedOptions, NetworkTopologyStrategy'],
   yieldsTo: [...untilNamesAreRight, { rule: 'replication/statement-refused', sharing: 'keyspace' }],
-  bad: "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};\n--                                                                                     ^^^^^ 💡 error[replication/unknown-datacenter]: DC2\n",
-  alsoBad: [
+  bad: () =>
+    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};\n--                                                                                     ^^^^^ 💡 error[replication/unknown-datacenter]: DC2\n",
+  alsoBad: () => [
     `#- cassandra: 3.11
 ${exampleCluster(
   '1x1',
@@ -33,7 +34,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 `,
 )}`,
   ],
-  good: "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  good: () =>
+    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   *check(keyspace) {
     const known = knownDatacenters(keyspace.cluster)
     const { replication, release } = keyspace

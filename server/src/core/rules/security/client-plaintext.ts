@@ -28,13 +28,14 @@ export default rule({
     'Apache Cassandra documentation: TLS/SSL encryption, client to node',
   ],
   yieldsTo: [unlessMisspelt],
-  bad: exampleCluster('2x1', {
-    'dc1/db1': {
-      rpc_address: '0.0.0.0\n#            ^^^^^^^ warning[security/client-plaintext]: 9042',
-      broadcast_rpc_address: '10.20.1.11',
-    },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': {
+        rpc_address: '0.0.0.0\n#            ^^^^^^^ warning[security/client-plaintext]: 9042',
+        broadcast_rpc_address: '10.20.1.11',
+      },
+    }),
+  alsoBad: () => [
     exampleCluster('2x1', {
       'dc1/db1': {
         client_encryption_options: '\n  enabled: true\n  keystore: conf/node.keystore\n  keystore_password: none',
@@ -46,10 +47,11 @@ export default rule({
       },
     }),
   ],
-  good: exampleCluster('2x1', {
-    'dc1/db1': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
-    'dc2/db2': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
-  }),
+  good: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
+      'dc2/db2': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
+    }),
   *check(cluster) {
     if (cluster.datacenters.length < 2) return
     const plain = cluster.nodes.filter(node => {

@@ -23,11 +23,12 @@ export default rule({
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
     'wireguard-tools: src/man/wg.8, private-key and preshared-key take files',
   ],
-  bad: `#- wg0.conf\n${exampleInterface(1, {
-    PrivateKey: `foretellExampleKeyOfDb1///////////////////A=
+  bad: () =>
+    `#- wg0.conf\n${exampleInterface(1, {
+      PrivateKey: `foretellExampleKeyOfDb1///////////////////A=
 #            ${'^'.repeat(44)} 💡 warning[security/committed-key]: knows`,
-  })}`,
-  alsoBad: [
+    })}`,
+  alsoBad: () => [
     exampleFile(
       exampleInterface(1, { PrivateKey: undefined, PostUp: setKey }),
       examplePeer(2, {
@@ -36,10 +37,11 @@ export default rule({
       }),
     ),
   ],
-  good: `#- wg0.conf\n${exampleInterface(1, {
-    PrivateKey: undefined,
-    PostUp: 'wg set %i private-key /etc/wireguard/private.key',
-  })}`,
+  good: () =>
+    `#- wg0.conf\n${exampleInterface(1, {
+      PrivateKey: undefined,
+      PostUp: 'wg set %i private-key /etc/wireguard/private.key',
+    })}`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface

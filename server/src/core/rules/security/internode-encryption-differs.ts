@@ -26,19 +26,21 @@ export default rule({
     'Cassandra: InboundConnectionInitiator',
     'NEWS 4.0: internode encryption',
   ],
-  bad: exampleCluster('1x3', {
-    'dc1/db1': { server_encryption_options: strict },
-    'dc1/db2': { server_encryption_options: strict },
-    'dc1/db3': {
-      server_encryption_options:
-        '\n  internode_encryption: none\n#                       ^^^^ error[security/internode-encryption-differs]: db1',
-    },
-  }),
-  good: exampleCluster('1x3', {
-    'dc1/db1': { server_encryption_options: strict },
-    'dc1/db2': { server_encryption_options: strict },
-    'dc1/db3': { server_encryption_options: strict },
-  }),
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { server_encryption_options: strict },
+      'dc1/db2': { server_encryption_options: strict },
+      'dc1/db3': {
+        server_encryption_options:
+          '\n  internode_encryption: none\n#                       ^^^^ error[security/internode-encryption-differs]: db1',
+      },
+    }),
+  good: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { server_encryption_options: strict },
+      'dc1/db2': { server_encryption_options: strict },
+      'dc1/db3': { server_encryption_options: strict },
+    }),
   *check(cluster) {
     const takers = cluster.nodes.filter(takesTlsOnly)
     const clashes = clashesOf(cluster.nodes, takers)

@@ -35,14 +35,15 @@ export default rule({
     { rule: 'mesh/duplicate-address', sharing: 'node' },
     unlessMisspelt,
   ],
-  bad: exampleCluster('2x1', {
-    'dc1/db1': {
-      server_encryption_options:
-        '\n  internode_encryption: none\n#                       ^^^^ warning[security/internode-plaintext]: dc1',
-    },
-    'dc2/db2': { server_encryption_options: '\n  internode_encryption: none' },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': {
+        server_encryption_options:
+          '\n  internode_encryption: none\n#                       ^^^^ warning[security/internode-plaintext]: dc1',
+      },
+      'dc2/db2': { server_encryption_options: '\n  internode_encryption: none' },
+    }),
+  alsoBad: () => [
     exampleCluster('2x1', {
       'dc1/db1': {
         listen_address: '100.64.1.1',
@@ -52,10 +53,11 @@ export default rule({
       'dc2/db2': { listen_address: '100.64.2.1', server_encryption_options: '\n  internode_encryption: none' },
     }),
   ],
-  good: exampleCluster('2x1', {
-    'dc1/db1': { server_encryption_options: '\n  internode_encryption: dc' },
-    'dc2/db2': { server_encryption_options: '\n  internode_encryption: dc' },
-  }),
+  good: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': { server_encryption_options: '\n  internode_encryption: dc' },
+      'dc2/db2': { server_encryption_options: '\n  internode_encryption: dc' },
+    }),
   *check(cluster) {
     // Where topology files differ it is not certain who is in which datacenter: drift/differs-in-cluster says so.
     if (areOnOneMachine(cluster.nodes)) return

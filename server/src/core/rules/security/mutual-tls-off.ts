@@ -18,18 +18,20 @@ export default rule({
   why: 'Without require_client_auth only the side that is called shows a certificate. Whoever calls needs none, between nodes not even to pass for a node.',
   remedy: 'Set require_client_auth: true and give each side a certificate, with a truststore that holds the CA.',
   sources: ['Cassandra: EncryptionOptions.require_client_auth', 'Apache Cassandra documentation: TLS/SSL encryption'],
-  bad: exampleCluster('1x1', {
-    'dc1/db1': {
-      server_encryption_options:
-        '\n  internode_encryption: all\n#                       ^^^ info[security/mutual-tls-off]: require_client_auth\n  require_client_auth: false\n  keystore: conf/node.keystore\n  keystore_password: none',
-    },
-  }),
-  good: exampleCluster('1x1', {
-    'dc1/db1': {
-      server_encryption_options:
-        '\n  internode_encryption: all\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-    },
-  }),
+  bad: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        server_encryption_options:
+          '\n  internode_encryption: all\n#                       ^^^ info[security/mutual-tls-off]: require_client_auth\n  require_client_auth: false\n  keystore: conf/node.keystore\n  keystore_password: none',
+      },
+    }),
+  good: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        server_encryption_options:
+          '\n  internode_encryption: all\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
+      },
+    }),
   *check(node) {
     const between = internodeEncryption(node)
     const mutual = booleanSetting(node, 'server_encryption_options.require_client_auth', false)

@@ -21,13 +21,14 @@ export default rule({
     'Cassandra: InboundConnectionInitiator, EncryptionOptions',
     'Measured: nodes of 4.1.10 and 5.0.9 with dc accept a plain handshake that names an address of their datacenter',
   ],
-  bad: exampleCluster('1x1', {
-    'dc1/db1': {
-      server_encryption_options:
-        '\n  internode_encryption: dc\n#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter\n  keystore: conf/node.keystore\n  keystore_password: none',
-    },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        server_encryption_options:
+          '\n  internode_encryption: dc\n#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter\n  keystore: conf/node.keystore\n  keystore_password: none',
+      },
+    }),
+  alsoBad: () => [
     exampleCluster('1x1', {
       'dc1/db1': {
         server_encryption_options:
@@ -35,12 +36,13 @@ export default rule({
       },
     }),
   ],
-  good: exampleCluster('1x1', {
-    'dc1/db1': {
-      server_encryption_options:
-        '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: none',
-    },
-  }),
+  good: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        server_encryption_options:
+          '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: none',
+      },
+    }),
   *check(node) {
     const mode = internodeEncryption(node)
     if (mode.kind !== 'known' || !mode.span || (mode.value !== 'dc' && mode.value !== 'rack')) return

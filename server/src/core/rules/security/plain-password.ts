@@ -19,18 +19,20 @@ export default rule({
     'cassandra.yaml: server_encryption_options, client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption',
   ],
-  bad: exampleCluster('1x1', {
-    'dc1/db1': {
-      server_encryption_options:
-        '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: s3cret-of-db1\n#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password',
-    },
-  }),
-  good: exampleCluster('1x1', {
-    'dc1/db1': {
-      server_encryption_options:
-        '\n  internode_encryption: none\n  keystore: conf/.keystore\n  keystore_password: cassandra',
-    },
-  }),
+  bad: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        server_encryption_options:
+          '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: s3cret-of-db1\n#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password',
+      },
+    }),
+  good: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        server_encryption_options:
+          '\n  internode_encryption: none\n  keystore: conf/.keystore\n  keystore_password: cassandra',
+      },
+    }),
   *check({ parsed }) {
     const plain = writtenPasswords(parsed).filter(password => !password.isStock || password.inUse === true)
     const [first, ...rest] = plain

@@ -34,10 +34,11 @@ export default rule({
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
   ],
   yieldsTo: [unlessLoopback],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': { auto_bootstrap: 'false\n#               ^^^^^ 💡 warning[seeds/auto-bootstrap-off]: db3' },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': { auto_bootstrap: 'false\n#               ^^^^^ 💡 warning[seeds/auto-bootstrap-off]: db3' },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const places = placesWithoutBootstrap(cluster)
     const [first, ...rest] = places

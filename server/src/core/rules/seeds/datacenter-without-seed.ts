@@ -36,17 +36,18 @@ export default rule({
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
   ],
-  bad: exampleCluster('2x3', {
-    'dc1/db1': { seeds: remote },
-    'dc1/db2': { seeds: remote },
-    'dc1/db3': { seeds: remote },
-    'dc2/db4': {
-      seeds: `${remote}\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/datacenter-without-seed]: dc2`,
-    },
-    'dc2/db5': { seeds: remote },
-    'dc2/db6': { seeds: remote },
-  }),
-  good: '#- cluster: 2x3',
+  bad: () =>
+    exampleCluster('2x3', {
+      'dc1/db1': { seeds: remote },
+      'dc1/db2': { seeds: remote },
+      'dc1/db3': { seeds: remote },
+      'dc2/db4': {
+        seeds: `${remote}\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/datacenter-without-seed]: dc2`,
+      },
+      'dc2/db5': { seeds: remote },
+      'dc2/db6': { seeds: remote },
+    }),
+  good: () => '#- cluster: 2x3',
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
     if (cluster.datacenters.length < 2 || datacenter.declared?.state !== undefined) return

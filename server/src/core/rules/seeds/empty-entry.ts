@@ -22,7 +22,7 @@ export default rule({
   remedy: 'Remove the empty entry and its comma.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],
   yieldsTo: [unlessLoopback],
-  bad: `#- cassandra: 3.11
+  bad: () => `#- cassandra: 3.11
 ${exampleCluster('1x3', {
   'dc1/db1': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' },
   'dc1/db2': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' },
@@ -32,14 +32,14 @@ ${exampleCluster('1x3', {
     seeds: '"10.20.1.11,"\n#              ^^^^^^^^^^^^^ 💡 warning[seeds/empty-entry]',
   },
 })}`,
-  alsoBad: [
+  alsoBad: () => [
     exampleCluster('1x3', {
       'dc1/db3': {
         seeds: '"10.20.1.11,10.20.1.12,"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[seeds/empty-entry]: skips',
       },
     }),
   ],
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(node) {
     const { seeds } = node
     if (seeds.kind !== 'known' || !seeds.span) return

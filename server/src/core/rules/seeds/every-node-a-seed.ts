@@ -28,15 +28,16 @@ export default rule({
     'Apache Cassandra documentation, FAQ, What are seeds?: "Seeds do not auto bootstrap"',
   ],
   yieldsTo: [unlessLoopback],
-  bad: exampleCluster('1x4', {
-    'dc1/db1': {
-      seeds: `${all}\n#              ${'^'.repeat(45)} 💡 warning[seeds/every-node-a-seed]`,
-    },
-    'dc1/db2': { seeds: all },
-    'dc1/db3': { seeds: all },
-    'dc1/db4': { seeds: all },
-  }),
-  good: '#- cluster: 1x4',
+  bad: () =>
+    exampleCluster('1x4', {
+      'dc1/db1': {
+        seeds: `${all}\n#              ${'^'.repeat(45)} 💡 warning[seeds/every-node-a-seed]`,
+      },
+      'dc1/db2': { seeds: all },
+      'dc1/db3': { seeds: all },
+      'dc1/db4': { seeds: all },
+    }),
+  good: () => '#- cluster: 1x4',
   *check(cluster) {
     if (cluster.nodes.length < 4 || cluster.templates.length > 0) return
     // Each datacenter needs one seed: with one node each there is no choice.

@@ -30,15 +30,18 @@ export default rule({
   remedy: 'Put one common list on all nodes, with two nodes of each datacenter.',
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
   yieldsTo: [unlessLoopback],
-  bad: exampleCluster('2x3', {
-    'dc1/db1': { seeds: first },
-    'dc1/db2': { seeds: first },
-    'dc1/db3': { seeds: first },
-    'dc2/db4': { seeds: `${second}\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: db4, db5 and db6` },
-    'dc2/db5': { seeds: second },
-    'dc2/db6': { seeds: second },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('2x3', {
+      'dc1/db1': { seeds: first },
+      'dc1/db2': { seeds: first },
+      'dc1/db3': { seeds: first },
+      'dc2/db4': {
+        seeds: `${second}\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: db4, db5 and db6`,
+      },
+      'dc2/db5': { seeds: second },
+      'dc2/db6': { seeds: second },
+    }),
+  alsoBad: () => [
     `#- templates/cassandra.yaml.j2
 cluster_name: prod
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
@@ -53,7 +56,7 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^ warning[seeds/islands]: its own address
 `,
   ],
-  good: '#- cluster: 2x3',
+  good: () => '#- cluster: 2x3',
   *check(cluster) {
     const map = seedMap(cluster)
     // A template may be the node that asks both.

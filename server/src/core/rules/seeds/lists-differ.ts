@@ -42,12 +42,13 @@ export default rule({
     { rule: 'identity/partitioner-differs', sharing: 'node' },
     { rule: 'identity/duplicate-address', sharing: 'node' },
   ],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': {
-      seeds: '"10.20.1.11"\n#              ^^^^^^^^^^^^ 💡 info[seeds/lists-differ]: 10.20.1.12 is missing',
-    },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': {
+        seeds: '"10.20.1.11"\n#              ^^^^^^^^^^^^ 💡 info[seeds/lists-differ]: 10.20.1.12 is missing',
+      },
+    }),
+  alsoBad: () => [
     exampleCluster('1x3', {
       'dc1/db3': {
         seeds:
@@ -55,7 +56,7 @@ export default rule({
       },
     }),
   ],
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const settled = cluster.nodes.filter(node => node.declared.state !== 'joining' && node.declared.state !== 'new')
     const alone = settled.filter(node => isSeedForItselfOnly(cluster, node))

@@ -24,15 +24,16 @@ export default rule({
   remedy: 'List the broadcast address.',
   sources: ['Cassandra: StorageService.isSeed', 'Cassandra: FBUtilities.getBroadcastAddressAndPort'],
   yieldsTo: [unlessLoopback],
-  bad: exampleCluster('1x3', {
-    'dc1/db1': {
-      listen_address: '10.20.1.11',
-      broadcast_address: '10.30.1.11',
-      seeds:
-        '"10.20.1.11,10.20.1.12"\n#               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11',
-    },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': {
+        listen_address: '10.20.1.11',
+        broadcast_address: '10.30.1.11',
+        seeds:
+          '"10.20.1.11,10.20.1.12"\n#               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11',
+      },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const found = new Map<string, { readonly target: Node; readonly places: Span[] }>()
     for (const seeds of seedMap(cluster).listOf.values())

@@ -26,16 +26,17 @@ export default rule({
   remedy: 'Write the storage_port of the seed; before 4.0 leave the port out.',
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
   yieldsTo: [unlessLoopback],
-  bad: exampleCluster(
-    '1x3',
-    {
-      'dc1/db3': {
-        seeds: '"10.20.1.11:7001,10.20.1.12"\n#               ^^^^^^^^^^^^^^^ 💡 error[seeds/port-mismatch]: 7000',
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {
+        'dc1/db3': {
+          seeds: '"10.20.1.11:7001,10.20.1.12"\n#               ^^^^^^^^^^^^^^^ 💡 error[seeds/port-mismatch]: 7000',
+        },
       },
-    },
-    '#- foretell.yaml\ncassandra: "5.0"\n',
-  ),
-  good: '#- cluster: 1x3',
+      '#- foretell.yaml\ncassandra: "5.0"\n',
+    ),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     for (const [node, seeds] of seedMap(cluster).listOf) {
       const isOld = isCertainlyBefore(node.release, '4.0')

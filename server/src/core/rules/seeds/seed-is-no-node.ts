@@ -28,15 +28,16 @@ export default rule({
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
   // The address is often that which one of the two should have.
   yieldsTo: [unlessLoopback, { rule: 'identity/duplicate-address', sharing: 'node' }],
-  bad: exampleCluster('1x3', {
-    'dc1/db1': {
-      seeds:
-        '"10.20.1.11,10.20.1.22"\n#                          ^^^^^^^^^^ 💡 warning[seeds/seed-is-no-node]: 10.20.1.22',
-    },
-    'dc1/db2': { seeds: '"10.20.1.11,10.20.1.22"' },
-    'dc1/db3': { seeds: '"10.20.1.11,10.20.1.22"' },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': {
+        seeds:
+          '"10.20.1.11,10.20.1.22"\n#                          ^^^^^^^^^^ 💡 warning[seeds/seed-is-no-node]: 10.20.1.22',
+      },
+      'dc1/db2': { seeds: '"10.20.1.11,10.20.1.22"' },
+      'dc1/db3': { seeds: '"10.20.1.11,10.20.1.22"' },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     // Of a lone node nobody knows where the others are.
     if (cluster.nodes.length < 2 || cluster.templates.length > 0) return

@@ -27,7 +27,7 @@ export default rule({
     { rule: 'seeds/islands', sharing: 'node' },
     { rule: 'seeds/lists-differ', sharing: 'node' },
   ],
-  bad: `${exampleCluster('1x3', {
+  bad: () => `${exampleCluster('1x3', {
     'dc1/db1': {
       seeds: '"10.20.1.11,10.20.1.12"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ info[seeds/seeds-share-a-rack]: rack r1',
     },
@@ -39,7 +39,7 @@ rack=r1
 dc=dc1
 rack=r1
 `,
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes, racks, racksUnknown } = datacenter
     if (racksUnknown || racks.length < 2) return

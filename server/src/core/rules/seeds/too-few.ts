@@ -34,12 +34,13 @@ export default rule({
     { rule: 'seeds/lists-differ', sharing: 'node' },
     { rule: 'seeds/datacenter-without-seed', sharing: 'datacenter' },
   ],
-  bad: exampleCluster('1x3', {
-    'dc1/db1': { seeds: `${one}\n#              ^^^^^^^^^^^^ 💡 warning[seeds/too-few]: db1` },
-    'dc1/db2': { seeds: one },
-    'dc1/db3': { seeds: one },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { seeds: `${one}\n#              ^^^^^^^^^^^^ 💡 warning[seeds/too-few]: db1` },
+      'dc1/db2': { seeds: one },
+      'dc1/db3': { seeds: one },
+    }),
+  alsoBad: () => [
     exampleCluster(
       '2x4',
       {
@@ -51,7 +52,7 @@ export default rule({
       '#- dc1/db2/cassandra-rackdc.properties\ndc=dc2\nrack=r2\n',
     ),
   ],
-  good: '#- cluster: 1x3',
+  good: () => '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
     const seeds = seedsOfNodes(cluster, nodes)

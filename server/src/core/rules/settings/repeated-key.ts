@@ -25,7 +25,7 @@ export default rule({
     'SnakeYAML: SafeConstructor.processDuplicateKeys',
     'Cassandra: CassandraRelevantProperties (cassandra.allow_duplicate_config_keys)',
   ],
-  bad: `#- cassandra: 4.1
+  bad: () => `#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -40,7 +40,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  alsoBad: () => [
     exampleCluster(
       '1x1',
       {
@@ -52,7 +52,7 @@ seed_provider:
       '#- dc1/db1/jvm-server.options\n-Dcassandra.allow_duplicate_config_keys=false\n',
     ),
   ],
-  good: '#- cluster: 1x1',
+  good: () => '#- cluster: 1x1',
   *check(node) {
     const { yaml } = node
     if (!yaml?.root || yaml.template || !judgementOf(node)) return

@@ -22,7 +22,7 @@ export default rule({
   ],
   // The container stops before Cassandra does.
   yieldsTo: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
-  bad: `#- cassandra: 4.1
+  bad: () => `#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -39,11 +39,11 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  alsoBad: () => [
     `#- cassandra: 5.0
 ${exampleCluster('1x1', { 'dc1/db1': { sstable: '\n  selected_format: bti\n#                  ^^^ 💡 error[settings/startup-conflict]: does not come up' } })}`,
   ],
-  good: '#- cluster: 1x1',
+  good: () => '#- cluster: 1x1',
   *check(node) {
     for (const refusal of startRefusalsOf(node)) {
       if (refusal.kind !== 'conflict') continue

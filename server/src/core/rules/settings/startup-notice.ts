@@ -30,7 +30,7 @@ export default rule({
   remedy: 'Write what will be used, or take the line out.',
   sources: ['Cassandra: DatabaseDescriptor, EncryptionOptions'],
   yieldsTo: [{ rule: 'migration/refused-after-upgrade', sharing: 'setting', ifAtLeast: 'warning' }],
-  bad: `#- cassandra: 4.1
+  bad: () => `#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -44,7 +44,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  alsoBad: () => [
     exampleCluster('1x1', {
       'dc1/db1': {
         allow_extra_insecure_udfs:
@@ -53,7 +53,7 @@ seed_provider:
       },
     }),
   ],
-  good: '#- cluster: 1x1',
+  good: () => '#- cluster: 1x1',
   *check(node) {
     const judgement = judgementOf(node)
     if (!judgement) return

@@ -27,7 +27,7 @@ export default rule({
     'Cassandra: Config, YamlConfigurationLoader, FBUtilities',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: `#- cassandra: 4.1
+  bad: () => `#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: GossipingPropertyFilesnitch
@@ -45,11 +45,11 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  alsoBad: () => [
     `#- cassandra: 5.0
 ${exampleCluster('1x1', { 'dc1/db1': { sstable: '\n  selected_format: btree\n#                  ^^^^^ error[settings/wrong-type]: refuses to start' } })}`,
   ],
-  good: '#- cluster: 1x1',
+  good: () => '#- cluster: 1x1',
   *check(node) {
     for (const refusal of loadRefusalsOf(node)) {
       const message = sayLoadRefusal(refusal, node.release.line)

@@ -20,13 +20,14 @@ export default rule({
   ),
   remedy: 'On a mesh use GossipingPropertyFileSnitch and announce the address in the mesh.',
   sources: ['Cassandra: Ec2MultiRegionSnitch'],
-  bad: exampleCluster('1x1', {
-    'dc1/db1': {
-      endpoint_snitch: 'Ec2MultiRegionSnitch',
-      broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ warning[snitch/address-overridden]: public',
-    },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x1', {
+      'dc1/db1': {
+        endpoint_snitch: 'Ec2MultiRegionSnitch',
+        broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ warning[snitch/address-overridden]: public',
+      },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(node) {
     if (knownValue(node.snitch) !== 'Ec2MultiRegionSnitch') return
     const { broadcast } = node.addresses

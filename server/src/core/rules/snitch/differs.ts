@@ -23,13 +23,14 @@ export default rule({
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
   yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, unlessEntryPointBypassed],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': {
-      endpoint_snitch:
-        'RackInferringSnitch\n#                ^^^^^^^^^^^^^^^^^^^ warning[snitch/differs]: GossipingPropertyFileSnitch',
-    },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': {
+        endpoint_snitch:
+          'RackInferringSnitch\n#                ^^^^^^^^^^^^^^^^^^^ warning[snitch/differs]: GossipingPropertyFileSnitch',
+      },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     const [most, ...others] = groupByValue(cluster.nodes, node => node.snitch)
     const pattern = most?.nodes[0]

@@ -43,14 +43,15 @@ export default rule({
     { rule: 'snitch/simple-in-multi-datacenter', sharing: 'node' },
     { rule: 'snitch/address-overridden', sharing: 'node' },
   ],
-  bad: exampleCluster(
-    '1x3',
-    {
-      'dc1/db1': { endpoint_snitch: 'SimpleSnitch' },
-      'dc1/db2': { endpoint_snitch: 'SimpleSnitch' },
-      'dc1/db3': { endpoint_snitch: 'SimpleSnitch' },
-    },
-    `#- dc1/db1/cassandra-rackdc.properties
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {
+        'dc1/db1': { endpoint_snitch: 'SimpleSnitch' },
+        'dc1/db2': { endpoint_snitch: 'SimpleSnitch' },
+        'dc1/db3': { endpoint_snitch: 'SimpleSnitch' },
+      },
+      `#- dc1/db1/cassandra-rackdc.properties
 dc=dc1
 rack=rack1
 #- dc1/db2/cassandra-rackdc.properties
@@ -61,8 +62,8 @@ dc=dc1
 #  ^^^ warning[snitch/file-ignored]: SimpleSnitch
 rack=rack7
 `,
-  ),
-  good: '#- cluster: 1x3',
+    ),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     yield* ignoredRackdc(cluster)
     yield* contradictedTopology(cluster)

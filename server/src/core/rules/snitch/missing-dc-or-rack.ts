@@ -28,12 +28,13 @@ export default rule({
     'Cassandra: GossipingPropertyFileSnitch (DC or rack not found in snitch properties)',
     'Java: java.util.Properties (keys are case-sensitive)',
   ],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nRack=r3\n#^^^ 💡 error[snitch/missing-dc-or-rack]: rack\n',
-  ),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nRack=r3\n#^^^ 💡 error[snitch/missing-dc-or-rack]: rack\n',
+    ),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     for (const node of cluster.nodes) {
       if (!needsBothKeys(node)) continue

@@ -25,17 +25,18 @@ export default rule({
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
   yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }],
-  bad: exampleCluster(
-    '2x1',
-    {
-      'dc1/db1': {
-        endpoint_snitch: 'PropertyFileSnitch\n#                ^^^^^^^^^^^^^^^^^^ info[snitch/not-gossiping]',
+  bad: () =>
+    exampleCluster(
+      '2x1',
+      {
+        'dc1/db1': {
+          endpoint_snitch: 'PropertyFileSnitch\n#                ^^^^^^^^^^^^^^^^^^ info[snitch/not-gossiping]',
+        },
+        'dc2/db2': { endpoint_snitch: 'PropertyFileSnitch' },
       },
-      'dc2/db2': { endpoint_snitch: 'PropertyFileSnitch' },
-    },
-    `#- dc1/db1/cassandra-topology.properties\n${topology}#- dc2/db2/cassandra-topology.properties\n${topology}`,
-  ),
-  good: '#- cluster: 2x1',
+      `#- dc1/db1/cassandra-topology.properties\n${topology}#- dc2/db2/cassandra-topology.properties\n${topology}`,
+    ),
+  good: () => '#- cluster: 2x1',
   *check(cluster) {
     if (cluster.datacenters.length < 2) return
     const nodes = cluster.nodes.filter(node =>

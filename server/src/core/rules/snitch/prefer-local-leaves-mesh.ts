@@ -41,8 +41,8 @@ export default rule({
   ),
   remedy: 'Write prefer_local=false, or turn on internode encryption where the way beside the tunnel is meant.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
-  bad: example('prefer_local=true\n#            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel'),
-  good: example('prefer_local=false'),
+  bad: () => example('prefer_local=true\n#            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel'),
+  good: () => example('prefer_local=false'),
   *check(datacenter) {
     const besides = datacenter.nodes.filter(listensBesideTunnel)
     const places = datacenter.nodes.flatMap(node => {

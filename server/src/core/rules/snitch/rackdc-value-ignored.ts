@@ -21,19 +21,20 @@ export default rule({
   remedy: 'Write prefer_local=true or prefer_local=false without blanks, and remove keys of other snitches.',
   sources: ['Cassandra: SnitchProperties', 'Java: Boolean.parseBoolean'],
   yieldsTo: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=yes\n#            ^^^ 💡 warning[snitch/rackdc-value-ignored]: false\n',
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=yes\n#            ^^^ 💡 warning[snitch/rackdc-value-ignored]: false\n',
+    ),
+  alsoBad: () => [
     exampleCluster(
       '1x3',
       {},
       '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nzone=a\n#^^^ hint[snitch/rackdc-value-ignored]: does not read\n',
     ),
   ],
-  good: exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=true\n'),
+  good: () => exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=true\n'),
   *check(node) {
     const { rackdc } = node
     const snitch = knownValue(node.snitch)

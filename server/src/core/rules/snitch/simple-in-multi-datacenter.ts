@@ -33,16 +33,17 @@ export default rule({
     'Cassandra: StartupChecks.checkDatacenter',
     'Apache Cassandra documentation, Snitch: "Only appropriate for single-datacenter deployments."',
   ],
-  bad: exampleCluster('2x2', {
-    'dc1/db1': {
-      endpoint_snitch:
-        'SimpleSnitch\n#                ^^^^^^^^^^^^ error[snitch/simple-in-multi-datacenter]: dc1 and dc2',
-    },
-    'dc1/db2': { endpoint_snitch: 'SimpleSnitch' },
-    'dc2/db3': { endpoint_snitch: 'SimpleSnitch' },
-    'dc2/db4': { endpoint_snitch: 'SimpleSnitch' },
-  }),
-  good: '#- cluster: 2x2',
+  bad: () =>
+    exampleCluster('2x2', {
+      'dc1/db1': {
+        endpoint_snitch:
+          'SimpleSnitch\n#                ^^^^^^^^^^^^ error[snitch/simple-in-multi-datacenter]: dc1 and dc2',
+      },
+      'dc1/db2': { endpoint_snitch: 'SimpleSnitch' },
+      'dc2/db3': { endpoint_snitch: 'SimpleSnitch' },
+      'dc2/db4': { endpoint_snitch: 'SimpleSnitch' },
+    }),
+  good: () => '#- cluster: 2x2',
   *check(cluster) {
     const nodes = cluster.nodes.filter(node => node.location.from === 'simple-snitch')
     const first = nodes[0]

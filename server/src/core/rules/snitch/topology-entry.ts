@@ -25,23 +25,25 @@ export default rule({
   ),
   remedy: 'Write one line per node, address=DC:RACK, the same file on all nodes.',
   sources: ['Cassandra: PropertyFileSnitch'],
-  bad: exampleCluster(
-    '1x1',
-    { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-    '#- dc1/db1/cassandra-topology.properties\n10.20.1.99=dc1:r1\n#^^^^^^^^^^^^^^^^ error[snitch/topology-entry]: 10.20.1.11\n10.20.1.98=dc1\n#          ^^^ warning[snitch/topology-entry]: default:default\n',
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleCluster(
+      '1x1',
+      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
+      '#- dc1/db1/cassandra-topology.properties\n10.20.1.99=dc1:r1\n#^^^^^^^^^^^^^^^^ error[snitch/topology-entry]: 10.20.1.11\n10.20.1.98=dc1\n#          ^^^ warning[snitch/topology-entry]: default:default\n',
+    ),
+  alsoBad: () => [
     exampleCluster(
       '1x1',
       { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
       '#- dc1/db1/cassandra-topology.properties\n10.20.1.12=dc1:r1\nDefault=dc1:r1\n#^^^^^^ 💡 error[snitch/topology-entry]: no host is called\n',
     ),
   ],
-  good: exampleCluster(
-    '1x1',
-    { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-    '#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc1:r1\n',
-  ),
+  good: () =>
+    exampleCluster(
+      '1x1',
+      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
+      '#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc1:r1\n',
+    ),
   *check(node) {
     const { topology } = node
     const snitch = knownValue(node.snitch)

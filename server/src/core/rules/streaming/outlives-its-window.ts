@@ -22,24 +22,26 @@ export default rule({
     'Cassandra: StreamManager.StreamRateLimiter',
     'cassandra.yaml: stream_throughput_outbound, inter_dc_stream_throughput_outbound',
   ],
-  bad: exampleCluster(
-    '2x3',
-    {},
-    `#- foretell.yaml
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {},
+      `#- foretell.yaml
 cassandra: "5.0"
 datacenters:
   dc2: { load: 2TB, windows: { rebuild: 6h } }
 #                                       ^^ warning[streaming/outlives-its-window]: at least 11 h
 `,
-  ),
-  good: exampleCluster(
-    '2x3',
-    {},
-    `#- foretell.yaml
+    ),
+  good: () =>
+    exampleCluster(
+      '2x3',
+      {},
+      `#- foretell.yaml
 cassandra: "5.0"
 datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }
 `,
-  ),
+    ),
   *check(cluster) {
     for (const datacenter of cluster.datacenters) {
       const { rebuildMillis, replaceMillis } = datacenter.declared ?? {}

@@ -17,14 +17,15 @@ export default rule({
   why: 'With cross_node_timeout a replica drops a request by the time at which the sender says it was sent. When the clocks differ by more than the timeout, every request is dropped, or none ever.',
   remedy: 'Run NTP or chrony on every node, and watch the offset.',
   sources: ['cassandra.yaml: cross_node_timeout', 'Cassandra: MessageIn.readConstructionTime'],
-  bad: `#- cassandra: 3.11\n${exampleCluster('1x1', {
-    'dc1/db1': {
-      commitlog_sync_period: undefined,
-      commitlog_sync_period_in_ms: '10000',
-      cross_node_timeout: 'true\n#                   ^^^^ info[timeouts/clock-dependent]',
-    },
-  })}`,
-  good: '#- cassandra: 3.11\n#- cluster: 1x1',
+  bad: () =>
+    `#- cassandra: 3.11\n${exampleCluster('1x1', {
+      'dc1/db1': {
+        commitlog_sync_period: undefined,
+        commitlog_sync_period_in_ms: '10000',
+        cross_node_timeout: 'true\n#                   ^^^^ info[timeouts/clock-dependent]',
+      },
+    })}`,
+  good: () => '#- cassandra: 3.11\n#- cluster: 1x1',
   *check(node) {
     const setting = booleanSetting(node, 'cross_node_timeout')
     if (knownValue(setting) !== true || setting.kind !== 'known' || !setting.span) return

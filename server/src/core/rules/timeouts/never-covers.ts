@@ -38,14 +38,17 @@ export default rule({
     'Cassandra: StorageProxy.doPaxos',
     'cassandra.yaml: write_request_timeout, cas_contention_timeout, paxos_variant',
   ],
-  bad: exampleCluster(
-    '2x3',
-    {
-      'dc1/db1': { write_request_timeout: '700ms\n#                      ^^^^^ error[timeouts/never-covers]: 720 ms' },
-    },
-    files('SERIAL'),
-  ),
-  good: exampleCluster('2x3', { 'dc1/db1': { write_request_timeout: '700ms' } }, files('LOCAL_SERIAL')),
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {
+        'dc1/db1': {
+          write_request_timeout: '700ms\n#                      ^^^^^ error[timeouts/never-covers]: 720 ms',
+        },
+      },
+      files('SERIAL'),
+    ),
+  good: () => exampleCluster('2x3', { 'dc1/db1': { write_request_timeout: '700ms' } }, files('LOCAL_SERIAL')),
   *check(cluster) {
     if (!cluster.declared.links.some(({ roundTripMillis }) => roundTripMillis)) return
     const { paxos = 'v1' } = projectCluster(cluster).view

@@ -50,16 +50,18 @@ export default rule({
     'Cassandra: DatabaseDescriptor.getReadRpcTimeout',
     'cassandra.yaml: read_request_timeout, write_request_timeout',
   ],
-  bad: exampleCluster(
-    '2x3',
-    {
-      'dc1/db1': {
-        write_request_timeout: '300ms\n#                      ^^^^^ warning[timeouts/shorter-than-round-trip]: 180 ms',
+  bad: () =>
+    exampleCluster(
+      '2x3',
+      {
+        'dc1/db1': {
+          write_request_timeout:
+            '300ms\n#                      ^^^^^ warning[timeouts/shorter-than-round-trip]: 180 ms',
+        },
       },
-    },
-    `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }\n`,
-  ),
-  alsoBad: [
+      `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }\n`,
+    ),
+  alsoBad: () => [
     exampleCluster(
       '2x3',
       {
@@ -71,11 +73,12 @@ export default rule({
       `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }\n`,
     ),
   ],
-  good: exampleCluster(
-    '2x3',
-    { 'dc1/db1': { write_request_timeout: '300ms' } },
-    `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n`,
-  ),
+  good: () =>
+    exampleCluster(
+      '2x3',
+      { 'dc1/db1': { write_request_timeout: '300ms' } },
+      `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n`,
+    ),
   *check(cluster) {
     if (!cluster.declared.links.some(link => link.roundTripMillis !== undefined)) return
     const found = new Map<string, Report>()

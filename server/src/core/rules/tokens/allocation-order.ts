@@ -43,26 +43,28 @@ export default rule({
     'Measured on 4.0.19, 4.1.10 and 5.0.9: with two racks and factor 3 the next node is refused until a third is there',
   ],
   yieldsTo: [...untilNamesAreRight, unlessOutOfRange],
-  bad: exampleCluster(
-    '1x6',
-    {
-      'dc1/db1': {
-        [allocationFactorKey]:
-          '3\n#                                             ^ info[tokens/allocation-order]: db1, db2 and db3 first',
+  bad: () =>
+    exampleCluster(
+      '1x6',
+      {
+        'dc1/db1': {
+          [allocationFactorKey]:
+            '3\n#                                             ^ info[tokens/allocation-order]: db1, db2 and db3 first',
+        },
+        'dc1/db2': allocate,
+        'dc1/db3': allocate,
+        'dc1/db4': allocate,
+        'dc1/db5': allocate,
+        'dc1/db6': allocate,
       },
-      'dc1/db2': allocate,
-      'dc1/db3': allocate,
-      'dc1/db4': allocate,
-      'dc1/db5': allocate,
-      'dc1/db6': allocate,
-    },
-    `${racks}#- foretell.yaml\ndatacenters: { dc1: { state: new } }\n`,
-  ),
-  good: exampleCluster(
-    '1x6',
-    { 'dc1/db4': allocate, 'dc1/db5': allocate, 'dc1/db6': allocate },
-    `${racks}#- foretell.yaml\nnodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }\n`,
-  ),
+      `${racks}#- foretell.yaml\ndatacenters: { dc1: { state: new } }\n`,
+    ),
+  good: () =>
+    exampleCluster(
+      '1x6',
+      { 'dc1/db4': allocate, 'dc1/db5': allocate, 'dc1/db6': allocate },
+      `${racks}#- foretell.yaml\nnodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }\n`,
+    ),
   *check(datacenter) {
     if (datacenter.racksUnknown || !isComplete(datacenter.cluster)) return
     const late = datacenter.nodes.filter(node => mayBeRefused(datacenter, node))

@@ -28,19 +28,20 @@ export default rule({
   remedy: 'Set the factor to the number of racks where the keyspaces allow it, or add a rack.',
   sources: ['Cassandra: TokenAllocation (the number of racks … is lower than its replication factor)'],
   yieldsTo: [...untilNamesAreRight, unlessOutOfRange],
-  bad: exampleCluster(
-    '1x3',
-    {
-      'dc1/db1': {
-        allocate_tokens_for_local_replication_factor:
-          '3\n#                                             ^ 💡 warning[tokens/allocation-refused]: 2 racks',
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {
+        'dc1/db1': {
+          allocate_tokens_for_local_replication_factor:
+            '3\n#                                             ^ 💡 warning[tokens/allocation-refused]: 2 racks',
+        },
+        'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
+        'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
       },
-      'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
-      'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
-    },
-    two,
-  ),
-  alsoBad: [
+      two,
+    ),
+  alsoBad: () => [
     exampleCluster(
       '1x3',
       {
@@ -52,7 +53,7 @@ export default rule({
       `${two}#- foretell.yaml\nnodes: { db3: { state: new } }\n`,
     ),
   ],
-  good: exampleCluster('1x3', { 'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' } }),
+  good: () => exampleCluster('1x3', { 'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' } }),
   *check(datacenter) {
     const { racks, racksUnknown, cluster, name, nodes } = datacenter
     if (racksUnknown || racks.length < 2 || !isComplete(cluster)) return

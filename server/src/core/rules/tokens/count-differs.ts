@@ -20,10 +20,11 @@ export default rule({
     'Use one number for equal machines before they join. A node that has joined keeps its tokens for life: to change them, decommission it and let it join anew.',
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
   yieldsTo: [unlessOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
-  bad: exampleCluster('1x3', {
-    'dc1/db3': { num_tokens: '64\n#           ^^ warning[tokens/count-differs]: 4 times' },
-  }),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': { num_tokens: '64\n#           ^^ warning[tokens/count-differs]: 4 times' },
+    }),
+  good: () => '#- cluster: 1x3',
   *check(datacenter) {
     if (datacenter.declared?.state !== undefined || datacenter.nodes.some(node => node.declared.state !== undefined))
       return

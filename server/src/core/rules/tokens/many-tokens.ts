@@ -27,16 +27,17 @@ export default rule({
     'NEWS 4.0: num_tokens is now 16 by default',
   ],
   yieldsTo: [unlessOutOfRange],
-  bad: exampleCluster(
-    '1x3',
-    {
-      'dc1/db1': { num_tokens: '256\n#           ^^^ info[tokens/many-tokens]: 256' },
-      'dc1/db2': { num_tokens: '256' },
-      'dc1/db3': { num_tokens: '256' },
-    },
-    '#- foretell.yaml\ncassandra: "4.1"\n',
-  ),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {
+        'dc1/db1': { num_tokens: '256\n#           ^^^ info[tokens/many-tokens]: 256' },
+        'dc1/db2': { num_tokens: '256' },
+        'dc1/db3': { num_tokens: '256' },
+      },
+      '#- foretell.yaml\ncassandra: "4.1"\n',
+    ),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const many = cluster.nodes.filter(node => (knownValue(node.tokenCount) ?? 0) > 32)

@@ -29,24 +29,26 @@ export default rule({
     'cassandra.yaml: num_tokens, allocate_tokens_for_local_replication_factor',
   ],
   yieldsTo: [unlessOutOfRange],
-  bad: exampleCluster('1x3', {
-    'dc1/db1': {
-      num_tokens: '1\n#           ^ warning[tokens/random-tokens]: 1 token',
-      allocate_tokens_for_local_replication_factor: undefined,
-    },
-    'dc1/db2': { num_tokens: '1' },
-    'dc1/db3': { num_tokens: '1' },
-  }),
-  alsoBad: [
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': {
+        num_tokens: '1\n#           ^ warning[tokens/random-tokens]: 1 token',
+        allocate_tokens_for_local_replication_factor: undefined,
+      },
+      'dc1/db2': { num_tokens: '1' },
+      'dc1/db3': { num_tokens: '1' },
+    }),
+  alsoBad: () => [
     exampleCluster('1x3', {
       'dc1/db1': { num_tokens: '16\n#           ^^ info[tokens/random-tokens]: more data than others' },
     }),
   ],
-  good: exampleCluster('1x3', {
-    'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' },
-    'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
-    'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
-  }),
+  good: () =>
+    exampleCluster('1x3', {
+      'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' },
+      'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
+      'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
+    }),
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const drawing = cluster.nodes.filter(drawsAtRandom)

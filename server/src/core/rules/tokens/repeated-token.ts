@@ -18,14 +18,16 @@ export default rule({
   remedy: 'Give each node tokens of its own; in a further datacenter shift them by a little.',
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],
   yieldsTo: [unlessOutOfRange],
-  bad: exampleCluster('2x1', {
-    'dc1/db1': { num_tokens: '1', initial_token: '0' },
-    'dc2/db2': { num_tokens: '1', initial_token: '0\n#              ^ error[tokens/repeated-token]: db1' },
-  }),
-  good: exampleCluster('2x1', {
-    'dc1/db1': { num_tokens: '1', initial_token: '0' },
-    'dc2/db2': { num_tokens: '1', initial_token: '1' },
-  }),
+  bad: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': { num_tokens: '1', initial_token: '0' },
+      'dc2/db2': { num_tokens: '1', initial_token: '0\n#              ^ error[tokens/repeated-token]: db1' },
+    }),
+  good: () =>
+    exampleCluster('2x1', {
+      'dc1/db1': { num_tokens: '1', initial_token: '0' },
+      'dc2/db2': { num_tokens: '1', initial_token: '1' },
+    }),
   *check(cluster) {
     const owner = new Map<bigint, Node>()
     for (const node of cluster.nodes) {

@@ -25,14 +25,16 @@ export default rule({
     'Cassandra: Murmur3Partitioner.describeOwnership',
   ],
   yieldsTo: [unlessOutOfRange, whileNodesJoin, unlessTokensStay, { rule: 'tokens/repeated-token', sharing: 'node' }],
-  bad: exampleCluster('1x2', {
-    'dc1/db1': { num_tokens: '1', initial_token: '0\n#              ^ warning[tokens/uneven-ownership]: 100 %' },
-    'dc1/db2': { num_tokens: '1', initial_token: '1' },
-  }),
-  good: exampleCluster('1x2', {
-    'dc1/db1': { num_tokens: '1', initial_token: '0' },
-    'dc1/db2': { num_tokens: '1', initial_token: '-9223372036854775808' },
-  }),
+  bad: () =>
+    exampleCluster('1x2', {
+      'dc1/db1': { num_tokens: '1', initial_token: '0\n#              ^ warning[tokens/uneven-ownership]: 100 %' },
+      'dc1/db2': { num_tokens: '1', initial_token: '1' },
+    }),
+  good: () =>
+    exampleCluster('1x2', {
+      'dc1/db1': { num_tokens: '1', initial_token: '0' },
+      'dc1/db2': { num_tokens: '1', initial_token: '-9223372036854775808' },
+    }),
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 2 || !isComplete(datacenter.cluster)) return

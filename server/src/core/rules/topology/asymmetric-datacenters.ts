@@ -26,7 +26,7 @@ export default rule({
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
   yieldsTo: untilNamesAreRight,
-  bad: `${exampleCluster('2x3', {})}
+  bad: () => `${exampleCluster('2x3', {})}
 #- dc2/db4/cassandra-rackdc.properties
 dc=dc2
 #  ^^^ info[topology/asymmetric-datacenters]: 1 rack
@@ -40,7 +40,7 @@ rack=r1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
-  good: '#- cluster: 2x3',
+  good: () => '#- cluster: 2x3',
   *check(cluster) {
     if (!isComplete(cluster)) return
     const operational = cluster.datacenters.filter(

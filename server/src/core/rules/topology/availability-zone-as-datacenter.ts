@@ -18,12 +18,13 @@ export default rule({
   ),
   remedy: 'Name the region as datacenter and the zone as rack, for a cluster that is still empty.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],
-  bad: exampleCluster(
-    '2x1',
-    {},
-    '#- dc1/db1/cassandra-rackdc.properties\ndc=us-east-1a\n#  ^^^^^^^^^^ info[topology/availability-zone-as-datacenter]: us-east-1b\nrack=r1\n#- dc2/db2/cassandra-rackdc.properties\ndc=us-east-1b\nrack=r1\n',
-  ),
-  good: '#- cluster: 2x1',
+  bad: () =>
+    exampleCluster(
+      '2x1',
+      {},
+      '#- dc1/db1/cassandra-rackdc.properties\ndc=us-east-1a\n#  ^^^^^^^^^^ info[topology/availability-zone-as-datacenter]: us-east-1b\nrack=r1\n#- dc2/db2/cassandra-rackdc.properties\ndc=us-east-1b\nrack=r1\n',
+    ),
+  good: () => '#- cluster: 2x1',
   *check(cluster) {
     const regions = new Map<string, (typeof cluster.datacenters)[number][]>()
     for (const datacenter of cluster.datacenters) {

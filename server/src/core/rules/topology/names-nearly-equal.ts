@@ -28,12 +28,13 @@ export default rule({
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
     { rule: 'syntax/properties-trailing-comment', sharing: 'rack' },
   ],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    '#- dc1/db3/cassandra-rackdc.properties\ndc=DC1\n#  ^^^ 💡 warning[topology/names-nearly-equal]: dc1\nrack=r3\n',
-  ),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      '#- dc1/db3/cassandra-rackdc.properties\ndc=DC1\n#  ^^^ 💡 warning[topology/names-nearly-equal]: dc1\nrack=r3\n',
+    ),
+  good: () => '#- cluster: 1x3',
   *check(cluster) {
     yield* variants(
       { nodes: cluster.nodes, kind: 'datacenter', things: cluster.datacenters },

@@ -27,12 +27,14 @@ export default rule({
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-rack', sharing: ['keyspace', 'datacenter'], ifAtLeast: 'warning' },
   ],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    "#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n--                                                                                  ^ warning[topology/racks-fewer-than-factor]: 2 racks\n",
-  ),
-  good: "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      "#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n--                                                                                  ^ warning[topology/racks-fewer-than-factor]: 2 racks\n",
+    ),
+  good: () =>
+    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
   *check(keyspace) {
     const { cluster, replication } = keyspace
     const factors = factorsOf(keyspace)

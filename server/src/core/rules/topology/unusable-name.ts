@@ -25,12 +25,13 @@ export default rule({
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
     { rule: 'syntax/properties-trailing-comment', sharing: 'rack' },
   ],
-  bad: exampleCluster(
-    '1x3',
-    {},
-    '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack="r3"\n#    ^^^^ 💡 warning[topology/unusable-name]: quotes\n',
-  ),
-  good: '#- cluster: 1x3',
+  bad: () =>
+    exampleCluster(
+      '1x3',
+      {},
+      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack="r3"\n#    ^^^^ 💡 warning[topology/unusable-name]: quotes\n',
+    ),
+  good: () => '#- cluster: 1x3',
   *check(node) {
     for (const [kind, fact] of [
       ['datacenter', node.location.datacenter],

@@ -20,11 +20,12 @@ export default rule({
   ),
   remedy: 'Make a key with `wg genkey` or `wg genpsk`.',
   sources: ['Measured with wireguard-tools 1.0.20210914: all-zero PrivateKey, PublicKey and PresharedKey'],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, { PublicKey: `${zeros}\n#           ${'^'.repeat(44)} error[wireguard/dead-key]` }),
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, { PublicKey: `${zeros}\n#           ${'^'.repeat(44)} error[wireguard/dead-key]` }),
+    ),
+  alsoBad: () => [
     exampleFile(
       exampleInterface(1),
       examplePeer(2, {
@@ -33,7 +34,7 @@ export default rule({
       }),
     ),
   ],
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface

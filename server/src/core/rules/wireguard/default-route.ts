@@ -27,16 +27,19 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_default',
     'Measured with wireguard-tools 1.0.20210914: /0 and both halves',
   ],
-  bad: exampleMesh(
-    2,
-    {
-      1: {
-        peers: { 2: { AllowedIPs: '0.0.0.0/0\n#            ^^^^^^^^^ warning[wireguard/default-route]: All traffic' } },
+  bad: () =>
+    exampleMesh(
+      2,
+      {
+        1: {
+          peers: {
+            2: { AllowedIPs: '0.0.0.0/0\n#            ^^^^^^^^^ warning[wireguard/default-route]: All traffic' },
+          },
+        },
       },
-    },
-    true,
-  ),
-  good: exampleMesh(2, {}, true),
+      true,
+    ),
+  good: () => exampleMesh(2, {}, true),
   *check({ parsed, isCassandraNodes }) {
     if (parsed.kind !== 'wireguard' || !isCassandraNodes || knownValue(parsed.interface.table) === 'off') return
     const prefixes = parsed.peers.flatMap(peer =>

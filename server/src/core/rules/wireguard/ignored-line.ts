@@ -25,9 +25,12 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options and set_dns',
     'Measured with wireguard-tools 1.0.20210914: empty Address, MTU, Table, DNS',
   ],
-  bad: `#- wg0.conf\n${exampleInterface(1, { MTU: undefined })}MTU =\n#^^^^ 💡 warning[wireguard/ignored-line]: MTU\n`,
-  alsoBad: [exampleFile(exampleInterface(1, { PostUp: '\n#^^^^^^^ 💡 hint[wireguard/ignored-line]: runs nothing' }))],
-  good: exampleFile(exampleInterface(1)),
+  bad: () =>
+    `#- wg0.conf\n${exampleInterface(1, { MTU: undefined })}MTU =\n#^^^^ 💡 warning[wireguard/ignored-line]: MTU\n`,
+  alsoBad: () => [
+    exampleFile(exampleInterface(1, { PostUp: '\n#^^^^^^^ 💡 hint[wireguard/ignored-line]: runs nothing' })),
+  ],
+  good: () => exampleFile(exampleInterface(1)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const setting of parsed.interface.settings) {

@@ -28,13 +28,14 @@ export default rule({
     'Measured with wireguard-tools 1.0.20210914: 192.0.2, 192.000.002.010, bare IPv6, host bits',
   ],
   yieldsTo: [{ rule: 'wireguard/stolen-prefix', sharing: 'prefix' }],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, {
-      AllowedIPs: '10.30.2.7/24\n#            ^^^^^^^^^^^^ 💡 warning[wireguard/misread-value]: 10.30.2.0/24',
-    }),
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, {
+        AllowedIPs: '10.30.2.7/24\n#            ^^^^^^^^^^^^ 💡 warning[wireguard/misread-value]: 10.30.2.0/24',
+      }),
+    ),
+  alsoBad: () => [
     exampleFile(
       exampleInterface(1),
       examplePeer(2, {
@@ -42,7 +43,7 @@ export default rule({
       }),
     ),
   ],
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed, isCassandraNodes }) {
     if (parsed.kind !== 'wireguard') return
     for (const { prefix } of parsed.warnings) yield hostBits(parsed, prefix)

@@ -21,17 +21,19 @@ export default rule({
   ),
   remedy: 'Write PrivateKey, or keep it out of the file with `PostUp = wg set %i private-key FILE`.',
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
-  bad: exampleFile(
-    exampleInterface(1, { PrivateKey: undefined }).replace(
-      '[Interface]\n',
-      '[Interface]\n#^^^^^^^^^^ 💡 error[wireguard/missing-private-key]\n',
+  bad: () =>
+    exampleFile(
+      exampleInterface(1, { PrivateKey: undefined }).replace(
+        '[Interface]\n',
+        '[Interface]\n#^^^^^^^^^^ 💡 error[wireguard/missing-private-key]\n',
+      ),
+      examplePeer(2),
     ),
-    examplePeer(2),
-  ),
-  good: exampleFile(
-    exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
-    examplePeer(2),
-  ),
+  good: () =>
+    exampleFile(
+      exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
+      examplePeer(2),
+    ),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere || parsed.template || parsed.settings.length === 0)
       return

@@ -23,18 +23,19 @@ export default rule({
     'wireguard-tools: src/config.c, parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: one name without an answer, 72.0 s, no peer configured',
   ],
-  bad: exampleMesh(
-    2,
-    {
-      1: {
-        peers: {
-          2: { Endpoint: 'db2.prod.net:51820\n#          ^^^^^^^^^^^^ warning[wireguard/named-endpoint]: 72' },
+  bad: () =>
+    exampleMesh(
+      2,
+      {
+        1: {
+          peers: {
+            2: { Endpoint: 'db2.prod.net:51820\n#          ^^^^^^^^^^^^ warning[wireguard/named-endpoint]: 72' },
+          },
         },
       },
-    },
-    true,
-  ),
-  good: exampleMesh(2, {}, true),
+      true,
+    ),
+  good: () => exampleMesh(2, {}, true),
   *check({ parsed, isCassandraNodes }) {
     // A client of a VPN can be started again by hand.
     if (parsed.kind !== 'wireguard' || !isCassandraNodes) return

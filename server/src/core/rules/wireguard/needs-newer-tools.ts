@@ -23,14 +23,15 @@ export default rule({
     'wireguard-tools: commits e6888dd, 0788f90, 90deacd and 0b7d982',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223',
   ],
-  bad: exampleFile(
-    exampleInterface(1, {
-      PrivateKey: undefined,
-      PreUp:
-        'wg set %i private-key /etc/wireguard/private.key\n#^^^^ 💡 warning[wireguard/needs-newer-tools]: 1.0.20260223',
-    }),
-  ),
-  alsoBad: [
+  bad: () =>
+    exampleFile(
+      exampleInterface(1, {
+        PrivateKey: undefined,
+        PreUp:
+          'wg set %i private-key /etc/wireguard/private.key\n#^^^^ 💡 warning[wireguard/needs-newer-tools]: 1.0.20260223',
+      }),
+    ),
+  alsoBad: () => [
     exampleFile(
       exampleInterface(1),
       examplePeer(2, {
@@ -38,9 +39,10 @@ export default rule({
       }),
     ),
   ],
-  good: exampleFile(
-    exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
-  ),
+  good: () =>
+    exampleFile(
+      exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
+    ),
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
     for (const refusal of parsed.refusals)

@@ -23,12 +23,13 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
     'Measured with wireguard-tools 1.0.20210914: DNS without resolvconf, exit status 127, interface removed',
   ],
-  bad: exampleMesh(
-    2,
-    { 1: { interface: { DNS: '10.20.1.1\n#^^^^^^^^^^^^^^ 💡 warning[wireguard/needs-resolvconf]: resolvconf' } } },
-    true,
-  ),
-  good: exampleMesh(2, {}, true),
+  bad: () =>
+    exampleMesh(
+      2,
+      { 1: { interface: { DNS: '10.20.1.1\n#^^^^^^^^^^^^^^ 💡 warning[wireguard/needs-resolvconf]: resolvconf' } } },
+      true,
+    ),
+  good: () => exampleMesh(2, {}, true),
   *check({ parsed, isCassandraNodes }) {
     if (parsed.kind !== 'wireguard' || !isCassandraNodes || !parsed.interface.dns.some(({ isAddress }) => isAddress))
       return

@@ -18,10 +18,11 @@ export default rule({
   ),
   remedy: 'Start the interface with awg-quick, on both sides of every tunnel. For plain WireGuard delete these lines.',
   sources: ['amneziawg-tools: src/config.c, process_line', 'wireguard-tools: src/config.c, process_line'],
-  bad: exampleFile(
-    exampleInterface(1, { Jc: '4\n#^ info[wireguard/other-implementation]: awg-quick', Jmin: '40', H1: '5' }),
-  ),
-  good: exampleFile(exampleInterface(1)),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1, { Jc: '4\n#^ info[wireguard/other-implementation]: awg-quick', Jmin: '40', H1: '5' }),
+    ),
+  good: () => exampleFile(exampleInterface(1)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const [first, ...rest] = parsed.amneziaKeys

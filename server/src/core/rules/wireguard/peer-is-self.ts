@@ -27,14 +27,15 @@ export default rule({
   ],
   // An address on two hosts makes the block of the other look like an own one.
   yieldsTo: [{ rule: 'mesh/duplicate-address', sharing: 'peer' }],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(1, { AllowedIPs: '10.20.1.12/32' }).replace(
-      '[Peer]\n',
-      '[Peer]\n#^^^^^ 💡 error[wireguard/peer-is-self]\n',
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(1, { AllowedIPs: '10.20.1.12/32' }).replace(
+        '[Peer]\n',
+        '[Peer]\n#^^^^^ 💡 error[wireguard/peer-is-self]\n',
+      ),
     ),
-  ),
-  alsoBad: [
+  alsoBad: () => [
     exampleFile(
       exampleInterface(1),
       examplePeer(2, {
@@ -42,7 +43,7 @@ export default rule({
       }),
     ),
   ],
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const own = publicKeyOfFile(parsed)

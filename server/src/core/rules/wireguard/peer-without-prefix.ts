@@ -18,14 +18,15 @@ export default rule({
   ),
   remedy: 'Write the addresses of the peer: its own as /32 (IPv6: /128), and what lies behind it.',
   sources: ['Measured with three nodes: a peer without AllowedIPs'],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, { AllowedIPs: undefined }).replace(
-      '[Peer]\n',
-      '[Peer]\n#^^^^^ error[wireguard/peer-without-prefix]\n',
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, { AllowedIPs: undefined }).replace(
+        '[Peer]\n',
+        '[Peer]\n#^^^^^ error[wireguard/peer-without-prefix]\n',
+      ),
     ),
-  ),
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     const later = new Set(parsed.refusals.map(({ span }) => span.start))

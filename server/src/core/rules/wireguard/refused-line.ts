@@ -30,14 +30,15 @@ export default rule({
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223 on 353 inputs',
   ],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, {
-      AllowedIPs: undefined,
-      AllowedIP: '10.20.1.12/32\n#^^^^^^^^ 💡 error[wireguard/refused-line]: AllowedIPs',
-    }),
-  ),
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, {
+        AllowedIPs: undefined,
+        AllowedIP: '10.20.1.12/32\n#^^^^^^^^ 💡 error[wireguard/refused-line]: AllowedIPs',
+      }),
+    ),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const refusal of parsed.refusals) {

@@ -43,14 +43,15 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured with wireguard-tools 1.0.20210914 on 353 inputs',
   ],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, {
-      PersistentKeepalive: '25s\n#                     ^^^ 💡 error[wireguard/refused-value]: seconds',
-    }),
-  ),
-  alsoBad: [exampleFile(exampleInterface(1, { MTU: 'big\n#     ^^^ error[wireguard/refused-value]: ip(8)' }))],
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, {
+        PersistentKeepalive: '25s\n#                     ^^^ 💡 error[wireguard/refused-value]: seconds',
+      }),
+    ),
+  alsoBad: () => [exampleFile(exampleInterface(1, { MTU: 'big\n#     ^^^ error[wireguard/refused-value]: ip(8)' }))],
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const refusal of parsed.refusals) {

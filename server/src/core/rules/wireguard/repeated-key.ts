@@ -36,8 +36,9 @@ export default rule({
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914: ListenPort, PrivateKey, PublicKey, Endpoint, keepalive and MTU twice',
   ],
-  bad: `#- wg0.conf\n${exampleInterface(1, { ListenPort: '51820\n#^^^^^^^^^^^^^^^^^ 💡 warning[wireguard/repeated-key]: ListenPort' })}ListenPort = 51821\n`,
-  good: exampleFile(exampleInterface(1)),
+  bad: () =>
+    `#- wg0.conf\n${exampleInterface(1, { ListenPort: '51820\n#^^^^^^^^^^^^^^^^^ 💡 warning[wireguard/repeated-key]: ListenPort' })}ListenPort = 51821\n`,
+  good: () => exampleFile(exampleInterface(1)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     yield* repeated(parsed, parsed.interface.settings)

@@ -22,15 +22,16 @@ export default rule({
   ),
   remedy: 'Join the blocks.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2),
-    examplePeer(2, { AllowedIPs: '10.20.2.0/24' }).replace(
-      '[Peer]\n',
-      '[Peer]\n#^^^^^ 💡 error[wireguard/repeated-peer]: replaces\n',
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2),
+      examplePeer(2, { AllowedIPs: '10.20.2.0/24' }).replace(
+        '[Peer]\n',
+        '[Peer]\n#^^^^^ 💡 error[wireguard/repeated-peer]: replaces\n',
+      ),
     ),
-  ),
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     const first = new Map<string, WireGuardPeer>()

@@ -23,10 +23,11 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, save_config',
     'Measured with wireguard-tools 1.0.20210914: SaveConfig = true',
   ],
-  bad: exampleFile(
-    exampleInterface(1, { SaveConfig: 'true\n#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: rewrites' }),
-  ),
-  good: exampleFile(exampleInterface(1, { SaveConfig: 'false' })),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1, { SaveConfig: 'true\n#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: rewrites' }),
+    ),
+  good: () => exampleFile(exampleInterface(1, { SaveConfig: 'false' })),
   *check({ parsed }) {
     if (
       parsed.kind !== 'wireguard' ||

@@ -30,13 +30,14 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured: 100, 500 and 1000 prefixes on one line take 0.07, 1.7 and 6.9 s',
   ],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, {
-      AllowedIPs: `${manyPrefixes}\n#${'^'.repeat(12 + manyPrefixes.length)} 💡 warning[wireguard/slow-line]: 0.`,
-    }),
-  ),
-  good: exampleFile(exampleInterface(1)),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, {
+        AllowedIPs: `${manyPrefixes}\n#${'^'.repeat(12 + manyPrefixes.length)} 💡 warning[wireguard/slow-line]: 0.`,
+      }),
+    ),
+  good: () => exampleFile(exampleInterface(1)),
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
     const newer = hasTools(wireguardTools, '1.0.20260223')

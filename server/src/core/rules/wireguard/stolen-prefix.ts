@@ -29,14 +29,15 @@ export default rule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: the same prefix on two peers, two gateways with one summary',
   ],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, {
-      AllowedIPs: '10.20.0.0/16\n#            ^^^^^^^^^^^^ error[wireguard/stolen-prefix]: 10.20.0.0/16',
-    }),
-    examplePeer(3, { AllowedIPs: '10.20.0.0/16' }),
-  ),
-  good: exampleFile(exampleInterface(1), examplePeer(2), examplePeer(3)),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, {
+        AllowedIPs: '10.20.0.0/16\n#            ^^^^^^^^^^^^ error[wireguard/stolen-prefix]: 10.20.0.0/16',
+      }),
+      examplePeer(3, { AllowedIPs: '10.20.0.0/16' }),
+    ),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2), examplePeer(3)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     for (const holders of holdersOfPrefixes(parsed)) if (holders.length > 1) yield stolen(parsed, holders)

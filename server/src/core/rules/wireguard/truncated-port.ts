@@ -23,10 +23,9 @@ export default rule({
     'wireguard-tools: src/config.c, parse_port and parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: 65536, 70000 and 4294967297',
   ],
-  bad: exampleFile(
-    exampleInterface(1, { ListenPort: '70000\n#            ^^^^^ error[wireguard/truncated-port]: 4464' }),
-  ),
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: () =>
+    exampleFile(exampleInterface(1, { ListenPort: '70000\n#            ^^^^^ error[wireguard/truncated-port]: 4464' })),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const listens = (setting: WireGuardSetting) => setting.key === 'ListenPort' && isCut(setting.value)

@@ -27,14 +27,15 @@ export default rule({
     'wireguard-tools: src/config.c, parse_key, parse_endpoint and parse_allowedips',
     'Measured with wireguard-tools 1.0.20210914: empty keys, words as keys, addresses and ports',
   ],
-  bad: exampleFile(
-    exampleInterface(1),
-    examplePeer(2, {
-      PublicKey: 'SERVER_KEY\n#           ^^^^^^^^^^ error[wireguard/unfilled-values]: Endpoint',
-      Endpoint: 'hostname:port',
-    }),
-  ),
-  good: exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: () =>
+    exampleFile(
+      exampleInterface(1),
+      examplePeer(2, {
+        PublicKey: 'SERVER_KEY\n#           ^^^^^^^^^^ error[wireguard/unfilled-values]: Endpoint',
+        Endpoint: 'hostname:port',
+      }),
+    ),
+  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
   *check({ parsed }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
