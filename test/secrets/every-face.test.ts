@@ -9,7 +9,7 @@ import { leaksIn, plantedSecrets } from './planted-secrets.ts'
 const { files, secrets } = plantedSecrets()
 
 test('there are secrets to look for', () => {
-  expect(secrets.length).toBeGreaterThan(100)
+  expect(secrets.length).toBeGreaterThanOrEqual(150)
 })
 
 const formats = ['pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown']

@@ -1,5 +1,7 @@
 /** Completion: which feature answers for which kind of file. */
+
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { holdsHiddenKey, nameWithoutKeys } from '../text/hidden-secret.ts'
 import { writtenEdit } from '../text/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { settingsCompletionsAt } from './cassandra-yaml/completion.ts'
@@ -15,7 +17,7 @@ import { wireguardCompletionsAt } from './wireguard/completion.ts'
 
 export function completionsAt(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
   // A half-written `dc=` is a datacenter without a name.
-  return offersAt(snapshot, path, offset).filter(({ label }) => label !== '')
+  return offersAt(snapshot, path, offset).filter(({ label }) => label !== '' && !holdsHiddenKey(nameWithoutKeys(label)))
 }
 
 function offersAt(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {

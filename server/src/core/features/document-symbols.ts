@@ -11,13 +11,26 @@ import { wireguardSymbolsOf } from './wireguard/annotations.ts'
 
 export function documentSymbolsOf(snapshot: Snapshot, path: string): readonly DocumentSymbol[] {
   const parsed = snapshot.parsed.get(path)
-  if (parsed?.kind === 'cassandra-yaml') return settingsSymbols(parsed)
-  if (parsed?.kind === 'wireguard') return wireguardSymbolsOf(parsed, snapshot)
-  return parsed ? symbolsOf(parsed) : []
+  return parsed ? symbolsOf(parsed, snapshot).map(symbolWithoutSecrets) : []
 }
 
-function symbolsOf(parsed: ParsedFile): readonly DocumentSymbol[] {
+/** A key may be pasted where a name belongs. */
+function symbolWithoutSecrets(symbol: DocumentSymbol): DocumentSymbol {
+  const { name, detail, children } = symbol
+  return {
+    ...symbol,
+    name: sentenceWithoutSecrets(name),
+    ...(detail !== undefined && { detail: sentenceWithoutSecrets(detail) }),
+    children: children.map(symbolWithoutSecrets),
+  }
+}
+
+function symbolsOf(parsed: ParsedFile, snapshot: Snapshot): readonly DocumentSymbol[] {
   switch (parsed.kind) {
+    case 'cassandra-yaml':
+      return settingsSymbols(parsed)
+    case 'wireguard':
+      return wireguardSymbolsOf(parsed, snapshot)
     case 'foretell-yaml':
       return parsed.root ? mappingSymbols(parsed.root, 0) : []
     case 'rackdc':
@@ -66,9 +79,9 @@ function childrenOf(node: YamlNode, depth: number): readonly DocumentSymbol[] {
   return []
 }
 
-/** A line of options is its own name, with the passwords of its values hidden. */
+/** A line of options is its own name. */
 function settingOfLine(line: string, span: Span): DocumentSymbol {
-  return { name: sentenceWithoutSecrets(line), kind: 'setting', span, nameSpan: span, children: [] }
+  return { name: line, kind: 'setting', span, nameSpan: span, children: [] }
 }
 
 function isWithin(inner: Span, outer: Span): boolean {

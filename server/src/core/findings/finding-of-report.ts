@@ -1,7 +1,7 @@
 /** From what a rule reports to what every face shows. */
 import type { Thing } from '../model/thing.ts'
 import { type AnyRule, type Fix, type Neighbourhood, type Report, severityOf } from '../rules/rule.ts'
-import { sentenceWithoutSecrets } from '../text/hidden-secret.ts'
+import { holdsHiddenKey, sentenceWithoutSecrets } from '../text/hidden-secret.ts'
 import { memo, once } from '../text/memo.ts'
 import { textAt } from '../text/span.ts'
 import { count } from '../text/words.ts'
@@ -37,7 +37,8 @@ function fixesOf(rule: string, { fixes }: Report, around: Neighbourhood): readon
     const telling = (fixes?.(around) ?? []).filter(({ edits }) =>
       edits.some(({ at, newText }) => textAt(at) !== newText),
     )
-    return telling.map(fix => ({ ...fix, title: words(fix.title) }))
+    const writable = telling.filter(({ edits }) => !edits.some(({ newText }) => holdsHiddenKey(newText)))
+    return writable.map(fix => ({ ...fix, title: words(fix.title) }))
   } catch {
     around.fixFailed(rule)
     return []

@@ -113,8 +113,39 @@ export function sentenceWithoutSecrets(text: string): string {
   return shown.replace(keyLike, key => (isOfWords(key) ? key : dots(key)))
 }
 
+/** 32 bytes in base64 as `wg` writes them, without the `=` behind. */
+const wholeKey = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]$/
+const keyLength = 43
+
+/**
+ * A name in which a pasted key is dots and a number below 1,000: that tells two such names apart and gives no key away.
+ */
+export function nameWithoutKeys(name: string): string {
+  if (!name.includes('=')) return name
+  const hidden = (piece: string) => {
+    const key = keyAtEndOf(piece)
+    if (key === undefined) return piece
+    const number = [...key].reduce((sum, sign) => (sum * 31 + sign.charCodeAt(0)) % 997, 0)
+    return `${piece.slice(0, -keyLength - 1)}••••${number}`
+  }
+  return name
+    .split(/(?<==)/)
+    .map(hidden)
+    .join('')
+}
+
+function keyAtEndOf(text: string): string | undefined {
+  const key = text.slice(-keyLength - 1, -1)
+  // The long name of a flag of Java, or of its G1, may stand before a `=` too.
+  return text.endsWith('=') && wholeKey.test(key) && !/^\+?(?:G1)?(?:[A-Z][a-z]+)+$/.test(key) ? key : undefined
+}
+
+/** Whether a text was made of such a name: then it has no place in a file. */
+export const holdsHiddenKey = (text: string): boolean => text.includes('••••')
+
 /** What all patterns of sentences need. */
-const mayHoldSecret = /[A-Za-z0-9+/]{40}|\w=\S|@|\s-[pu]|Bearer|LOGIN|gh[opsur]_|github_pat_|glpat-|xox|AKIA|hvs\.|eyJ/i
+const mayHoldSecret =
+  /(?<![a-z0-9+/])[a-z0-9+/]{40}|\w=\S|@|\s-[pu]|Bearer|LOGIN|gh[opsur]_|github_pat_|glpat-|xox|AKIA|hvs\.|eyJ/i
 
 function withoutPattern(text: string, { start, between, secret }: SecretPattern): string {
   let shown = ''
@@ -146,6 +177,8 @@ export function isSecretValue(name: string, value: string): boolean {
 
 /** Paths and long names are mostly words of small letters; keys have few of them by chance. */
 function isOfWords(text: string): boolean {
+  // Words before a key, or in it by chance, do not make it harmless.
+  if (keyAtEndOf(text.replace('==', '=')) !== undefined) return false
   return text.replace(/[A-Z]?[a-z]{3,}|\//g, '').length < text.length * 0.4
 }
 

@@ -3,6 +3,7 @@
 import type { ParsedCql } from '../../syntax/cql/file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { knownValue } from '../../text/fact.ts'
+import { nameWithoutKeys } from '../../text/hidden-secret.ts'
 import { holds, type IpPrefix, isLoopback, readAddress, widthOf } from '../../text/ip-network.ts'
 import { folderOf } from '../../text/source-file.ts'
 import type { Declared } from '../declared/declared.ts'
@@ -76,12 +77,14 @@ function meshOfGateways(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh |
 
 /** cluster_name of the first node, with the common folder where that repeats. */
 export function nameClusters(parts: readonly (readonly Node[])[]): readonly string[] {
-  const plain = parts.map(
-    part =>
-      part.find(node => node.declared.cluster)?.declared.cluster ??
-      knownValue(part[0]!.clusterName) ??
-      stockClusterName,
-  )
+  const plain = parts
+    .map(
+      part =>
+        part.find(node => node.declared.cluster)?.declared.cluster ??
+        knownValue(part[0]!.clusterName) ??
+        stockClusterName,
+    )
+    .map(nameWithoutKeys)
   const count = new Map<string, number>()
   for (const name of plain) count.set(name, (count.get(name) ?? 0) + 1)
   return plain.map((name, i) => {

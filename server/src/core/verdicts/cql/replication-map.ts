@@ -2,10 +2,12 @@
  * Replication maps as a release reads them: factors from their text, ALTER over what was there, expansion over
  * datacenters.
  */
+
 import { largestFactor, replicationBehaves, strategyName } from '../../catalog/cql-replication.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import type { CqlConstant, CqlMap, CqlProperty } from '../../syntax/cql/file.ts'
 import { absent, type Fact, known, unknown } from '../../text/fact.ts'
+import { nameWithoutKeys } from '../../text/hidden-secret.ts'
 import { located } from '../../text/span.ts'
 import type { Replication, ReplicationFactor } from './replication.ts'
 
@@ -83,7 +85,7 @@ export function readReplication(property: CqlProperty | undefined, line: Release
       factors: entries
         .filter(entry => entry.key.text !== 'replication_factor')
         .map(entry => ({
-          datacenter: located(entry.key.text, entry.key.span),
+          datacenter: located(nameWithoutKeys(entry.key.text), entry.key.span),
           factor: entry.key.placeholder
             ? unknown('the datacenter is filled in by a template', entry.key.span)
             : factorFact(entry.value, line),
@@ -93,7 +95,7 @@ export function readReplication(property: CqlProperty | undefined, line: Release
     }
   }
   if (name === 'LocalStrategy') return { kind: 'local', span }
-  return { kind: 'unrecognised', className: strategy?.text ?? '', span }
+  return { kind: 'unrecognised', className: nameWithoutKeys(strategy?.text ?? ''), span }
 }
 
 /**

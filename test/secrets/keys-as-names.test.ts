@@ -1,0 +1,85 @@
+/** A key that is pasted over a name goes wherever names go: into tables, trees, lenses and plans. None shows it. */
+
+import { describe, expect, test } from 'vitest'
+import { sentenceWithoutSecrets } from '../../server/src/core/text/hidden-secret.ts'
+import * as requests from '../../server/src/lsp/custom-requests.ts'
+import { runCommand } from '../cli/run-command.ts'
+import { converse } from '../lsp/conversation.ts'
+import { readFolder } from '../read-corpus.ts'
+import { leaksIn, plantedSecrets } from './planted-secrets.ts'
+
+const key = plantedSecrets().secrets.find(secret => secret.length > 40)!
+const sample = readFolder('samples/two-datacenters')
+
+/** What the key takes the place of, in every file that has it. */
+const names: Readonly<Record<string, RegExp>> = {
+  cluster: /(?<=^cluster_name: ).*/m,
+  datacenter: /(?<=^dc=).*/m,
+  rack: /(?<=^rack=).*/m,
+  snitch: /(?<=^endpoint_snitch: ).*/m,
+  partitioner: /(?<=^partitioner: ).*/m,
+  setting: /^num_tokens/m,
+  seed: /(?<=seeds: ")[^,"]+/,
+  strategy: /NetworkTopologyStrategy/,
+  'datacenter of a keyspace': /(?<=Strategy', ')\w+/,
+  peer: /(?<=^# ).*(?=\n\[Peer])|(?<=\[Peer]\n# ).*/m,
+  endpoint: /(?<=^Endpoint = )[^:]+/m,
+}
+
+const commands = [
+  ['check', '--format', 'json'],
+  ['nodes'],
+  ['simulate', '--lose', 'node:db1'],
+  ['simulate', '--lose', 'node:db1', '--format', 'json'],
+  ['simulate', '--lose', 'dc:none'],
+  ['resilience'],
+  ['resilience', '--format', 'json'],
+  ['report', '-o', 'page.html'],
+  ['plan', 'upgrade', '--to', '6.0'],
+  ['init'],
+]
+
+describe.each(Object.entries(names))('%s', (_, name) => {
+  const files = new Map(sample.map(({ path, text }) => [path, text.replace(name, key)]))
+  const edited = [...files.keys()].filter(path => files.get(path)!.includes(key))
+
+  test('the command line', async () => {
+    expect(edited).not.toEqual([])
+    for (const words of commands) {
+      const { output, complaint, files: after } = await runCommand([...words, '.'], files)
+      expect
+        .soft(leaksIn(output + complaint + (after.get('page.html') ?? ''), [key])[0], words.join(' '))
+        .toBeUndefined()
+    }
+  })
+
+  test('the editor', async () => {
+    const editor = await converse(Object.fromEntries(files))
+    await editor.open(edited[0]!)
+    const range = { start: { line: 0, character: 0 }, end: { line: 999, character: 0 } }
+    const params = { textDocument: { uri: editor.uri(edited[0]!) }, range, query: '', lose: ['node:db1'] }
+    for (const method of [
+      ...['documentSymbol', 'codeLens', 'inlayHint'].map(one => `textDocument/${one}`),
+      'workspace/symbol',
+      requests.clusterTreeRequest,
+      requests.clusterMapsRequest,
+      requests.losableThingsRequest,
+      requests.simulateRequest,
+      requests.restartPlanRequest,
+    ])
+      expect.soft(leaksIn(JSON.stringify(await editor.request(method, params)), [key])[0], method).toBeUndefined()
+    await editor.end()
+  })
+})
+
+test('no fix writes the dots of a hidden name', async () => {
+  const files = sample.map(({ path, text }) => [path, text.replace('dc=amsterdam', `dc=${key}`)] as const)
+  const { findings } = JSON.parse((await runCommand(['check', '--format', 'json', '.'], files)).output)
+  expect(JSON.stringify(findings)).toContain('••••')
+  expect(JSON.stringify(findings.map(({ fixes }: { fixes: unknown }) => fixes))).not.toContain('••••')
+})
+
+test('a key whose letters happen to look like words is a key', () => {
+  expect(sentenceWithoutSecrets('Xqwerty7Hjkl/zxcvbnmAsdfghj+Poiuytre3Mnbvc0=')).toMatch(/^•+$/)
+  expect(sentenceWithoutSecrets('class'.repeat(30) + key)).toMatch(/^•+$/)
+})
