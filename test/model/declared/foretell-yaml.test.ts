@@ -159,3 +159,19 @@ test('the JSON Schema accepts what is accepted and refuses an unknown key', () =
   expect(validate({ casandra: '5.0' })).toBe(false)
   expect(validate({ nodes: { db1: { memory: 'much' } } })).toBe(false)
 })
+
+test('entries of a list that are refused take no other with them, and move no place', () => {
+  const text = 'assertions:\n  - [a]\n  - [b]\n  - shop ALL survives any 1 node\n'
+  expect(problems(text).map(([at]) => at)).toEqual(['[a]', '[b]'])
+  expect(read(text).assertions.map(({ span }) => textAt(span))).toEqual(['shop ALL survives any 1 node'])
+})
+
+test('an entry whose needed value is refused is said once, and the rest of the file counts', () => {
+  const text = 'java: 17\nnetwork: { links: [{ between: a }] }\n'
+  expect(problems(text)).toHaveLength(1)
+  expect(read(text).java).toBe(17)
+})
+
+test('30,000 unknown keys are read', () => {
+  expect(problems(Array.from({ length: 30_000 }, (_, i) => `key${i}: 1\n`).join(''))).toHaveLength(30_000)
+})

@@ -47,9 +47,9 @@ export function readForetellYaml(parsed: ParsedForetellYaml): Declared {
   const places: Places = { keys: new Map(), values: new Map() }
   const whole = spanOf(parsed.file, 0, Math.min(parsed.file.text.length, 1))
   const plain = parsed.root ? plainOf(parsed.root, [], places, problems) : {}
-  const accepted = acceptedPart(plain, places, whole, problems)
-  const valueAt = (...path: Path): Span => places.values.get(pathKey(path)) ?? whole
-  const keyAt = (...path: Path): Span => places.keys.get(pathKey(path)) ?? valueAt(...path)
+  const { accepted, asWritten } = acceptedPart(plain, places, whole, problems)
+  const valueAt = (...path: Path): Span => places.values.get(pathKey(asWritten(path))) ?? whole
+  const keyAt = (...path: Path): Span => places.keys.get(pathKey(asWritten(path))) ?? valueAt(...path)
   const declared = declaredOf(accepted, { file: parsed.file, valueAt, keyAt })
   for (const assertion of declared.assertions) {
     const read = parseAssertion(assertion)
@@ -107,47 +107,59 @@ function plainOf(node: YamlNode | undefined, path: Path, places: Places, problem
   return /^-?\d/.test(node.text) && String(Number(node.text)) === node.text ? Number(node.text) : node.text
 }
 
+interface AcceptedPart extends Pick<Rest, 'asWritten'> {
+  readonly accepted: ForetellYaml
+}
+
 /** The part of a value that the schema accepts; the rest becomes problems. */
-function acceptedPart(plain: Plain, places: Places, whole: Span, problems: DeclaredProblem[]): ForetellYaml {
-  let rest = withoutNulls(plain)
-  for (let round = 0; round < 50; round++) {
-    const result = foretellYaml.safeParse(rest)
-    if (result.success) return result.data
-    for (const issue of result.error.issues) {
-      const path = issue.path
-      if (issue.code === 'unrecognized_keys') {
-        for (const key of issue.keys) {
-          const here = [...path, key]
-          const suggestion = nearestName(key, knownKeys(path))
-          const detail = `${key} is no key ${path.length === 0 ? 'of foretell.yaml' : `of ${nameOf(path)}`}${suggestion ? `; ${suggestion} is meant, it seems` : ''}`
-          problems.push({
-            kind: suggestion ? `unknown-key:${suggestion}` : 'unknown-key',
-            detail,
-            span: places.keys.get(pathKey(here)) ?? whole,
-            setting: dotted(here),
-          })
-          rest = without(rest, here)
-        }
-      } else {
-        const present = places.values.get(pathKey(path))
-        const name = nameOf(path)
-        const detail =
-          present || path.length === 0
-            ? `${name} takes ${issue.message}${present ? wordsAt(present) : ''}`
-            : `${name} is missing`
-        problems.push({
-          kind: 'value',
-          detail,
-          span: present ?? places.keys.get(pathKey(path)) ?? placeAbove(path, places) ?? whole,
-          ...wordMeant(present, issue),
-          setting: dotted(path),
-        })
-        rest = without(rest, present ? path : path.slice(0, -1))
-      }
-    }
-    if (rest === undefined) break
+function acceptedPart(plain: Plain, places: Places, whole: Span, problems: DeclaredProblem[]): AcceptedPart {
+  const refused = new Set<string>()
+  const refuse = (path: Path, problem: DeclaredProblem) => {
+    refused.add(pathKey(path))
+    problems.push(problem)
   }
-  return {}
+  for (let round = 0; round < 50; round++) {
+    const leftOut = new Set(refused)
+    const { value, asWritten } = without(plain, leftOut)
+    const result = foretellYaml.safeParse(value)
+    if (result.success) return { accepted: result.data, asWritten }
+    for (const issue of result.error.issues) {
+      const path = asWritten(issue.path)
+      if (issue.code === 'unrecognized_keys')
+        for (const key of issue.keys) refuse([...path, key], unknownKey(path, key, places, whole))
+      // Said already, and its block cannot do without it.
+      else if (leftOut.has(pathKey(path))) refused.add(pathKey(path.slice(0, -1)))
+      else refuse(path, wrongValue(path, issue, places, whole))
+    }
+  }
+  return { accepted: {}, asWritten: path => path }
+}
+
+interface Issue {
+  readonly message: string
+  readonly values?: unknown
+}
+
+function unknownKey(path: Path, key: string, places: Places, whole: Span): DeclaredProblem {
+  const here = [...path, key]
+  const suggestion = nearestName(key, knownKeys(path))
+  return {
+    kind: suggestion ? `unknown-key:${suggestion}` : 'unknown-key',
+    detail: `${key} is no key of ${nameOf(path)}${suggestion ? `; ${suggestion} is meant, it seems` : ''}`,
+    span: places.keys.get(pathKey(here)) ?? whole,
+    setting: dotted(here),
+  }
+}
+
+function wrongValue(path: Path, issue: Issue, places: Places, whole: Span): DeclaredProblem {
+  const present = places.values.get(pathKey(path))
+  return {
+    kind: 'value',
+    detail: present ? `${nameOf(path)} takes ${issue.message}${wordsAt(present)}` : `${nameOf(path)} is missing`,
+    span: present ?? places.keys.get(pathKey(path)) ?? placeAbove(path, places) ?? whole,
+    ...wordMeant(present, issue),
+    setting: dotted(path),
+  }
 }
 
 /** `workloads[0].read` */
@@ -159,7 +171,7 @@ function nameOf(path: Path): string {
 }
 
 /** Of a few words that may stand there, the one that is near to what does. */
-function wordMeant(present: Span | undefined, issue: { readonly code?: string; readonly values?: unknown }) {
+function wordMeant(present: Span | undefined, issue: Issue) {
   if (!present || !Array.isArray(issue.values)) return {}
   const words = issue.values.filter(word => typeof word === 'string')
   const instead = nearestName(textAt(present).replace(/^["']|["']$/g, ''), words)
@@ -180,37 +192,31 @@ function placeAbove(path: Path, places: Places): Span | undefined {
   return undefined
 }
 
-/** A key with nothing after it is as good as absent. */
-function withoutNulls(value: Plain): Plain {
-  if (Array.isArray(value)) return value.map(withoutNulls)
-  if (value === null || typeof value !== 'object') return value
-  const result: { [key: string]: Plain } = {}
-  for (const [key, inner] of Object.entries(value))
-    if (inner !== null)
-      Object.defineProperty(result, key, {
-        value: withoutNulls(inner),
-        enumerable: true,
-        writable: true,
-        configurable: true,
-      })
-  return result
+interface Rest {
+  readonly value: Plain
+  /** A path in it as the file has it: entries of a list move up where one before them is left out. */
+  asWritten(path: Path): Path
 }
 
-function without(value: Plain, path: Path): Plain {
-  const [first, ...rest] = path
-  if (first === undefined) return {}
-  if (value === null || typeof value !== 'object') return value
-  if (Array.isArray(value)) {
-    const index = Number(first)
-    return rest.length === 0
-      ? value.map((item, i) => (i === index ? '' : item)).filter((_, i) => i !== index)
-      : value.map((item, i) => (i === index ? without(item, rest) : item))
+/** Without what stands at some paths. A key with nothing after it is as good as absent, too. */
+function without(whole: Plain, leftOut: ReadonlySet<string>): Rest {
+  const indexes = new Map<string, readonly number[]>()
+  const restOf = (value: Plain, path: Path): Plain => {
+    if (value === null || typeof value !== 'object') return value
+    const stays = (step: PropertyKey) => !leftOut.has(pathKey([...path, step]))
+    if (Array.isArray(value)) {
+      const kept = [...value.keys()].filter(stays)
+      indexes.set(pathKey(path), kept)
+      return kept.map(at => restOf(value[at]!, [...path, at]))
+    }
+    const kept = Object.entries(value).filter(([key, inner]) => inner !== null && stays(key))
+    return Object.fromEntries(kept.map(([key, inner]) => [key, restOf(inner, [...path, key])]))
   }
-  const copy = { ...value }
-  const key = String(first)
-  if (rest.length === 0) delete copy[key]
-  else if (Object.hasOwn(copy, key)) copy[key] = without(copy[key]!, rest)
-  return copy
+  const below = (above: Path, step: PropertyKey) => [
+    ...above,
+    (typeof step === 'number' ? indexes.get(pathKey(above))?.[step] : undefined) ?? step,
+  ]
+  return { value: restOf(whole, []), asWritten: path => path.reduce<Path>(below, []) }
 }
 
 interface SchemaShape {
