@@ -17,10 +17,9 @@ export interface JavaFlag {
  */
 export type FlagAnswer = JavaFlag | 'ignored' | 'none' | 'unknown'
 
-const table: { readonly [name: string]: string } = data.flags
 const askedJavas: readonly number[] = Object.keys(data.asked).map(Number)
 
-export const javaFlagNames: readonly string[] = Object.keys(table)
+export const javaFlagNames = (): readonly string[] => Object.keys(data.flags)
 
 /** The Javas that were asked and between which a version lies; itself where it was asked. */
 export function javasLike(java: number): readonly number[] {
@@ -44,6 +43,7 @@ const locks = { g: 'diagnostic', x: 'experimental' } as const
 
 /** What one of the asked Javas answers to a flag's name. */
 export function flagIn(java: number, name: string): FlagAnswer {
+  const table: { readonly [name: string]: string } = data.flags
   if (!Object.hasOwn(table, name)) return 'unknown'
   // `8n 11u..100 17-`: from Java 8 on a number, from 11 on from 0 to 100, from 17 on no more.
   const steps = table[name]!.split(' ').map(step => /^(\d+)(\D.*)?$/s.exec(step)!)

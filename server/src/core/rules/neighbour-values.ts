@@ -2,7 +2,10 @@
  * What the neighbours of a node have. A fix that inserts a value takes the one of most of them before any default, with
  * which the node would found a cluster of its own.
  */
+
 import type { Node } from '../model/node/node.ts'
+import { entryOf } from '../syntax/yaml/yaml-tree.ts'
+import { memoByKey } from '../text/memo.ts'
 import { textAt } from '../text/span.ts'
 
 /** The value that most have; of equally many the first. */
@@ -15,15 +18,20 @@ export function mostFrequent(values: readonly string[]): string | undefined {
   )?.[0]
 }
 
+/** Of more nodes an even sample is asked: a line may be missing on thousands of them. */
+const mostAsked = 200
+
 /** The lines with which most neighbours write a top-level setting; undefined where none does, or only by template. */
 export function linesOfNeighbours(neighbours: readonly Node[], key: string): string | undefined {
-  return mostFrequent(neighbours.flatMap(({ yaml }) => linesIn(yaml, key) ?? []))
+  const step = Math.max(1, Math.ceil(neighbours.length / mostAsked))
+  const asked = Array.from({ length: Math.ceil(neighbours.length / step) }, (_, i) => neighbours[i * step]!)
+  return mostFrequent(asked.flatMap(node => linesIn(node, key) ?? []))
 }
 
-function linesIn(yaml: Node['yaml'], key: string): string | undefined {
-  const entry = yaml?.template ? undefined : yaml?.root?.entries.findLast(one => one.key.text === key)
+const linesIn = memoByKey(({ yaml }: Node, key: string): string | undefined => {
+  const entry = yaml?.template ? undefined : entryOf(yaml?.root, key)
   if (!entry) return undefined
   const { file, start } = entry.span
   const isAtMargin = start === 0 || file.text[start - 1] === '\n'
   return isAtMargin ? textAt(entry.span).trimEnd() : undefined
-}
+})

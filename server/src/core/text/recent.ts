@@ -38,3 +38,26 @@ export function recentAnswers<K extends WeakKey, V>(most: number, compute: (key:
     },
   }
 }
+
+/** What any answer weighs beside its text, in characters. */
+const weightOfAnswer = 100
+
+/** As `memo`, of texts that many files have. Once they have so many characters together, all are forgotten. */
+export function answersByText<V>(mostCharacters: number, compute: (text: string) => V): (text: string) => V {
+  const answers = new Map<string, V>()
+  let weight = 0
+  return text => {
+    const known = answers.get(text)
+    if (known !== undefined) return known
+    if (weight > mostCharacters) {
+      answers.clear()
+      weight = 0
+    }
+    weight += text.length + weightOfAnswer
+    // A part of a text keeps all of it alive; a text of its own does not.
+    const own = `${text} `.slice(0, -1)
+    const answer = compute(own)
+    answers.set(own, answer)
+    return answer
+  }
+}

@@ -114,7 +114,7 @@ const sizes = Object.entries(javaSizesProse).map(
 
 /** Flags that all of these Javas take; those that somebody explained come first, those behind a lock last. */
 function flagsOf(javas: readonly number[]): readonly Offer[] {
-  return javaFlagNames.flatMap((name): readonly Offer[] => {
+  return javaFlagNames().flatMap((name): readonly Offer[] => {
     const answers = javas.map(java => flagIn(java, name))
     const [flag] = answers
     if (typeof flag !== 'object' || answers.some(answer => typeof answer !== 'object')) return []

@@ -1,6 +1,8 @@
 /** The options of a node that java does not take, in the order in which it reads them. */
+
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
+import type { Span } from '../../text/span.ts'
 import { type OptionRefusal, refusalOfOption, takesNextWord } from '../../verdicts/java/java-option.ts'
 import { javasOf } from './java-of-release-table.ts'
 import { unlockFlag } from './option-refusal-words.ts'
@@ -16,9 +18,33 @@ export const lineStart = ({ span }: JvmFlag): number => span.file.text.lastIndex
 
 const locks = ['diagnostic', 'experimental'] as const
 
+/** The last options of which none was refused: the next host most likely has the same. */
+const lastTaken = new WeakMap<
+  Node['release'],
+  { readonly java: number | undefined; readonly flags: readonly JvmFlag[] }
+>()
+
 export function* refusedOptionsOf(node: Node, flags: readonly JvmFlag[]): Generator<RefusedOption> {
+  const { release, declared } = node
+  const last = lastTaken.get(release)
+  if (last && last.java === declared.java && areAlike(last.flags, flags)) return
+  let isTaken = true
+  for (const refused of refusedAmong(node, flags)) {
+    isTaken = false
+    yield refused
+  }
+  if (isTaken) lastTaken.set(release, { java: declared.java, flags })
+}
+
+function areAlike(some: readonly JvmFlag[], others: readonly JvmFlag[]): boolean {
+  const isAlike = (a: JvmFlag, b: JvmFlag) =>
+    a.text === b.text && a.java === b.java && a.certain === b.certain && a.placeholder === b.placeholder
+  return some.length === others.length && some.every((flag, at) => isAlike(flag, others[at]!))
+}
+
+function* refusedAmong(node: Node, flags: readonly JvmFlag[]): Generator<RefusedOption> {
   const before = { unlocked: new Set<(typeof locks)[number]>(), ignoresUnknown: false }
-  let refusedLine = -1
+  let refusedLine: Span | undefined
   for (const { flag, text } of withTheirValues(flags)) {
     const isOpen = !flag.certain || flag.placeholder
     // An open one may be any, those that unlock others among them.
@@ -27,11 +53,18 @@ export function* refusedOptionsOf(node: Node, flags: readonly JvmFlag[]): Genera
     const javas = javasOf(node, flag)
     const refusal = isOpen ? undefined : refusalOfOption(text, javas, before)
     // java stops at the first of a line's words.
-    if (!refusal || lineStart(flag) === refusedLine) continue
-    refusedLine = flag.fromScript ? -1 : lineStart(flag)
+    if (!refusal || isIn(refusedLine, flag)) continue
+    refusedLine = restOfLine(flag)
     yield { flag, refusal, java: javas.length === 1 ? `Java ${javas[0]}` : 'Java' }
   }
 }
+
+/** From a flag of an option file on. */
+function restOfLine({ fromScript, span: { file, start } }: JvmFlag): Span | undefined {
+  return fromScript ? undefined : { file, start, end: file.text.indexOf('\n', start) + 1 || file.text.length }
+}
+
+const isIn = (line: Span | undefined, { span }: JvmFlag) => line?.file === span.file && span.start < line.end
 
 /** `--add-opens` and the word behind it are one option. */
 function* withTheirValues(flags: readonly JvmFlag[]): Generator<{ readonly flag: JvmFlag; readonly text: string }> {

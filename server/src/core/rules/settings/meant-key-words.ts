@@ -1,4 +1,5 @@
 /** Which setting somebody meant who wrote a key that no release has. */
+
 import { type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
 import {
   classShape,
@@ -10,8 +11,9 @@ import {
 } from '../../catalog/settings-catalogue.ts'
 import type { Node } from '../../model/node/node.ts'
 import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { memo } from '../../text/memo.ts'
+import { memo, once } from '../../text/memo.ts'
 import { editDistance } from '../../text/nearest-name.ts'
+import { answersByText } from '../../text/recent.ts'
 import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
 import { impostorOf } from './impostors-table.ts'
 
@@ -38,11 +40,11 @@ export function linesWithKey(refusal: LoadRefusal): readonly ReleaseLine[] {
   return releaseLines.filter(line => keysOf(line, refusal.owner, refusal.path).includes(key))
 }
 
-const keysAtTop = new Map(releaseLines.map(line => [line, topKeys(line)]))
+const keysAtTop = once(() => new Map(releaseLines.map(line => [line, topKeys(line)])))
 
 /** Keys of the block that a path ends in. Its class may have another name in another release. */
 function keysOf(line: ReleaseLine, owner: string, path: string): readonly string[] {
-  if (owner === topClass) return keysAtTop.get(line)!
+  if (owner === topClass) return keysAtTop().get(line)!
   const shape = classShape(line, classOfBlock(line, path) ?? owner)
   return [...Object.keys(shape?.properties ?? {}), ...Object.keys(shape?.replaced ?? {})]
 }
@@ -60,16 +62,23 @@ const nothing: MeantKeys = { names: [], isCertain: false }
 export function meantKeys(refusal: LoadRefusal, line: ReleaseLine): MeantKeys {
   const key = refusedKey(refusal)
   if (key.length > 100 || (refusal.owner === topClass && impostorOf(key))) return nothing
-  const keys = keysOf(line, refusal.owner, refusal.path)
+  return meantAmong(keysOf(line, refusal.owner, refusal.path))(key)
+}
+
+/** A slip in a template is on every host. */
+const meantAmong = memo((keys: readonly string[]) => answersByText(500_000, key => meantBy(key, keys)))
+
+function meantBy(key: string, keys: readonly string[]): MeantKeys {
   const near = lookAlike(key, keys)
-  if (near !== undefined) return { names: [near], isCertain: true }
+  // Other signs are no slip of the hand: they may be those of a template.
+  if (near !== undefined) return { names: [near], isCertain: !/[{}<>%$]/.test(key) }
   const longer = new Set(keys.filter(name => isPartOf(key, name)).map(name => presentName(name, keys)))
   return longer.size === 0 || longer.size > 2 ? nothing : { names: [...longer], isCertain: false }
 }
 
 /** `inter_dc_stream_throughput` begins `inter_dc_stream_throughput_outbound` as a whole word. */
 function isPartOf(key: string, name: string): boolean {
-  return key.length > 3 && (name.startsWith(`${key}_`) || name.endsWith(`_${key}`))
+  return key.length > 3 && name.includes(key) && (name.startsWith(`${key}_`) || name.endsWith(`_${key}`))
 }
 
 function presentName(name: string, keys: readonly string[]): string {
@@ -86,11 +95,11 @@ function lookAlike(key: string, names: readonly string[]): string | undefined {
   const letters = lettersOfAll(names)
   const same = names.filter((_, i) => letters[i] === wanted)
   if (same.length === 1) return same[0]
+  const lower = key.toLowerCase()
   let best: string | undefined
   let least = wanted.length < 5 ? 2 : 3
   for (const name of names) {
-    if (Math.abs(name.length - key.length) >= least) continue
-    const changes = editDistance(key.toLowerCase(), name)
+    const changes = editDistance(lower, name, least)
     if (changes < least) {
       best = name
       least = changes

@@ -132,5 +132,5 @@ function joined(refusal: LoadRefusal): readonly Fix[] {
 function nearestOf(text: string, words: readonly string[]): string | undefined {
   if (text.length > 100) return undefined
   const simple = text.slice(text.lastIndexOf('.') + 1).toLowerCase()
-  return words.find(word => editDistance(simple, word.slice(word.lastIndexOf('.') + 1).toLowerCase()) <= 2)
+  return words.find(word => editDistance(simple, word.slice(word.lastIndexOf('.') + 1).toLowerCase(), 3) <= 2)
 }

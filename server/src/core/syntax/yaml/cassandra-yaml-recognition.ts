@@ -30,14 +30,11 @@ const names = words(`
   auto_bootstrap auto_snapshot incremental_backups snapshot_before_compaction
 `)
 
-/** A key of those at the beginning of a line, or a class of Cassandra's. */
-const tellingKeys = new RegExp(
-  [
-    `^(?:(?:${families.join('|')})_[a-z_]+|${names.join('|')})[ \\t]*:`,
-    `\\bclass_name:[ \\t]*["']?org\\.apache\\.cassandra\\.`,
-  ].join('|'),
-  'gm',
-)
+/** A key at the beginning of a line, or a class of Cassandra's. */
+const keyOrClass = /\bclass_name:[ \t]*["']?org\.apache\.cassandra\.|^([a-z_]+)[ \t]*:/gm
+
+const isTelling = (key: string) =>
+  names.includes(key) || families.some(family => key.startsWith(`${family}_`) && key.length > family.length + 1)
 
 /**
  * At least two signs that only Cassandra has; of a file of exactly that name also what can be no other program's.
@@ -64,8 +61,8 @@ function fromTheMargin(text: string): string {
 /** Different signs, counted to two. */
 function countSigns(text: string): number {
   const seen = new Set<string>()
-  tellingKeys.lastIndex = 0
-  for (let found = tellingKeys.exec(text); found && seen.size < 2; found = tellingKeys.exec(text)) seen.add(found[0])
+  for (const [sign, key] of text.matchAll(keyOrClass))
+    if ((key === undefined || isTelling(key)) && seen.add(sign).size === 2) break
   return seen.size
 }
 
@@ -102,7 +99,7 @@ function isNobodyElses(text: string, signs: number): boolean {
 function isSetting(key: string): boolean {
   if (linesAccepting(key).length > 0) return true
   if (key.length < 8 || key.length > 100) return false
-  const isNear = (name: string) => Math.abs(name.length - key.length) < 2 && editDistance(name, key) === 1
+  const isNear = (name: string) => editDistance(name, key, 2) === 1
   return releaseLines.some(line => topKeys(line).some(isNear))
 }
 

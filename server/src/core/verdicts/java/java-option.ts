@@ -10,7 +10,8 @@ import {
   javaFlagNames,
   javasLike,
 } from '../../catalog/java-flags.ts'
-import { memo } from '../../text/memo.ts'
+import { addTo } from '../../text/groups.ts'
+import { memo, once } from '../../text/memo.ts'
 import { editDistance } from '../../text/nearest-name.ts'
 import { type PlainRefusal, refusalOfPlainOption } from './plain-option.ts'
 
@@ -101,13 +102,24 @@ function missingIn(java: number, name: string): OptionRefusal {
 function misspelt(name: string): OptionRefusal | undefined {
   if (name.length > 60) return undefined
   const lower = name.toLowerCase()
+  const alike = [-1, 0, 1].flatMap(more => endsOf(name, more).flatMap(end => flagsByEnds().get(end) ?? [])).sort()
   const nearest =
-    javaFlagNames.find(one => one.toLowerCase() === lower) ??
-    (name.length < 8 ? undefined : javaFlagNames.find(one => isNear(one, name)))
+    alike.find(one => one.toLowerCase() === lower) ??
+    (name.length < 8 ? undefined : alike.find(one => editDistance(one, name, 2) < 2))
   return nearest === undefined ? undefined : { kind: 'misspelt', name, nearest }
 }
 
-const isNear = (a: string, b: string): boolean => Math.abs(a.length - b.length) < 2 && editDistance(a, b) < 2
+/** One slip leaves the first letters of a name or its last ones as they are. With the length that is looked for. */
+const endsOf = (name: string, more = 0) => [
+  `${name.slice(0, 3)} ${name.length + more}`.toLowerCase(),
+  `${name.length + more} ${name.slice(-4)}`,
+]
+
+const flagsByEnds = once(() => {
+  const flags = new Map<string, string[]>()
+  for (const name of javaFlagNames()) for (const end of endsOf(name)) addTo(flags, end, name)
+  return flags
+})
 
 /** Of flags that take a few words only. */
 const wordsOf: { readonly [name: string]: readonly string[] } = { NativeMemoryTracking: ['off', 'summary', 'detail'] }
