@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { loadSettings } from '../../../server/src/core/verdicts/cassandra-yaml/load/load-settings.ts'
+import { refusalsOfLoading } from '../../../server/src/core/verdicts/cassandra-yaml/load/load-settings.ts'
 import { validateStart } from '../../../server/src/core/verdicts/cassandra-yaml/start/start-validation.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { fileQuestions, propertyQuestions, type Question, retryQuestions } from './questions.ts'
@@ -13,7 +13,7 @@ import { fileQuestions, propertyQuestions, type Question, retryQuestions } from 
 /** L, S or A, as Cassandra would say. */
 function verdictOf(text: string, line: ReleaseLine): string {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text })
-  if (yaml.problems.length > 0 || loadSettings(yaml, line).refusals.length > 0) return 'L'
+  if (yaml.problems.length > 0 || refusalsOfLoading(yaml, line).length > 0) return 'L'
   return validateStart(yaml, line).some(refusal => !refusal.later) ? 'S' : 'A'
 }
 

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { loadSettings } from '../../../server/src/core/verdicts/cassandra-yaml/load/load-settings.ts'
+import { loadEntries, refusalsOfLoading } from '../../../server/src/core/verdicts/cassandra-yaml/load/load-settings.ts'
 import {
   isBean,
   type LoadedValue,
@@ -13,7 +13,8 @@ import {
 } from '../../../server/src/core/verdicts/cassandra-yaml/load/loaded-value.ts'
 
 function load(text: string, line: ReleaseLine, path = 'cassandra.yaml') {
-  return loadSettings(parseCassandraYaml({ path, text: `${text}\n` }), line)
+  const yaml = parseCassandraYaml({ path, text: `${text}\n` })
+  return { ...loadEntries(yaml.root?.entries ?? [], line), refusals: refusalsOfLoading(yaml, line) }
 }
 /** What a key became; its refusals where it was refused. */
 function loaded(text: string, line: ReleaseLine, path?: string): LoadedValue | undefined {

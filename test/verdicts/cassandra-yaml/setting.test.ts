@@ -2,6 +2,7 @@
  * One setting through its three doors: as written, as loaded, as started. Whatever the release's name and spelling,
  * with the release's default where the file is silent, and unknown where nobody can tell.
  */
+
 import { describe, expect, test } from 'vitest'
 import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
@@ -15,12 +16,13 @@ import {
   classAsWritten,
   settingAsWritten,
 } from '../../../server/src/core/verdicts/cassandra-yaml/setting/as-written.ts'
-import { fileInLine, shownName } from '../../../server/src/core/verdicts/cassandra-yaml/setting/written-setting.ts'
+import { askedFile } from '../../../server/src/core/verdicts/cassandra-yaml/setting/resolve-setting.ts'
+import { shownName } from '../../../server/src/core/verdicts/cassandra-yaml/setting/written-setting.ts'
 
 const yamlOf = (text: string, path = 'cassandra.yaml') => parseCassandraYaml({ path, text })
 const started = (text: string, line: ReleaseLine, name: string) => settingAsStarted(yamlOf(text), line, name)
 const asLoaded = (yaml: ReturnType<typeof yamlOf>, line: ReleaseLine, name: string) =>
-  settingAsLoaded(fileInLine(yaml, line), name)
+  settingAsLoaded(askedFile(yaml, line), name)
 const template = (text: string) => yamlOf(text, 'cassandra.yaml.j2')
 const why = (fact: Fact<unknown>) => (fact.kind === 'unknown' ? fact.why : fact)
 

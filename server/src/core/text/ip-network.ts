@@ -46,8 +46,11 @@ export function showAddress(address: IpAddress): string {
   return `${hex(words.slice(0, best.start))}::${hex(words.slice(best.start + best.length))}`
 }
 
+const plainIpv4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/
+
 /** A literal address in its one spelling; undefined for names, placeholders and rubbish. */
 export function normaliseAddress(text: string): string | undefined {
+  if (plainIpv4.test(text)) return text
   const address = readAddress(text)
   return address && showAddress(address)
 }

@@ -26,18 +26,6 @@ export function memoByKey<K extends WeakKey, N extends string, V>(
   }
 }
 
-/**
- * As `memoByKey`, for answers that are made of something: they are forgotten with it, though the object that was asked
- * about lives on.
- */
-export function memoWhile<K extends WeakKey, N extends string, V>(
-  madeOf: (owner: K) => WeakKey,
-  compute: (owner: K, key: N) => V,
-): (owner: K, key: N) => V {
-  const answersWhile = memo((_made: WeakKey) => memoByKey(compute))
-  return (owner, key) => answersWhile(madeOf(owner))(owner, key)
-}
-
 /** The answer of a question without a subject, worked out when it is first asked. */
 export function once<T>(compute: () => T): () => T {
   let answer: { readonly value: T } | undefined

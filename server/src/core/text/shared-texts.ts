@@ -2,7 +2,7 @@
  * Texts of many files, each part kept once: a thousand hosts have the same comments. A text is put together again when
  * somebody reads it, and of the last ones that were read there is a copy.
  */
-import { recentAnswers } from './recent.ts'
+import { answersByText, recentAnswers } from './recent.ts'
 import { baseName, type SourceFile } from './source-file.ts'
 import { piecesOf } from './text-pieces.ts'
 
@@ -15,22 +15,13 @@ export interface SharedTexts {
 const worthSharing = 1000
 const mostWhole = 12
 /** Parts that no file has any more are forgotten together with all others: then files share from there on. */
-const mostParts = 200_000
+const mostCharacters = 5_000_000
 
 export function sharedTexts(): SharedTexts {
-  const parts = new Map<string, string>()
   /** Of the last file of each name: the next one most likely has the same, which is told sooner than by searching. */
   const before = new Map<string, readonly string[]>()
   const whole = recentAnswers(mostWhole, (pieces: readonly string[]) => pieces.join(''))
-  const keepPart = (part: string): string => {
-    const known = parts.get(part)
-    if (known !== undefined) return known
-    if (parts.size >= mostParts) parts.clear()
-    // A part of a text keeps all of it alive; a text of its own does not.
-    const own = `${part} `.slice(0, -1)
-    parts.set(own, own)
-    return own
-  }
+  const keepPart = answersByText(mostCharacters, part => part)
   return {
     keep(file) {
       const { text, ...others } = file

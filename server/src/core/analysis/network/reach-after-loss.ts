@@ -84,9 +84,11 @@ function viewsAfter(network: Network, size: number, loss: Loss): Views {
   }
   const talk = talkAfter(network, loss)
   const touched = new Set([...loss.tunnels].flatMap(key => tunnelEnds(network.hosts.length, key)))
+  const isWhole = (node: number) => !touched.has(node) && !loss.hosts.has(node)
   // Of a group whose nodes do not talk among themselves each one sees another part of it.
   const classes = groups.map((nodes, group) => {
-    const [a, b] = nodes.filter(node => !touched.has(node) && !loss.hosts.has(node))
+    const a = nodes.find(isWhole)
+    const b = nodes.find(node => node !== a && isWhole(node))
     return a === undefined || b === undefined || talk(a, b) ? group : undefined
   })
   return {
@@ -95,7 +97,7 @@ function viewsAfter(network: Network, size: number, loss: Loss): Views {
       const row = new Uint8Array(size)
       for (const nodes of groups) {
         // One answers for all of its group that have lost nothing of their own.
-        const usual = nodes.find(to => to !== node && !touched.has(to) && !loss.hosts.has(to))
+        const usual = nodes.find(to => to !== node && isWhole(to))
         if (usual !== undefined && talk(node, usual)) for (const to of nodes) row[to] = 1
       }
       for (const to of touched) if (to < size && to !== node) row[to] = Number(talk(node, to))

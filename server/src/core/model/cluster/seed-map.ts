@@ -38,9 +38,14 @@ export const seedMap: (cluster: Cluster) => SeedMap = memo(cluster => {
   const resolved = new Map<Node, readonly ResolvedSeed[]>()
   let complete = true
   const byHostName = nodesByHostName(cluster.nodes)
-  const targetsOf = (node: Node, entry: Located<SeedEntry>): readonly ResolvedSeed['target'][] => {
-    const named = entry.value.address === undefined ? byHostName(node, entry.value.host) : []
-    return named.length > 0 ? named : [targetOf(node, entry)]
+  const resolve = (node: Node, seeds: readonly Located<SeedEntry>[]) => {
+    const list: ResolvedSeed[] = []
+    for (const entry of seeds) {
+      const named = entry.value.address === undefined ? byHostName(node, entry.value.host) : undefined
+      if (named?.length) for (const target of named) list.push({ entry, target })
+      else list.push({ entry, target: targetOf(node, entry) })
+    }
+    return list
   }
   const targetOf = (node: Node, { value }: Located<SeedEntry>): ResolvedSeed['target'] => {
     if (value.text === '') return 'empty'
@@ -60,7 +65,7 @@ export const seedMap: (cluster: Cluster) => SeedMap = memo(cluster => {
       complete = false
       continue
     }
-    const list = seeds.flatMap(entry => targetsOf(node, entry).map(target => ({ entry, target })))
+    const list = resolve(node, seeds)
     resolved.set(node, list)
     const isKept = node.seeds.kind === 'known' && node.seeds.span !== undefined && isShipped(node.seeds.span)
     if (isKept || list.some(seed => typeof seed.target === 'string' && seed.target !== 'empty')) complete = false
@@ -71,7 +76,7 @@ export const seedMap: (cluster: Cluster) => SeedMap = memo(cluster => {
 
 /** The nodes that a list names, without repeats. */
 export function seedNodes(list: readonly ResolvedSeed[]): ReadonlySet<Node> {
-  return new Set(list.flatMap(seed => (typeof seed.target === 'string' ? [] : [seed.target])))
+  return new Set(list.map(({ target }) => target).filter(target => typeof target !== 'string'))
 }
 
 /** The nodes that the lists of some nodes name; undefined when a list is unknown or names somebody who is not here. */

@@ -1,31 +1,29 @@
 /** Which settings differ between nodes that should agree: effective values, those that no file writes included. */
 
 import { newestName } from '../../catalog/settings-catalogue.ts'
-import { keysOf, type MappingKeys, type YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { type MappingKeys, tableOf, type YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { type Fact, known, unknown } from '../../text/fact.ts'
-import { memo, memoByKey, memoWhile } from '../../text/memo.ts'
+import { memo, memoByKey } from '../../text/memo.ts'
 import { type Span, textAt } from '../../text/span.ts'
 import { compareTexts } from '../../text/text-order.ts'
-import { loadSettings } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
+import { refusalsOfLoading } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
 import { classDefault } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
 import { defaultAsWritten } from '../../verdicts/cassandra-yaml/setting/as-written.ts'
 import { groupByValue, type NodeWithValue, type ValueGroup } from './agreement.ts'
 import { factOfNode } from './fact-of-node.ts'
 import type { Node } from './node.ts'
 import { classSetting, setting } from './setting.ts'
-import { treeOfNode } from './settings-verdict.ts'
 
 /** Settings that the node's file writes, by newest name, each with its lines as written. */
-const writtenSettings = (node: Node) => writtenIn(node, 'all')
-const writtenIn = memoWhile(treeOfNode, (node: Node, _all: 'all'): ReadonlyMap<string, string> => {
+function writtenSettings(node: Node): ReadonlyMap<string, string> {
   const written = new Map<string, string>()
-  for (const entry of node.yaml?.root?.entries ?? []) {
+  for (const entry of tableOf(node.yaml?.root).unplaced) {
     if (entry.key.placeholder) continue
     const name = newestName(topOf(entry.key.text))
     written.set(name, `${written.get(name) ?? ''}${linesOfEntry(entry)}`)
   }
   return written
-})
+}
 
 const linesOfEntry = ({ key, value }: YamlEntry) =>
   key.placeholder ? '' : `${key.text}: ${value ? textAt(value.span) : ''}\n`
@@ -44,7 +42,7 @@ const comparedValue = memoByKey((node: Node, name: string): Fact<string> => {
 
 const hasRefusedLines: (node: Node) => boolean = factOfNode(node => {
   const { yaml } = node
-  return yaml !== undefined && node.release.candidates.some(line => loadSettings(yaml, line).refusals.length > 0)
+  return yaml !== undefined && node.release.candidates.some(line => refusalsOfLoading(yaml, line).length > 0)
 })
 
 /** A setting with several values, each with the nodes that have it. */
@@ -74,14 +72,15 @@ export function comparedSettings(concerns: (name: string) => boolean, nested: re
     const indexes = [...names.keys()].filter(at => tops.has(names[at]!) || concerns(names[at]!))
     return indexes.sort((a, b) => compareTexts(names[a]!, names[b]!))
   })
-  let before = ''
+  let before: { readonly entries: readonly YamlEntry[]; readonly lines: string } = { entries: [], lines: '' }
   const linesOf = factOfNode((node: Node) => {
-    const entries = node.yaml?.root?.entries ?? []
-    const lines = indexesOf(keysOf(entries))
-      .map(at => linesOfEntry(entries[at]!))
-      .join('')
-    if (lines !== before) before = lines
-    return before
+    const { keys, unplaced } = tableOf(node.yaml?.root)
+    const entries = indexesOf(keys).map(at => unplaced[at]!)
+    if (entries.length !== before.entries.length || entries.some((entry, at) => entry !== before.entries[at])) {
+      const lines = entries.map(linesOfEntry).join('')
+      before = { entries, lines: lines === before.lines ? before.lines : lines }
+    }
+    return before.lines
   })
   return { concerns, nested, linesOf }
 }
@@ -95,9 +94,10 @@ function topOf(name: string): string {
 export function disagreements(nodes: readonly Node[], compared: ComparedSettings): readonly Disagreement[] {
   const distinct = [...new Map(nodes.map(node => [compared.linesOf(node), node])).values()]
   if (distinct.length < 2) return []
-  const written = new Set(distinct.flatMap(node => [...writtenSettings(node).keys()]))
+  const files = distinct.map(writtenSettings)
+  const written = new Set(files.flatMap(file => [...file.keys()]))
   const names = [...[...written].filter(compared.concerns), ...compared.nested.filter(name => written.has(topOf(name)))]
-  const differing = names.filter(name => new Set(distinct.map(node => writtenSettings(node).get(topOf(name)))).size > 1)
+  const differing = names.filter(name => new Set(files.map(file => file.get(topOf(name)))).size > 1)
   return differing.sort().flatMap(name => {
     const groups = groupByValue(nodes, node => comparedValue(node, name))
     return groups.length > 1 ? [{ name, groups }] : []

@@ -6,7 +6,8 @@ import { entryOf, type YamlMapping, type YamlNode, type YamlScalar } from '../..
 import { absent, type Fact, known, knownValue, unknown } from '../../text/fact.ts'
 import { normaliseAddress } from '../../text/ip-network.ts'
 import { holdsPlaceholder } from '../../text/placeholder.ts'
-import { type Located, located, type Span, spanOf } from '../../text/span.ts'
+import { answersByText } from '../../text/recent.ts'
+import { type Located, located, spanOf } from '../../text/span.ts'
 import { addressOfInterface } from '../mesh/wireguard-addresses.ts'
 import type { Addresses, SeedEntry } from './node.ts'
 import { type NodeSettings, writtenClass, writtenSetting } from './setting.ts'
@@ -49,17 +50,20 @@ function splitSeeds(scalar: YamlScalar): Located<SeedEntry>[] {
   const quoted = scalar.style !== 'plain'
   const verbatim = isVerbatim(scalar, quoted ? 1 : 0)
   const start = scalar.span.start + (quoted ? 1 : 0)
-  const entries: Located<SeedEntry>[] = []
-  let offset = 0
-  for (const part of scalar.text.split(',')) {
-    const text = part.trim()
-    const from = start + offset + (part.length - part.trimStart().length)
-    const span: Span = verbatim ? spanOf(scalar.span.file, from, from + text.length) : scalar.span
-    entries.push(located(seedEntry(text), span))
-    offset += part.length + 1
-  }
-  return entries
+  return entriesOfList(scalar.text).map(({ entry, from }) =>
+    located(entry, verbatim ? spanOf(scalar.span.file, start + from, start + from + entry.text.length) : scalar.span),
+  )
 }
+
+/** Each with its offset in the list. */
+const entriesOfList = answersByText(100_000, list => {
+  let offset = 0
+  return list.split(',').map(part => {
+    const from = offset + part.length - part.trimStart().length
+    offset += part.length + 1
+    return { entry: seedEntry(part.trim()), from }
+  })
+})
 
 /** Whether each character stands for itself: escapes make texts shorter, and only ends of lines become blanks. */
 function isVerbatim({ text, span }: YamlScalar, quotes: number): boolean {

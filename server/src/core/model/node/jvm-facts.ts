@@ -1,9 +1,11 @@
 /** What a node's JVM files come to: the flags Java is started with, heap, collector and system properties. */
+
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import type { JvmOptionLine, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import { absent, type Fact, known, unknown } from '../../text/fact.ts'
 import { memo } from '../../text/memo.ts'
 import { withoutTemplateSuffix } from '../../text/placeholder.ts'
+import { answersByText } from '../../text/recent.ts'
 import { baseName, type SourceFile } from '../../text/source-file.ts'
 import type { Span } from '../../text/span.ts'
 import type { Node } from './node.ts'
@@ -46,12 +48,20 @@ const collectorFlags: Readonly<Record<string, Collector>> = {
   UseZGC: 'ZGC',
 }
 
+const propertyOf = answersByText(100_000, text => {
+  const cut = /^-D([^=]+)(?:=([\s\S]*))?$/.exec(text)
+  return cut && { name: cut[1]!, value: cut[2] ?? '' }
+})
+
 export const jvmFacts: (node: Node) => JvmFacts = memo(node => {
   const flags = serverFlags(node)
   const properties = new Map<string, JvmFlag & { readonly name: string; readonly value: string }>()
   for (const flag of flags) {
-    const cut = /^-D([^=]+)(?:=([\s\S]*))?$/.exec(flag.text)
-    if (cut && flag.certain) properties.set(cut[1]!, { ...flag, name: cut[1]!, value: cut[2] ?? '' })
+    const property = flag.certain && propertyOf(flag.text)
+    if (!property) continue
+    const { text, span, file, java, fromScript, placeholder, certain } = flag
+    const { name, value } = property
+    properties.set(name, { text, span, file, java, fromScript, placeholder, certain, name, value })
   }
   const script = node.environmentScript
   return {
@@ -105,20 +115,21 @@ function serverFlags(node: Node): JvmFlag[] {
   return flags
 }
 
-function* wordsOf(line: JvmOptionLine, file: ParsedJvmOptions): Generator<JvmFlag> {
-  for (const word of line.text.matchAll(/\S+/g)) {
-    if (word[0].startsWith('#')) return
-    const start = line.span.start + word.index
-    yield {
-      text: word[0],
-      span: { file: file.file, start, end: start + word[0].length },
-      file: file.file,
-      java: file.java,
-      fromScript: false,
-      placeholder: line.placeholder,
-      certain: line.certain,
-    }
-  }
+const wordsBeforeComment = answersByText(100_000, line => {
+  const words = Array.from(line.matchAll(/\S+/g), word => ({ text: word[0], from: word.index }))
+  const comment = words.findIndex(({ text }) => text.startsWith('#'))
+  return comment < 0 ? words : words.slice(0, comment)
+})
+
+function wordsOf(
+  { text: line, span, placeholder, certain }: JvmOptionLine,
+  { file, java }: ParsedJvmOptions,
+): readonly JvmFlag[] {
+  return wordsBeforeComment(line).map(({ text, from }) => {
+    const start = span.start + from
+    const at = from === 0 && start + text.length === span.end ? span : { file, start, end: start + text.length }
+    return { text, span: at, file, java, fromScript: false, placeholder, certain }
+  })
 }
 
 function maxHeap(node: Node, flags: readonly JvmFlag[]): Fact<number> {

@@ -1,6 +1,14 @@
 /** Where passwords stand in configuration files. Their values are never handed out. */
+
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { entryOf, type YamlMapping, type YamlNode, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
+import {
+  entryOf,
+  entrySearch,
+  type YamlEntry,
+  type YamlMapping,
+  type YamlNode,
+  type YamlScalar,
+} from '../../syntax/yaml/yaml-tree.ts'
 import type { Span } from '../../text/span.ts'
 
 export interface WrittenPassword {
@@ -18,7 +26,7 @@ export interface WrittenPassword {
 export function writtenPasswords(parsed: ParsedFile): readonly WrittenPassword[] {
   switch (parsed.kind) {
     case 'cassandra-yaml':
-      return parsed.root ? inNode(parsed.root, [], undefined) : []
+      return entriesWithPasswords(parsed.root).flatMap(entry => inEntry(entry, [], undefined))
     case 'jvm-options':
       return parsed.lines.flatMap(line => (line.taken && !line.placeholder ? inFlag(line.text, line.span) : []))
     case 'cassandra-env':
@@ -40,15 +48,21 @@ const none: readonly WrittenPassword[] = []
 function inNode(node: YamlNode, path: readonly string[], inUse: boolean | undefined): readonly WrittenPassword[] {
   if (node.kind === 'scalar' || path.length > 8) return none
   if (node.kind === 'sequence') return node.items.flatMap(item => (item ? inNode(item, path, inUse) : none))
-  const own = path.length === 0 ? undefined : (switchedOn(node) ?? inUse)
-  const telling = node.entries.filter(({ key, value }) => value?.kind !== 'scalar' || /password$/i.test(key.text))
-  return telling.flatMap(({ key: { text: key }, value }) => {
-    if (value?.kind !== 'scalar') return value ? inNode(value, [...path, key], own) : none
-    if (!isLiteral(value)) return none
-    const isStock = value.text === 'cassandra'
-    return [{ key: [...path, key].join('.'), span: value.span, isStock, inUse: own }]
-  })
+  const own = switchedOn(node) ?? inUse
+  return node.entries.flatMap(entry => inEntry(entry, path, own))
 }
+
+function inEntry(
+  { key, value }: YamlEntry,
+  path: readonly string[],
+  inUse: boolean | undefined,
+): readonly WrittenPassword[] {
+  if (value?.kind !== 'scalar') return value ? inNode(value, [...path, key.text], inUse) : none
+  if (!/password$/i.test(key.text) || !isLiteral(value)) return none
+  return [{ key: [...path, key.text].join('.'), span: value.span, isStock: value.text === 'cassandra', inUse }]
+}
+
+const entriesWithPasswords = entrySearch(entry => inEntry(entry, [], undefined).length > 0)
 
 function isLiteral(scalar: YamlScalar): boolean {
   return (

@@ -6,9 +6,9 @@ import { isCertainlySince } from '../../catalog/release.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { knownValue } from '../../text/fact.ts'
-import { memo, memoWhile } from '../../text/memo.ts'
+import { memo, memoByKey } from '../../text/memo.ts'
 import { heldInEveryCandidate } from '../../verdicts/cassandra-yaml/infer-release.ts'
-import { type LoadedSettings, type LoadFlags, loadSettings } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
+import { type LoadFlags, refusalsOfLoading } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
 import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
 import { foreignDistribution } from '../../verdicts/cassandra-yaml/other-products.ts'
 import { takenFor } from '../../verdicts/cassandra-yaml/release-words.ts'
@@ -23,8 +23,7 @@ import { jvmFacts } from './jvm-facts.ts'
 import type { Node } from './node.ts'
 
 export interface SettingsJudgement {
-  readonly loaded: LoadedSettings
-  readonly config: StartConfig
+  readonly loading: readonly LoadRefusal[]
   readonly start: readonly StartRefusal[]
 }
 
@@ -32,16 +31,19 @@ export interface SettingsJudgement {
  * What a line makes of a node's settings, remembered by node; undefined without a readable file, and for other products
  * unless the release is stated.
  */
-/** What answers about the settings of a node are made of. */
-export const treeOfNode = (node: Node) => node.yaml?.root?.entries ?? node
-export const judgementIn = memoWhile(treeOfNode, (node: Node, line: ReleaseLine): SettingsJudgement | undefined => {
-  const { yaml } = node
-  if (!yaml || !isJudged(node)) return undefined
+export const judgementIn = memoByKey((node: Node, line: ReleaseLine): SettingsJudgement | undefined => {
+  if (!node.yaml || !isJudged(node)) return undefined
   const { flags, surroundings } = surroundingsOf(node)
-  const loaded = loadSettings(yaml, line, flags)
-  const config = startConfig(yaml, loaded, surroundings)
-  return { loaded, config, start: refusalsOfStart(config) }
+  const config = startConfig(node.yaml, line, surroundings, flags)
+  return { loading: refusalsOfLoading(node.yaml, line, flags), start: refusalsOfStart(config) }
 })
+
+/** Its settings as the start of the shown release sees them; undefined where `judgementOf` is. */
+export function startConfigOf(node: Node): StartConfig | undefined {
+  if (!node.yaml || !isJudged(node)) return undefined
+  const { flags, surroundings } = surroundingsOf(node)
+  return startConfig(node.yaml, node.release.line, surroundings, flags)
+}
 
 function isJudged({ yaml, release }: Node): boolean {
   return yaml?.root !== undefined && (release.stated || foreignDistribution(yaml) === undefined)
@@ -85,7 +87,7 @@ export type Reported<T> = T & {
 export const loadRefusalsOf: (node: Node) => readonly Reported<LoadRefusal>[] = memo(node =>
   held(
     node,
-    judgement => judgement.loaded.refusals,
+    judgement => judgement.loading,
     refusal => `${groupOf(refusal)} ${refusal.path} ${refusal.at.start}`,
   ),
 )

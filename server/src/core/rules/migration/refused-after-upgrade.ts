@@ -80,9 +80,9 @@ CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANG
       const now = judgementOf(node)
       const then = judgementIn(node, target)
       if (!now || !then || node.release.line === target) continue
-      const known = new Set([...now.loaded.refusals, ...now.start].map(({ at }) => at.start))
+      const known = new Set([...now.loading, ...now.start].map(({ at }) => at.start))
       const isNew = ({ at }: { readonly at: Span }) => !known.has(at.start)
-      for (const refusal of then.loaded.refusals.filter(isNew))
+      for (const refusal of then.loading.filter(isNew))
         yield {
           at: refusal.at,
           message: sentences(

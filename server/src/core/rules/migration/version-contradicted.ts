@@ -1,9 +1,11 @@
 /** A file that is plainly for another release than the one that is stated. */
+
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { acceptsKey } from '../../catalog/settings-catalogue.ts'
 import { judgementOf } from '../../model/node/settings-verdict.ts'
 import { fileThing, settingOf } from '../../model/thing.ts'
 import { say, sentences } from '../../text/say.ts'
+import { refusalsOfLoading } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -39,6 +41,7 @@ seed_provider:
   *check(node) {
     const { release, yaml } = node
     if (!release.stated || !yaml?.root || !judgementOf(node)) return
+    if (refusalsOfLoading(yaml, release.line).length === 0) return
     const keys = yaml.root.entries.filter(entry => !entry.key.placeholder).map(entry => entry.key.text)
     const refused = keys.filter(key => !acceptsKey(release.line, key))
     if (refused.length < 3) return

@@ -1,7 +1,11 @@
 /** A setting that the release marks for removal. */
+
+import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
 import { judgementOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
+import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { sentences } from '../../text/say.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
@@ -34,13 +38,8 @@ seed_provider:
   *check(node) {
     const { yaml, release } = node
     if (!yaml?.root || !judgementOf(node)) return
-    for (const entry of yaml.root.entries) {
-      if (entry.key.placeholder) continue
-      const marked = (line: typeof release.line) => {
-        const found = findProperty(line, topClass, entry.key.text)
-        return found !== undefined && found.renamed === undefined && found.property.deprecated !== undefined
-      }
-      if (!marked(release.line) || !release.candidates.every(marked)) continue
+    for (const entry of markedEntries(yaml.root, release.line)) {
+      if (!release.candidates.every(line => isMarked(entry, line))) continue
       yield {
         at: entry.key.span,
         message: sentences(
@@ -53,3 +52,10 @@ seed_provider:
     }
   },
 })
+
+function isMarked({ key }: YamlEntry, line: ReleaseLine): boolean {
+  const found = key.placeholder ? undefined : findProperty(line, topClass, key.text)
+  return found !== undefined && found.renamed === undefined && found.property.deprecated !== undefined
+}
+
+const markedEntries = entrySearch(isMarked)

@@ -1,6 +1,10 @@
 /** Entries of a cassandra.yaml by the dotted path that refusals carry, for fixes. */
-import { entryOf, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+
+import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
+import { entryOf, entrySearch, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { memo } from '../../text/memo.ts'
+import type { Span } from '../../text/span.ts'
 
 export interface FoundEntry {
   readonly entry: YamlEntry
@@ -10,8 +14,11 @@ export interface FoundEntry {
 
 const keysIn = memo((block: YamlMapping): readonly string[] => block.entries.map(({ key }) => key.text))
 
-/** The last entry at a path of keys; a key may hold dots itself. Lists are looked into. */
-export function entryAt(root: YamlMapping | undefined, path: string): FoundEntry | undefined {
+/**
+ * The last entry at a path of keys; a key may hold dots itself. Lists are looked into: their items have one path, and
+ * `keySpan` tells which is meant.
+ */
+export function entryAt(root: YamlMapping | undefined, path: string, keySpan?: Span): FoundEntry | undefined {
   if (!root) return undefined
   const siblings = keysIn(root)
   // A hostile file has as many keys as findings: each is found at once.
@@ -25,12 +32,14 @@ export function entryAt(root: YamlMapping | undefined, path: string): FoundEntry
     if (key === path) return { entry, siblings }
     if (!path.startsWith(`${key}.`)) continue
     for (const inner of mappingsIn(entry.value)) {
-      const found = entryAt(inner, path.slice(key.length + 1))
-      if (found) return found
+      const found = entryAt(inner, path.slice(key.length + 1), keySpan)
+      if (found && isAt(found, keySpan)) return found
     }
   }
   return undefined
 }
+
+const isAt = ({ entry }: FoundEntry, keySpan: Span | undefined) => !keySpan || entry.key.span.start === keySpan.start
 
 function mappingsIn(node: YamlNode | undefined): readonly YamlMapping[] {
   if (node?.kind === 'mapping') return [node]
@@ -50,3 +59,8 @@ export function allMappings(root: YamlNode): readonly YamlMapping[] {
   visit(root)
   return found
 }
+
+/** Entries at the top of a file whose keys are old names in a line. */
+export const entriesWithOldNames = entrySearch(
+  ({ key }, line: ReleaseLine) => findProperty(line, topClass, key.text)?.renamed !== undefined,
+)

@@ -1,4 +1,5 @@
 /** A key that some other release has: refused by this one. */
+
 import { amountOf, unitsIn } from '../../catalog/quantity.ts'
 import { isSince } from '../../catalog/release.ts'
 import { type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
@@ -8,6 +9,7 @@ import type { Node } from '../../model/node/node.ts'
 import { judgementOf, loadRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { fileThing, settingOf } from '../../model/thing.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { sentences } from '../../text/say.ts'
 import type { TextEdit } from '../../text/text-edit.ts'
 import { unitOfOldName } from '../../verdicts/cassandra-yaml/load/convert-old-name.ts'
@@ -73,7 +75,7 @@ seed_provider:
 function* keysOfLaterPatches(node: Node): Iterable<Report> {
   const { line, patch, stated } = node.release
   if (!stated || patch === undefined) return
-  for (const entry of node.yaml?.root?.entries ?? []) {
+  for (const entry of entriesOfPatches(node.yaml?.root, line)) {
     const key = entry.key.text
     const first = firstPatchOf(line, key)
     if (first === undefined || patch >= first || entry.key.placeholder || !acceptsKey(line, key)) continue
@@ -89,13 +91,15 @@ function* keysOfLaterPatches(node: Node): Iterable<Report> {
   }
 }
 
+const entriesOfPatches = entrySearch(({ key }, line: ReleaseLine) => firstPatchOf(line, key.text) !== undefined)
+
 /** Another name of a setting that the line takes. */
 function successorIn(line: ReleaseLine, key: string): string | undefined {
   return namesOf(key).find(name => name !== key && acceptsKey(line, name))
 }
 
 function fixesOf(node: Node, refusal: LoadRefusal, successor: string | undefined): readonly Fix[] {
-  const found = entryAt(node.yaml?.root, refusal.path)
+  const found = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
   if (!found) return []
   const removal: Fix = { title: `Remove ${refusal.path}`, safe: false, edits: [deleteLines(found.entry.span)] }
   if (successor === undefined || found.siblings.includes(successor)) return [removal]

@@ -10,7 +10,7 @@ import { settingOf } from '../../model/thing.ts'
 import { sentences } from '../../text/say.ts'
 import { deleteLines, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
-import { entryAt } from './entry-words.ts'
+import { entriesWithOldNames, entryAt } from './entry-words.ts'
 import { meantAmount } from './meant-amount-words.ts'
 
 export default rule({
@@ -73,7 +73,7 @@ seed_provider:
       }
     }
     if (!node.release.candidates.every(keepsBothNames) || !judgementOf(node)) return
-    for (const entry of node.yaml?.root?.entries ?? []) {
+    for (const entry of entriesWithOldNames(node.yaml?.root, node.release.line)) {
       const found = findProperty(node.release.line, topClass, entry.key.text)
       const other = found?.renamed ? node.yaml?.root?.entries.find(one => one.key.text === found.name) : undefined
       if (!found || !other) continue

@@ -1,9 +1,11 @@
 /** An old name that the release still takes, with a warning at every start. */
+
 import { linesSince } from '../../catalog/release.ts'
 import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
 import { judgementOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
+import { entriesWithOldNames } from './entry-words.ts'
 import { renameEdits } from './setting-words.ts'
 
 export default rule({
@@ -34,7 +36,7 @@ seed_provider:
   *check(node) {
     const { yaml, release } = node
     if (!yaml?.root || !judgementOf(node)) return
-    for (const entry of yaml.root.entries) {
+    for (const entry of entriesWithOldNames(yaml.root, release.line)) {
       if (entry.key.placeholder) continue
       const old = entry.key.text
       const found = findProperty(release.line, topClass, old)

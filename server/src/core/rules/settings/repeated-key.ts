@@ -1,7 +1,9 @@
 /** One key twice in one block: the last counts, silently. */
+
 import { judgementOf, refusesRepeatedKeys } from '../../model/node/settings-verdict.ts'
 import { fileThing, settingOf } from '../../model/thing.ts'
 import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
+import { entrySearch, tableOf } from '../../syntax/yaml/yaml-tree.ts'
 import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { deleteLines } from '../line-edits.ts'
@@ -55,7 +57,7 @@ seed_provider:
   good: () => '#- cluster: 1x1',
   *check(node) {
     const { yaml } = node
-    if (!yaml?.root || yaml.template || !judgementOf(node)) return
+    if (!yaml?.root || yaml.template || !judgementOf(node) || !repeatsKeys(yaml.root)) return
     const isRefused = refusesRepeatedKeys(node)
     const repeated = repeatedIn(yaml.root)
     if (repeated.length >= manyKeys) {
@@ -84,6 +86,15 @@ seed_provider:
     }
   },
 })
+
+const repeatingBlocks = entrySearch(
+  ({ value }) => value !== undefined && allMappings(value).some(one => repeatedIn(one).length > 0),
+)
+
+function repeatsKeys(root: YamlMapping): boolean {
+  const { texts, last } = tableOf(root).keys
+  return last.size < texts.length || repeatingBlocks(root).length > 0
+}
 
 interface Repeated {
   readonly entry: YamlEntry

@@ -2,7 +2,7 @@
 
 import { isBetween, isCertainlySince, isSince } from '../../catalog/release.ts'
 import type { Node } from '../../model/node/node.ts'
-import { judgementOf } from '../../model/node/settings-verdict.ts'
+import { startConfigOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../text/fact.ts'
 import {
@@ -55,10 +55,10 @@ seed_provider:
   ],
   good: () => '#- cluster: 1x1',
   *check(node) {
-    const judgement = judgementOf(node)
-    if (!judgement) return
+    const config = startConfigOf(node)
+    if (!config) return
     if (!isCertainlySince(node.release, '4.0') && isSince(node.release.line, '4.0')) return
-    yield* notices({ node, config: judgement.config })
+    yield* notices({ node, config })
   },
 })
 

@@ -1,7 +1,9 @@
 /** Numbers that YAML 1.1 reads as others: a leading zero, `_`, `:`. */
+
 import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
 import { settingIn } from '../../model/thing.ts'
 import { readInteger } from '../../syntax/yaml/snake-yaml.ts'
+import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -33,9 +35,8 @@ seed_provider:
   good: () => '#- cluster: 1x1',
   *check({ parsed, release }) {
     if (parsed.kind !== 'cassandra-yaml' || !parsed.root) return
-    for (const { key, value } of parsed.root.entries) {
-      if (value?.kind !== 'scalar' || value.style !== 'plain' || value.placeholder || value.tag !== undefined) continue
-      if (!/^[-+]?(?:0[0-7_]+|[1-9][0-9]*(?:_[0-9_]*)|[1-9][0-9_]*(?::[0-5]?[0-9])+)$/.test(value.text)) continue
+    for (const { key, value } of oddNumbers(parsed.root)) {
+      if (value?.kind !== 'scalar') continue
       const found = findProperty(release.line, topClass, key.text)
       const number = found && whole.has(found.type) ? readInteger(value.text) : undefined
       if (number === undefined) continue
@@ -47,4 +48,9 @@ seed_provider:
       }
     }
   },
+})
+
+const oddNumbers = entrySearch(({ value }) => {
+  if (value?.kind !== 'scalar' || value.style !== 'plain' || value.placeholder || value.tag !== undefined) return false
+  return /^[-+]?(?:0[0-7_]+|[1-9][0-9]*(?:_[0-9_]*)|[1-9][0-9_]*(?::[0-5]?[0-9])+)$/.test(value.text)
 })

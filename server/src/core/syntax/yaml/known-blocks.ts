@@ -3,7 +3,8 @@
  * known in all others: what is left is to say where it stands. Files with anything else than plain settings are read as
  * a whole.
  */
-import { type RecentAnswers, recentAnswers } from '../../text/recent.ts'
+
+import { answersByText, type RecentAnswers, recentAnswers } from '../../text/recent.ts'
 import type { SourceFile } from '../../text/source-file.ts'
 import type { Span } from '../../text/span.ts'
 import { piecesOf } from '../../text/text-pieces.ts'
@@ -11,17 +12,31 @@ import { withCapitalWords } from './capital-words.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import { maskTemplate } from './yaml-template.ts'
-import { keysOf, type MappingKeys, withKeys, type YamlEntry, type YamlMapping, type YamlNode } from './yaml-tree.ts'
+import {
+  keysOf,
+  type MappingKeys,
+  mostEntriesKept,
+  withTable,
+  type YamlEntry,
+  type YamlMapping,
+  type YamlNode,
+} from './yaml-tree.ts'
 
 /** The entry of a block by itself; `comments`: there is none. `whole`: only the whole file tells what it means. */
 type KnownBlock = YamlEntry | 'comments' | 'whole'
 
 export interface KnownBlocks {
-  readonly byText: Map<string, PieceOfFile>
+  readonly pieceOf: (text: string) => PieceOfFile
   /** Of the last file: the next one most likely has the same, which is told sooner by comparing than by searching. */
   last: readonly PieceOfFile[]
   lastKeys: MappingKeys
-  readonly trees: RecentAnswers<FileOfBlocks, readonly YamlEntry[]>
+  readonly trees: RecentAnswers<FileOfBlocks, PlacedEntries>
+}
+
+/** Those that were asked for. */
+interface PlacedEntries {
+  readonly byIndex: Map<number, YamlEntry>
+  all?: readonly YamlEntry[]
 }
 
 interface PieceOfFile {
@@ -33,7 +48,6 @@ interface PieceOfFile {
 interface FileOfBlocks {
   readonly file: SourceFile
   readonly blocks: readonly YamlEntry[]
-  readonly keys: MappingKeys
   readonly starts: readonly number[]
   readonly lengths: readonly number[]
   /** Of the whole text: who asks for that puts it together again. */
@@ -41,11 +55,16 @@ interface FileOfBlocks {
 }
 
 /** More than all hosts together write, and less than a day of typing. */
-const mostBlocks = 50_000
+const mostCharacters = 3_000_000
 
 /** Of so many files the trees are kept; others are made again from their blocks. */
 export function noBlocks(mostTrees: number): KnownBlocks {
-  return { byText: new Map(), last: [], lastKeys: keysOf([]), trees: recentAnswers(mostTrees, placedEntries) }
+  return {
+    pieceOf: answersByText(mostCharacters, text => ({ text, block: readBlock({ path: '', text }) })),
+    last: [],
+    lastKeys: keysOf([]),
+    trees: recentAnswers(mostTrees, () => ({ byIndex: new Map() })),
+  }
 }
 
 /** The settings of a file that has nothing but settings and comments; else undefined. */
@@ -55,10 +74,12 @@ export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping 
   const lengths: number[] = []
   let start = 0
   const pieces = piecesOf(file.text)
+  // Each entry with the comments before it.
+  if (pieces.length > 2 * mostEntriesKept) return undefined
   const { last: before } = known
   known.last = pieces.map((text, i) => {
     const there = before[i]
-    return there?.text === text ? there : pieceNamed(text, known)
+    return there?.text === text ? there : known.pieceOf(text)
   })
   for (const { text: piece, block } of known.last) {
     if (block === 'whole') return undefined
@@ -74,30 +95,28 @@ export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping 
   const { texts } = known.lastKeys
   if (texts.length !== blocks.length || blocks.some(({ key }, at) => key.text !== texts[at]))
     known.lastKeys = keysOf(blocks)
-  const own: FileOfBlocks = { file, blocks, keys: known.lastKeys, starts, lengths, end: start }
-  return {
-    kind: 'mapping',
-    get entries() {
-      return known.trees.ask(own)
-    },
-    flow: false,
-    span: {
-      file,
-      start: starts[0]! + first.span.start,
-      end: last.span.end === lengths.at(-1) ? start : starts.at(-1)! + last.span.end,
-    },
-  }
+  const end = last.span.end === lengths.at(-1) ? start : starts.at(-1)! + last.span.end
+  const span = { file, start: starts[0]! + first.span.start, end }
+  return mappingOfBlocks({ file, blocks, starts, lengths, end: start }, span, known)
 }
 
-function pieceNamed(text: string, { byText }: KnownBlocks): PieceOfFile {
-  const known = byText.get(text)
-  if (known) return known
-  if (byText.size >= mostBlocks) byText.clear()
-  // A part of a text keeps all of it alive; a text of its own does not.
-  const own = `${text} `.slice(0, -1)
-  const piece = { text: own, block: readBlock({ path: '', text: own }) }
-  byText.set(own, piece)
-  return piece
+function mappingOfBlocks(own: FileOfBlocks, span: Span, { trees, lastKeys }: KnownBlocks): YamlMapping {
+  const placedAt = (index: number) => {
+    const { byIndex } = trees.ask(own)
+    if (!byIndex.has(index)) byIndex.set(index, placedBlock(own, index))
+    return byIndex.get(index)!
+  }
+  const mapping: YamlMapping = {
+    kind: 'mapping',
+    get entries() {
+      const placed = trees.ask(own)
+      placed.all ??= own.blocks.map((_, index) => placedAt(index))
+      return placed.all
+    },
+    flow: false,
+    span,
+  }
+  return withTable(mapping, { keys: lastKeys, unplaced: own.blocks, placedAt })
 }
 
 /** What means something beyond its block, or may: anchors, tags, texts of several lines, marks of documents. */
@@ -133,12 +152,8 @@ function isPlaceholder(node: YamlNode | undefined): boolean {
   }
 }
 
-function placedEntries({ file, blocks, keys, starts, lengths, end: fileEnd }: FileOfBlocks): readonly YamlEntry[] {
-  const entries = blocks.map((block, i) => {
-    const [by, end] = [starts[i]!, starts[i + 1] ?? fileEnd]
-    return placedEntry(block, { file, by, length: lengths[i]!, end })
-  })
-  return withKeys(entries, keys)
+function placedBlock({ file, blocks, starts, lengths, end }: FileOfBlocks, at: number): YamlEntry {
+  return placedEntry(blocks[at]!, { file, by: starts[at]!, length: lengths[at]!, end: starts[at + 1] ?? end })
 }
 
 /** Where a block stands in a file. What is open until the next setting begins ends there: at `end`. */

@@ -7,6 +7,7 @@ import { linesBefore, linesBetween, linesSince, parseRelease, type Release } fro
 import { newestStableLine, previewLines, type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
 import { acceptsKey } from '../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
+import { type MappingKeys, tableOf } from '../../syntax/yaml/yaml-tree.ts'
 import { memo } from '../../text/memo.ts'
 import { withoutTemplateSuffix } from '../../text/placeholder.ts'
 import { baseName } from '../../text/source-file.ts'
@@ -27,9 +28,11 @@ interface Acceptance {
 }
 
 /** How many top-level keys each line does not know. */
-export const unknownKeysByLine: (yaml: ParsedCassandraYaml) => readonly Acceptance[] = memo(yaml => {
-  const keys = new Set((yaml.root?.entries ?? []).filter(entry => !entry.key.placeholder).map(entry => entry.key.text))
-  const judged = [...keys].filter(key => releaseLines.some(line => acceptsKey(line, key)))
+export const unknownKeysByLine = (yaml: ParsedCassandraYaml): readonly Acceptance[] =>
+  acceptanceOf(tableOf(yaml.root).keys)
+
+const acceptanceOf = memo(({ last }: MappingKeys) => {
+  const judged = [...last.keys()].filter(key => releaseLines.some(line => acceptsKey(line, key)))
   return releaseLines.map(line => ({ line, unknown: judged.filter(key => !acceptsKey(line, key)).length }))
 })
 

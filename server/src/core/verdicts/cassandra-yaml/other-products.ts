@@ -2,11 +2,13 @@
  * Configurations that look like Cassandra's and belong to something else: DataStax Enterprise, Scylla, Cassandra before
  * 3.0.
  */
+
 import { isSince } from '../../catalog/release.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { acceptsKey, linesAccepting } from '../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { memo } from '../../text/memo.ts'
 import { baseName } from '../../text/source-file.ts'
 import type { Span } from '../../text/span.ts'
@@ -132,18 +134,22 @@ export function productOfKey(key: string): ForeignDistribution['name'] | undefin
   return products.find(({ keys }) => keys.has(key))?.name
 }
 
+function tellsOf(product: (typeof products)[number], { key, value }: YamlEntry): boolean {
+  if (key.placeholder) return false
+  if (product.keys.has(key.text) && !releaseLines.some(line => acceptsKey(line, key.text))) return true
+  return 'classes' in product && value?.kind === 'scalar' && value.text.startsWith(product.classes)
+}
+
+const foreignEntries = entrySearch(entry => products.some(product => tellsOf(product, entry)))
+
 /** Another product's file, when enough keys or classes say so that no judged release knows. */
 export const foreignDistribution: (yaml: ParsedCassandraYaml) => ForeignDistribution | undefined = memo(yaml => {
   if (/^scylla[\w.-]*\.ya?ml/i.test(baseName(yaml.file.path)))
     return { name: 'ScyllaDB', at: yaml.root?.entries[0]?.key.span ?? { file: yaml.file, start: 0, end: 0 }, keys: [] }
-  const entries = (yaml.root?.entries ?? []).filter(({ key }) => !key.placeholder)
+  const entries = foreignEntries(yaml.root)
   for (const product of products) {
-    const telling = entries.filter(
-      entry =>
-        (product.keys.has(entry.key.text) && !releaseLines.some(line => acceptsKey(line, entry.key.text))) ||
-        ('classes' in product && entry.value?.kind === 'scalar' && entry.value.text.startsWith(product.classes)),
-    )
-    if (telling.length < product.least || (telling.length === 1 && isOfNewerCassandra(entries))) continue
+    const telling = entries.filter(entry => tellsOf(product, entry))
+    if (telling.length < product.least || (telling.length === 1 && isOfNewerCassandra(yaml.root!.entries))) continue
     return { name: product.name, at: telling[0]!.key.span, keys: telling.map(entry => entry.key.text) }
   }
   return undefined

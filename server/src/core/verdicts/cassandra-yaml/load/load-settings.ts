@@ -2,12 +2,21 @@
  * cassandra.yaml as a release loads it: settings by the names that it keeps them under, and everything that it refuses
  * while loading.
  */
+
 import { isSince } from '../../../catalog/release.ts'
 import { type ReleaseLine, releaseLines } from '../../../catalog/releases/release-lines.ts'
 import { classShape, type FoundProperty, findPath, topClass } from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { keysOf, type YamlEntry, type YamlMapping } from '../../../syntax/yaml/yaml-tree.ts'
-import { memoWhile, once } from '../../../text/memo.ts'
+import {
+  entryOf,
+  entrySearch,
+  type MappingKeys,
+  mostEntriesKept,
+  tableOf,
+  type YamlEntry,
+  type YamlMapping,
+} from '../../../syntax/yaml/yaml-tree.ts'
+import { memoByKey, once } from '../../../text/memo.ts'
 import { lastEntries, setProperty } from './construct-value.ts'
 import { type Construction, snakeOf } from './construction.ts'
 import { isBean, type LoadedBean, type LoadedField, type LoadRefusal } from './loaded-value.ts'
@@ -26,27 +35,26 @@ export interface LoadFlags {
 }
 export const usualFlags: LoadFlags = { allowNewAndOldKeys: false }
 
-/** Loads the file for a line. Remembered by the parsed tree. */
-export function loadSettings(
-  yaml: ParsedCassandraYaml,
+/** All that a line refuses while it loads the file. Remembered by the parsed tree. */
+export function refusalsOfLoading(
+  { root }: ParsedCassandraYaml,
   line: ReleaseLine,
   flags: LoadFlags = usualFlags,
-): LoadedSettings {
-  if (!yaml.root) return { line, fields: new Map(), refusals: [] }
-  return flags.allowNewAndOldKeys ? loadWithBothNames(yaml.root, line) : loadUsually(yaml.root, line)
+): readonly LoadRefusal[] {
+  if (!root) return []
+  const refusals = refusalsOfEntries(root, line)
+  const twice = !flags.allowNewAndOldKeys && isSince(line, '4.1') ? twoNames(root, line) : []
+  return twice.length === 0 ? refusals : [...refusals, ...twice]
 }
 
-const treeOf = ({ entries }: YamlMapping) => entries
-const loadUsually = memoWhile(treeOf, (root: YamlMapping, line: ReleaseLine) => load(root, line, usualFlags))
-const loadWithBothNames = memoWhile(treeOf, (root: YamlMapping, line: ReleaseLine) =>
-  load(root, line, { allowNewAndOldKeys: true }),
-)
+const refusedEntries = entrySearch((entry, line: ReleaseLine) => loadEntries([entry], line).refusals.length > 0)
 
-function load(root: YamlMapping, line: ReleaseLine, flags: LoadFlags): LoadedSettings {
-  const loaded = loadEntries(root.entries, line)
-  const twice = !flags.allowNewAndOldKeys && isSince(line, '4.1') ? twoNames(root.entries, line) : []
-  return twice.length === 0 ? loaded : { ...loaded, refusals: [...loaded.refusals, ...twice] }
-}
+const refusalsOfEntries = memoByKey((root: YamlMapping, line: ReleaseLine) => {
+  // Most of so many are refused, and would be loaded twice.
+  if (tableOf(root).unplaced.length > mostEntriesKept) return loadEntries(root.entries, line).refusals
+  const counting = refusedEntries(root, line).filter(entry => entryOf(root, entry.key.text) === entry)
+  return loadEntries(counting, line).refusals
+})
 
 /** Some entries of the top of a file, as if there were no others. */
 export function loadEntries(entries: readonly YamlEntry[], line: ReleaseLine): LoadedSettings {
@@ -77,21 +85,23 @@ function setPath(fields: Map<string, LoadedField>, steps: readonly FoundProperty
 }
 
 /** Old and new name of any class, both at the top: refused, even when the old name belongs to a nested class. */
-function twoNames(entries: readonly YamlEntry[], line: ReleaseLine): readonly LoadRefusal[] {
-  const { last } = keysOf(entries)
-  const placeOf = (key: string) => entries[last.get(key)!]!.key.span
-  return oldNames()
-    .get(line)!
-    .filter(({ old, by }) => last.has(old) && last.has(by))
-    .map(({ owner, old, by }) => ({
-      kind: 'old-and-new-name',
-      path: old,
-      owner,
-      at: placeOf(old),
-      keySpan: placeOf(old),
-      other: { name: by, span: placeOf(by) },
-    }))
+function twoNames(root: YamlMapping, line: ReleaseLine): readonly LoadRefusal[] {
+  const placeOf = (key: string) => entryOf(root, key)!.key.span
+  return namedTwice(tableOf(root).keys, line).map(({ owner, old, by }) => ({
+    kind: 'old-and-new-name',
+    path: old,
+    owner,
+    at: placeOf(old),
+    keySpan: placeOf(old),
+    other: { name: by, span: placeOf(by) },
+  }))
 }
+
+const namedTwice = memoByKey(({ last }: MappingKeys, line: ReleaseLine) =>
+  oldNames()
+    .get(line)!
+    .filter(({ old, by }) => last.has(old) && last.has(by)),
+)
 
 interface OldName {
   readonly owner: string

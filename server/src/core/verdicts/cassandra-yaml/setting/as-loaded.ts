@@ -4,20 +4,19 @@
  */
 import type { Fact } from '../../../text/fact.ts'
 import type { LoadedField, LoadedValue } from '../load/loaded-value.ts'
-import { resolveInFile } from './resolve-setting.ts'
-import type { FileInLine } from './written-setting.ts'
+import { type AskedFile, resolveInFile } from './resolve-setting.ts'
 
 /** Known without a span: a default. Absent: null, or no setting of the line. */
-export function settingAsLoaded(file: FileInLine, name: string): Fact<LoadedValue> {
+export function settingAsLoaded(file: AskedFile, name: string): Fact<LoadedValue> {
   return resolveInFile(file, name).value
 }
 
 /** Its amount: milliseconds, bytes, bytes a second; a plain number otherwise. */
-export function amountAsLoaded(file: FileInLine, name: string): Fact<number> {
+export function amountAsLoaded(file: AskedFile, name: string): Fact<number> {
   return resolveInFile(file, name).amount
 }
 
 /** What the file sets it to, null included; undefined for a default. */
-export function fieldAsLoaded(file: FileInLine, name: string): LoadedField | undefined {
+export function fieldAsLoaded(file: AskedFile, name: string): LoadedField | undefined {
   return resolveInFile(file, name).loaded
 }

@@ -2,13 +2,15 @@
  * A setting as it stands in the file, under any of the names that it has had: a text that nothing was converted in.
  * What a node calls itself is read so, being the same in every release.
  */
+
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import { findProperty, nameInLine, newestName, topClass } from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import { entryOf, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { absent, type Fact, known, unknown } from '../../../text/fact.ts'
 import { holdsPlaceholder } from '../../../text/placeholder.ts'
-import { fileInLine, parseName, writtenSetting } from './written-setting.ts'
+import { askedFile, unsetSetting } from './resolve-setting.ts'
+import { writtenSetting } from './written-setting.ts'
 
 /**
  * A top-level scalar's text. Known without a span: the default, as the release writes it. Absent: nothing is written
@@ -53,7 +55,7 @@ function writtenText(
   scalarOf: (value: YamlNode | undefined) => YamlNode | undefined = value => value,
 ): Fact<string> {
   if (!yaml) return unknown('no cassandra.yaml')
-  const { entry, misnamed, inBranches } = writtenSetting(fileInLine(yaml, line), parseName(line, name))
+  const { entry, misnamed, inBranches } = writtenSetting(askedFile(yaml, line), unsetSetting(line, name).asked)
   const last = entry ?? misnamed
   if (!last && yaml.keysElsewhere?.has(newestName(name))) return unknown(`${name} is set by a script of the image`)
   if (!last) return yaml.keysMayBeElsewhere || !yaml.root ? unknown(`${name} may be set by the template`) : absent

@@ -3,14 +3,16 @@
  * and why it may not be known. Whoever asks for a setting asks through a door beside this file: as written, as loaded,
  * as started. None of them works out names, units or defaults by itself.
  */
+
 import { parseQuantity, quantityType } from '../../../catalog/quantity.ts'
 import { type ReleaseLine, releaseLines } from '../../../catalog/releases/release-lines.ts'
 import { classShape, findProperty, nameInLine, type PlainValue, topClass } from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import { absent, type Fact, known, type Unknown, unknown } from '../../../text/fact.ts'
-import { memo, memoByKey } from '../../../text/memo.ts'
+import { memo } from '../../../text/memo.ts'
+import { recentAnswers } from '../../../text/recent.ts'
 import { unitOfOldName } from '../load/convert-old-name.ts'
-import { loadEntries, loadSettings } from '../load/load-settings.ts'
+import { loadEntries, refusalsOfLoading } from '../load/load-settings.ts'
 import {
   isBean,
   isMap,
@@ -52,17 +54,38 @@ export function existsInLine({ asked }: ResolvedSetting): boolean {
 
 /** A setting by its newest name. */
 export function resolveSetting(yaml: ParsedCassandraYaml, line: ReleaseLine, name: string): ResolvedSetting {
-  return resolveInFile(fileInLine(yaml, line), name)
+  return resolveInFile(askedFile(yaml, line), name)
+}
+
+/** A file with what it has answered so far. */
+export interface AskedFile extends FileInLine {
+  readonly resolved: Map<string, ResolvedSetting>
+  readonly loaded: Map<string, LoadedField | undefined>
+}
+
+/** Questions come file by file. Answers that were kept of all files would weigh more than the files. */
+const askedFiles = recentAnswers(12, (_: ParsedCassandraYaml) => new Map<ReleaseLine, AskedFile>())
+
+export function askedFile(yaml: ParsedCassandraYaml, line: ReleaseLine): AskedFile {
+  const byLine = askedFiles.ask(yaml)
+  if (!byLine.has(line)) {
+    const { table, byField, misnamed, mayHoldMore } = fileInLine(yaml, line)
+    byLine.set(line, { yaml, line, table, byField, misnamed, mayHoldMore, resolved: new Map(), loaded: new Map() })
+  }
+  return byLine.get(line)!
 }
 
 /** As `resolveSetting`, for whoever asks one file for many settings. */
-export function resolveInFile(file: FileInLine, name: string): ResolvedSetting {
+export function resolveInFile(file: AskedFile, name: string): ResolvedSetting {
   // Most settings of most files: nothing writes them, so that one answer does for all files.
   const unset = unsetSetting(file.line, name)
   const { field, newest } = unset.asked
   const isWritten = field !== undefined && file.byField.has(field)
   const isUnset = !isWritten && !file.misnamed.has(newest) && (field === undefined || !mayBeSetElsewhere(file, newest))
-  return isUnset ? unset : resolveWritten(file, name)
+  if (isUnset) return unset
+  if (!isWritten && !file.misnamed.has(newest)) return setElsewhere(unset)
+  if (!file.resolved.has(name)) file.resolved.set(name, resolveWritten(file, unset.asked))
+  return file.resolved.get(name)!
 }
 
 /** As `resolveSetting`, where no file sets anything. */
@@ -82,28 +105,32 @@ const unsetSettings = Object.fromEntries(releaseLines.map(line => [line, new Map
 }
 
 function isTakenByOtherLine({ newest, nested }: SettingName): boolean {
-  return nested.length === 0 && releaseLines.some(line => nameInLine(line, newest) !== undefined)
+  return nested.length === 0 && releaseLines.findLast(line => nameInLine(line, newest)) !== undefined
 }
 
-const resolveWritten = memoByKey((file: FileInLine, name: string): ResolvedSetting => {
+const notWritten: WrittenSetting = { entries: [], entry: undefined, misnamed: undefined, inBranches: false }
+
+const setElsewhere = memo(({ asked }: ResolvedSetting): ResolvedSetting => {
+  const doubt = unknown(`${asked.newest} may be set elsewhere`)
+  return { asked, written: notWritten, loaded: undefined, value: doubt, amount: doubt }
+})
+
+function resolveWritten(file: AskedFile, asked: SettingName): ResolvedSetting {
   const { line } = file
-  const { asked } = unsetSetting(line, name)
   const written = writtenSetting(file, asked)
   const isWritten = written.entries.length > 0 && asked.field !== undefined
-  const top = isWritten ? loadedField(file, asked.field) : undefined
+  const top = isWritten ? loadedField(file, asked.field, written) : undefined
   const found = follow(line, asked, top)
   const doubt = doubtOf(file, asked, written, { top, found: found.field })
   if (doubt) return { asked, written, loaded: found.field, value: doubt, amount: doubt }
   return resolution(line, asked, found, written)
-})
+}
 
 /** From its own entries alone: of a thousand files one setting may be all that is asked. */
-const loadedField = memoByKey(({ line, entries, byField }: FileInLine, field: string) =>
-  loadEntries(
-    byField.get(field)!.map(at => entries[at]!),
-    line,
-  ).fields.get(field),
-)
+function loadedField({ line, loaded }: AskedFile, field: string, { entries }: WrittenSetting) {
+  if (!loaded.has(field)) loaded.set(field, loadEntries(entries, line).fields.get(field))
+  return loaded.get(field)
+}
 
 function resolution(
   line: ReleaseLine,
@@ -190,11 +217,10 @@ function doubtOf(
   if (found) return found.value === unknownValue ? unknown(`${name} is a placeholder`, found.span) : undefined
   const last = entries.at(-1)
   if (!last && misnamed) return unknown(`${misnamed.key.text} is no setting of ${file.line}`, misnamed.key.span)
-  if (field === undefined) return undefined
-  if (!last) return mayBeSetElsewhere(file, newest) ? unknown(`${newest} may be set elsewhere`) : undefined
+  if (field === undefined || !last) return undefined
   if (!top) return unknown(`${name} has a value that Cassandra refuses`, last.value?.span ?? last.key.span)
   if (file.yaml.keysMayBeElsewhere) return unknown(`${name} may be set by the template`)
-  const isBlockRefused = loadSettings(file.yaml, file.line).refusals.some(({ path }) =>
+  const isBlockRefused = refusalsOfLoading(file.yaml, file.line).some(({ path }) =>
     entries.some(({ key }) => path.startsWith(`${key.text}.`)),
   )
   return isBlockRefused ? unknown(`Cassandra refuses a line beside ${name}`, last.key.span) : undefined

@@ -3,15 +3,15 @@
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import { acceptsKey, findProperty, nameInLine, newestName, topClass } from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { keysOf, type MappingKeys, type YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
+import { type EntryTable, type MappingKeys, tableOf, type YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import { addTo } from '../../../text/groups.ts'
-import { memoByKey, memoWhile } from '../../../text/memo.ts'
+import { memoByKey } from '../../../text/memo.ts'
 
 /** A file as a line reads it: its entries by the settings that they are of. */
 export interface FileInLine {
   readonly yaml: ParsedCassandraYaml
   readonly line: ReleaseLine
-  readonly entries: readonly YamlEntry[]
+  readonly table: EntryTable
   /** Indexes of entries, by the field of `Config` that they set, or set something in. */
   readonly byField: ReadonlyMap<string, readonly number[]>
   /** Of the last entry whose key the line does not take, by the newest name of the setting. */
@@ -20,19 +20,18 @@ export interface FileInLine {
   readonly mayHoldMore: boolean
 }
 
-/** Of a file and a line always the same object, so that answers can be remembered with it. */
-const treeOf = (yaml: ParsedCassandraYaml) => yaml.root?.entries ?? yaml
-export const fileInLine = memoWhile(treeOf, (yaml: ParsedCassandraYaml, line: ReleaseLine): FileInLine => {
-  const all = yaml.root?.entries ?? []
-  const entries = all.some(({ key }) => key.placeholder) ? all.filter(({ key }) => !key.placeholder) : all
-  const { byField, misnamed } = keysInLine(keysOf(entries), line)
-  return { yaml, line, entries, byField, misnamed, mayHoldMore: mayHoldMore(yaml) }
-})
+export function fileInLine(yaml: ParsedCassandraYaml, line: ReleaseLine): FileInLine {
+  const table = tableOf(yaml.root)
+  const { byField, misnamed } = keysInLine(table.keys, line)
+  return { yaml, line, table, byField, misnamed, mayHoldMore: mayHoldMore(yaml) }
+}
 
-const keysInLine = memoByKey(({ texts }: MappingKeys, line: ReleaseLine) => {
+const keysInLine = memoByKey(({ texts, open }: MappingKeys, line: ReleaseLine) => {
+  const unknownKeys = new Set(open)
   const byField = new Map<string, number[]>()
   const misnamed = new Map<string, number>()
   for (const [at, text] of texts.entries()) {
+    if (unknownKeys.has(at)) continue
     const field = findProperty(line, topClass, text.split('.')[0]!)?.name
     if (field !== undefined) addTo(byField, field, at)
     else if (!acceptsKey(line, text)) misnamed.set(newestName(text), at)
@@ -82,15 +81,15 @@ export interface WrittenSetting {
 }
 
 export function writtenSetting(
-  { yaml, entries: all, byField, misnamed }: FileInLine,
+  { yaml, table, byField, misnamed }: FileInLine,
   { newest, field, nested }: SettingName,
 ): WrittenSetting {
-  const entries = (field === undefined ? undefined : byField.get(field))?.map(at => all[at]!) ?? []
+  const entries = (field === undefined ? undefined : byField.get(field))?.map(at => table.placedAt(at)) ?? []
   const other = misnamed.get(newest)
   return {
     entries,
     entry: entries.findLast(({ key }) => writes(key.text, nested)),
-    misnamed: other === undefined ? undefined : all[other],
+    misnamed: other === undefined ? undefined : table.placedAt(other),
     inBranches: yaml.template && entries.filter(({ key }) => !key.text.includes('.')).length > 1,
   }
 }

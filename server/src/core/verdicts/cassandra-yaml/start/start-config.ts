@@ -7,11 +7,11 @@ import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import { type Fact, type Unknown, unknown } from '../../../text/fact.ts'
 import type { Span } from '../../../text/span.ts'
-import type { LoadedSettings } from '../load/load-settings.ts'
+import { type LoadFlags, refusalsOfLoading } from '../load/load-settings.ts'
 import type { LoadedField, LoadedValue } from '../load/loaded-value.ts'
 import { amountAsLoaded, fieldAsLoaded, settingAsLoaded } from '../setting/as-loaded.ts'
-import { existsInLine, resolveInFile } from '../setting/resolve-setting.ts'
-import { type FileInLine, fileInLine, shownName } from '../setting/written-setting.ts'
+import { type AskedFile, askedFile, existsInLine, resolveInFile } from '../setting/resolve-setting.ts'
+import { shownName } from '../setting/written-setting.ts'
 
 /** What the start depends on beyond the file. Undefined facts are unknown. */
 export interface StartSurroundings {
@@ -34,18 +34,21 @@ export interface StartConfig {
   readonly line: ReleaseLine
   readonly yaml: ParsedCassandraYaml
   readonly surroundings: StartSurroundings
-  readonly file: FileInLine
+  readonly file: AskedFile
   /** Top-level keys at which, or in which, loading refuses something. */
   readonly refusedKeys: ReadonlySet<string>
+  /** Where it is given, each setting that is asked for is put into it, by its newest name. */
+  readonly asked: Set<string> | undefined
 }
 
 export function startConfig(
   yaml: ParsedCassandraYaml,
-  { line, refusals }: LoadedSettings,
+  line: ReleaseLine,
   surroundings: StartSurroundings,
+  flags: LoadFlags,
 ): StartConfig {
-  const refusedKeys = new Set(refusals.map(({ path }) => topOf(path)))
-  return { line, yaml, surroundings, file: fileInLine(yaml, line), refusedKeys }
+  const refusedKeys = new Set(refusalsOfLoading(yaml, line, flags).map(({ path }) => topOf(path)))
+  return { line, yaml, surroundings, file: askedFile(yaml, line), refusedKeys, asked: undefined }
 }
 
 function topOf(path: string): string {
@@ -67,9 +70,10 @@ export function loadedValueOf(config: StartConfig, name: string): Fact<LoadedVal
  * Why checks stay silent on a setting whatever is loaded. One that stands there under a name of another line is
  * refused.
  */
-function doubtOf({ file, refusedKeys }: StartConfig, name: string): Unknown | undefined {
+function doubtOf({ file, refusedKeys, asked }: StartConfig, name: string): Unknown | undefined {
   const setting = resolveInFile(file, name)
   if (!existsInLine(setting)) return noSuchSetting
+  asked?.add(setting.asked.newest)
   if (refusedKeys.size === 0 || !setting.written) return undefined
   const { misnamed, entries } = setting.written
   return misnamed || entries.some(({ key }) => refusedKeys.has(topOf(key.text))) ? refusedWhileLoading : undefined

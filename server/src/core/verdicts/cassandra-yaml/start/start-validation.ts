@@ -2,20 +2,22 @@
  * What a release refuses when it starts with a file that it could load: every condition that the file decides, all at
  * once (Cassandra stops at its first).
  */
+
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { type LoadFlags, loadSettings, usualFlags } from '../load/load-settings.ts'
+import { type LoadFlags, usualFlags } from '../load/load-settings.ts'
 import { addressRefusals, seedRefusals } from './addresses.ts'
 import { authenticationRefusals, classRefusals } from './classes.ts'
 import { commitLogRefusals, directoryRefusals, missingRefusals, tokenRefusals } from './commit-log-and-tokens.ts'
 import { encryptionRefusals } from './encryption.ts'
 import { guardrailRefusals } from './guardrails.ts'
 import { limitRefusals } from './limits.ts'
+import { refusalsOfChecks, type StartCheck } from './passed-checks.ts'
 import { rangeRefusals } from './ranges.ts'
 import { type StartConfig, type StartSurroundings, startConfig, unknownSurroundings } from './start-config.ts'
 import type { StartRefusal } from './start-refusal.ts'
 
-const checks: readonly ((config: StartConfig) => Iterable<StartRefusal>)[] = [
+const checks: readonly StartCheck[] = [
   missingRefusals,
   rangeRefusals,
   commitLogRefusals,
@@ -32,7 +34,7 @@ const checks: readonly ((config: StartConfig) => Iterable<StartRefusal>)[] = [
 
 /** Every condition of the start-up validation that the configuration does not meet. */
 export function refusalsOfStart(config: StartConfig): readonly StartRefusal[] {
-  return checks.flatMap(check => [...check(config)])
+  return refusalsOfChecks(checks, config)
 }
 
 /**
@@ -46,5 +48,5 @@ export function validateStart(
   flags: LoadFlags = usualFlags,
 ): readonly StartRefusal[] {
   if (yaml.problems.length > 0 && !yaml.root) return []
-  return refusalsOfStart(startConfig(yaml, loadSettings(yaml, line, flags), surroundings))
+  return refusalsOfStart(startConfig(yaml, line, surroundings, flags))
 }
