@@ -268,6 +268,11 @@ describe('topology', () => {
     expect(said('topology/uneven-racks', exampleCluster('1x3', {}, uneven + keyspace("'dc1': 2")))).toHaveLength(1)
   })
 
+  test('one node more in racks of many is not worth a word', () => {
+    const racks = Array.from({ length: 61 }, (_, i) => rackdc(`dc1/db${i + 1}`, 'dc1', `r${i % 2}`)).join('')
+    expect(said('topology/uneven-racks', exampleCluster('1x61', {}, racks + keyspace("'dc1': 2")))).toEqual([])
+  })
+
   test('names that a properties file does not mean', () => {
     const named = (name: string) =>
       said('topology/unusable-name', exampleCluster('1x1', {}, rackdc('dc1/db1', name, 'r1')))

@@ -15,10 +15,15 @@ export function replace(at: Span, newText: string): TextEdit {
 /** Takes the whole lines of a span away, with their line break. */
 export function deleteLines(span: Span): TextEdit {
   const { text } = span.file
-  const start = text.lastIndexOf('\n', span.start - 1) + 1
-  const after = text.indexOf('\n', span.end)
-  return { at: spanOf(span.file, start, after < 0 ? text.length : after + 1), newText: '' }
+  let { start, end } = span
+  while (start > 0 && !lineEnds.includes(text[start - 1]!)) start--
+  while (end < text.length && !lineEnds.includes(text[end]!)) end++
+  const behind = Math.min(text.length, end + (text.startsWith('\r\n', end) ? 2 : 1))
+  return { at: spanOf(span.file, start, behind), newText: '' }
 }
+
+/** As SnakeYAML has them: behind any of these another setting may begin. */
+const lineEnds = '\n\r\x85\u2028\u2029'
 
 /** Puts lines below the line in which a span ends. */
 export function insertBelow(span: Span, ...lines: readonly string[]): TextEdit {

@@ -39,11 +39,15 @@ export default rule({
       about: [node],
       concerns: [settingIn(node, optionName(flag.span))],
       fixes: () => {
-        const start = flag.span.start + '-Dcassandra.replace_address'.length
-        const at = { file: flag.span.file, start, end: start }
-        return flag.span.file.text.startsWith('-Dcassandra.replace_address=', flag.span.start)
-          ? [{ title: 'Use replace_address_first_boot', safe: true, edits: [{ at, newText: '_first_boot' }] }]
-          : []
+        // Every line of it: else the one before would count.
+        const name = '-Dcassandra.replace_address'
+        const edits = jvmFacts(node)
+          .flags.filter(({ certain, span }) => certain && span.file.text.startsWith(`${name}=`, span.start))
+          .map(({ span: { file, start } }) => ({
+            at: { file, start: start + name.length, end: start + name.length },
+            newText: '_first_boot',
+          }))
+        return [{ title: 'Use replace_address_first_boot', safe: true, edits }]
       },
     }
   },

@@ -42,7 +42,7 @@ seed_provider:
   *check(node) {
     for (const refusal of loadRefusalsOf(node)) {
       if (refusal.kind !== 'null-value') continue
-      if (isQuoted(refusal.keySpan) && !entryAt(node.yaml?.root, refusal.path)?.entry.value) continue
+      if (isQuoted(refusal.keySpan) && !entryAt(node.yaml?.root, refusal.path, refusal.keySpan)?.entry.value) continue
       const known = findPath(node.release.line, refusal.path)
         ? defaultSetting(node.release.line, refusal.path)
         : undefined
@@ -58,8 +58,8 @@ seed_provider:
         ),
         about: [settingOf(node, refusal.path)],
         fixes: () => {
-          const written = entryAt(node.yaml?.root, refusal.path)
-          if (!written) return []
+          const written = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
+          if (!written || !beginsItsLine(written.entry.key.span)) return []
           const { entry, siblings } = written
           // Without it an earlier line of the same key would count.
           const safe = siblings.indexOf(entry.key.text) === siblings.lastIndexOf(entry.key.text)
@@ -72,3 +72,7 @@ seed_provider:
 
 /** A quote follows the key: a value whose end is not found is not missing. */
 const isQuoted = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))
+
+/** Else the line holds more: the dash of a list, or the other entries in braces. */
+const beginsItsLine = ({ file: { text }, start }: Span) =>
+  text.slice(text.lastIndexOf('\n', start) + 1, start).trim() === ''

@@ -86,7 +86,7 @@ function adviceOf(refusal: LoadRefusal, { names }: MeantKeys, line: ReleaseLine)
 }
 
 function fixesOf(node: Node, refusal: LoadRefusal, meant: MeantKeys, impostor?: Impostor): readonly Fix[] {
-  const found = entryAt(node.yaml?.root, refusal.path)
+  const found = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
   if (!found) return []
   const { line } = node.release
   const names = impostor?.setting === undefined ? meant.names : [impostor.setting]

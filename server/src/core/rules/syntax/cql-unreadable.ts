@@ -1,8 +1,10 @@
 /** Statements about keyspaces and tables that are not CQL to the server. */
+
 import { statementIn } from '../../model/thing.ts'
 import { consistencyClauses } from '../../syntax/cql/consistency.ts'
 import type { CqlStatement } from '../../syntax/cql/file.ts'
 import { type Span, spanOf } from '../../text/span.ts'
+import type { TextEdit } from '../../text/text-edit.ts'
 import { judgeSyntax, type SyntaxVerdict } from '../../verdicts/cql/grammar/statement.ts'
 import { type Fix, rule } from '../rule.ts'
 
@@ -83,8 +85,8 @@ function fixesOf(statement: CqlStatement, verdict: Refused, at: Span): readonly 
   const isAtEnd = verdict.start === verdict.end
   if (/in single quotes, '/.test(verdict.expected)) {
     if (!/^\s*[:,}]/.test(text.slice(at.end, at.end + 50))) return []
-    const bare = token.replace(/^"|"$/g, '').replaceAll('""', '"').replaceAll("'", "''")
-    return [{ title: `Write '${bare}'`, safe: true, edits: [{ at, newText: `'${bare}'` }] }]
+    const newText = inSingleQuotes(token)
+    return [withRestOfMap(statement, `Write ${newText}`, { at, newText })]
   }
   if (verdict.expected.startsWith('no comma'))
     return [{ title: 'Remove the comma', safe: true, edits: [{ at, newText: '' }] }]
@@ -94,8 +96,8 @@ function fixesOf(statement: CqlStatement, verdict: Refused, at: Span): readonly 
   if (verdict.expected === '`WITH`' && !isAtEnd && /^\w/.test(token))
     return [{ title: 'Insert WITH', safe: false, edits: [{ at: before, newText: 'WITH ' }] }]
   if (verdict.expected.startsWith('`:`') && token === '=')
-    return [{ title: 'Write a colon', safe: true, edits: [{ at, newText: ':' }] }]
-  if (verdict.expected === '`,` or `}`') return insideOfMap(verdict, at)
+    return [withRestOfMap(statement, 'Write a colon', { at, newText: ':' })]
+  if (verdict.expected === '`,` or `}`') return insideOfMap(statement, verdict, at)
   if (/reserved word/.test(verdict.expected) && /^\w+$/.test(token))
     return [
       { title: `Write "${token.toLowerCase()}"`, safe: false, edits: [{ at, newText: `"${token.toLowerCase()}"` }] },
@@ -116,7 +118,7 @@ function fixesOf(statement: CqlStatement, verdict: Refused, at: Span): readonly 
 }
 
 /** Another entry wants a comma; where the map ends without its brace, nothing but the brace is missing. */
-function insideOfMap(verdict: Refused, at: Span): readonly Fix[] {
+function insideOfMap(statement: CqlStatement, verdict: Refused, at: Span): readonly Fix[] {
   const { text } = at.file
   const isCutOff = verdict.start === verdict.end
   if (isCutOff || /^(?:;|and\b)/i.test(text.slice(at.start, at.start + 4))) {
@@ -126,5 +128,29 @@ function insideOfMap(verdict: Refused, at: Span): readonly Fix[] {
   }
   const isEntry = /^(?:'[^']*'|\w+)\s*:/.test(text.slice(at.start, at.start + 200))
   if (!isEntry) return []
-  return [{ title: 'Insert a comma', safe: true, edits: [{ at: spanOf(at.file, at.start, at.start), newText: ', ' }] }]
+  return [withRestOfMap(statement, 'Insert a comma', { at: spanOf(at.file, at.start, at.start), newText: ', ' })]
 }
+
+/** The parser tells of the first slip in a map alone: its fix mends the keys, colons and commas behind it too. */
+function withRestOfMap(statement: CqlStatement, title: string, first: TextEdit): Fix {
+  const { file } = first.at
+  const tokens = 'tree' in statement ? statement.tree.tokens.filter(({ start }) => start >= first.at.start) : []
+  const signs = tokens.map(({ kind, text }) => (kind === 'symbol' ? text.replace('=', ':') : '_'))
+  const edits = [first]
+  // Entry by entry, from the first value on: a value, perhaps a comma, a key, a colon.
+  for (let value = signs.slice(0, 2).indexOf(':') + 1; signs[value] === '_'; ) {
+    const at = value + (signs[value + 1] === ',' ? 2 : 1)
+    if (signs[at] !== '_' || signs[at + 1] !== ':') break
+    const [key, colon] = [tokens[at]!, tokens[at + 1]!]
+    const written = file.text.slice(key.start, key.end)
+    const right =
+      (at === value + 1 ? ', ' : '') +
+      (key.kind === 'word' || key.kind === 'quoted-name' ? inSingleQuotes(written) : written)
+    if (right !== written) edits.push({ at: spanOf(file, key.start, key.end), newText: right })
+    if (colon.text !== ':') edits.push({ at: spanOf(file, colon.start, colon.end), newText: ':' })
+    value = at + 2
+  }
+  return { title: edits.length === 1 ? title : `${title}, and mend the entries behind`, safe: true, edits }
+}
+
+const inSingleQuotes = (token: string) => `'${token.replace(/^"|"$/g, '').replaceAll('""', '"').replaceAll("'", "''")}'`

@@ -59,8 +59,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     const sorted = [...racks].sort((a, b) => a.nodes.length - b.nodes.length)
     const smallest = sorted[0]!
     const largest = sorted.at(-1)!
-    if (smallest.nodes.length === largest.nodes.length) return
     const ratio = largest.nodes.length / smallest.nodes.length
+    // Racks of 166 and 167 nodes are as even as 500 nodes can be.
+    if (trimNumber(ratio) === '1') return
     const place = smallest.nodes[0]!.location.rack
     yield {
       at: (place.kind === 'known' && place.span) || datacenter.span,

@@ -35,15 +35,16 @@ export default rule({
       !parsed.interface.saveConfig.value
     )
       return
-    const setting = parsed.interface.settings.findLast(({ key }) => key === 'SaveConfig')!
+    const lines = parsed.interface.settings.filter(({ key }) => key === 'SaveConfig').map(({ lineSpan }) => lineSpan)
     yield {
-      at: setting.lineSpan,
+      at: lines.at(-1)!,
       message: sentences(
         'wg-quick rewrites this file when the interface goes down:',
         'comments and edits made meanwhile are lost. Delete the line.',
       ),
       about: [settingIn(parsed, 'SaveConfig')],
-      fixes: () => [{ title: 'Delete the line', safe: true, edits: [deleteLines(setting.lineSpan)] }],
+      // Every line of it: else the one before would count.
+      fixes: () => [{ title: 'Delete the line', safe: true, edits: lines.map(deleteLines) }],
     }
   },
 })
