@@ -1,7 +1,7 @@
 /** One finding for each root cause, and only the ones that it explains give way. */
 import { describe, expect, test } from 'vitest'
 import type { UnnamedFinding } from '../../server/src/core/findings/finding.ts'
-import { leaveSilenced } from '../../server/src/core/findings/precedence.ts'
+import { inOrderOfYielding, leaveSilenced } from '../../server/src/core/findings/precedence.ts'
 import { namesOfModel } from '../../server/src/core/findings/thing-names.ts'
 import { datacenterNamed, settingOf, type Thing } from '../../server/src/core/model/thing.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
@@ -116,4 +116,8 @@ test('rules yield to rules and groups that exist', () => {
   const known = new Set(['*', ...allRules.flatMap(({ id }) => [id, `${id.slice(0, id.indexOf('/'))}/*`])])
   const named = allRules.flatMap(({ yieldsTo }) => (yieldsTo ?? []).map(({ rule }) => rule))
   expect(named.filter(id => !known.has(id))).toEqual([])
+})
+
+test('no rules yield to each other in a circle', () => {
+  expect(() => inOrderOfYielding(allRules)).not.toThrow()
 })

@@ -122,10 +122,26 @@ describe('workspace', () => {
     )
   })
 
-  test('what an edit does not touch stays the same object', () => {
+  test('a slip in foretell.yaml is said at once, and what was said of its suppressions moves along', () => {
+    const path = 'foretell.yaml'
+    const text = `cassandra: "4.1"
+suppress:
+  - { rule: settings/renamed-key, reason: it hides something }
+  - { rule: jvm/large-heap, reason: it hides nothing }
+`
+    const workspace = createWorkspace()
+    workspace.apply({ set: [...paths.map(path => ({ path, text: variants[path]![0]! })), { path, text }] })
+    expect(workspace.snapshot().findingsOf(path)).toHaveLength(1)
+    workspace.apply({ set: [{ path, text: `exlude: []\n${text}` }] })
+    const atOnce = workspace.judgeEdits()?.get(path)
+    expect(atOnce).toHaveLength(2)
+    expect(atOnce?.map(plain).sort()).toEqual(workspace.snapshot().findingsOf(path).map(plain).sort())
+  })
+
+  test.each(['cassandra: "4.1"', 'java: 11'])('with %s what an edit does not touch stays the same object', text => {
     const workspace = createWorkspace()
     const set = Object.entries(variants).map(([path, texts]) => ({ path, text: texts[0]! }))
-    workspace.apply({ set })
+    workspace.apply({ set: [...set, { path: 'foretell.yaml', text }] })
     const before = workspace.snapshot()
     workspace.apply({
       set: [{ path: 'db3/cassandra.yaml', text: variants['db3/cassandra.yaml']![0]!.replace('16', '17') }],

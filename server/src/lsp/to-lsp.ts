@@ -88,7 +88,10 @@ export function toDiagnostic(finding: FindingHere, uriOf: UriOf, docsOf: (rule: 
  * have to be sent again.
  */
 function otherPlaces({ span, places }: FindingHere): readonly RelatedPlace[] {
-  const others = places.filter(place => place.span !== span).slice(0, placesListed)
+  const others = places
+    .slice(0, placesListed + 1)
+    .filter(place => place.span !== span)
+    .slice(0, placesListed)
   return others.map(({ span: { file, start, end } }) =>
     file === span.file
       ? { at: { file, start, end }, message: 'the same fault' }

@@ -19,9 +19,6 @@ interface Part {
 const weightOf = (severity: Severity): Part['weight'] =>
   severity === 'error' || severity === 'warning' ? 'major' : 'minor'
 
-/** Every part behind all to which it yields. */
-const parts = once(() => inOrderOfYielding(allRules))
-
 /**
  * The findings that nothing shown explains. A finding that gives way explains nothing itself. Linear in the findings
  * and what they are about, and the same whatever their order.
@@ -29,7 +26,8 @@ const parts = once(() => inOrderOfYielding(allRules))
 export function leaveSilenced<F extends UnnamedFinding>(findings: readonly F[], names: ThingNames): readonly F[] {
   const shown = groupByRule(findings)
   const silenced = new Set<F>()
-  for (const { rule, weight, yieldsTo } of parts()) {
+  const rules = [...shown.keys()].sort().flatMap(id => rulesById().get(id) ?? [])
+  for (const { rule, weight, yieldsTo } of inOrderOfYielding(rules)) {
     const own = shown.get(rule.id)?.filter(finding => weightOf(finding.severity) === weight)
     if (!own || own.length === 0) continue
     for (const one of yieldsTo) {
@@ -41,6 +39,20 @@ export function leaveSilenced<F extends UnnamedFinding>(findings: readonly F[], 
   }
   return silenced.size === 0 ? findings : findings.filter(finding => !silenced.has(finding))
 }
+
+/** These rules, and those of the others that they yield to, by whatever way: all that decides what is shown of them. */
+export function withRulesYieldedTo(rules: Iterable<string>, others: Iterable<string>): ReadonlySet<string> {
+  const deciding = new Set(rules)
+  const present = new Map(Array.from(others, id => [id, id]))
+  // A set that grows is gone through to its end.
+  for (const id of deciding) {
+    const rule = rulesById().get(id)
+    for (const one of rule?.yieldsTo ?? []) for (const other of meantBy(one, rule!, present)) deciding.add(other)
+  }
+  return deciding
+}
+
+const rulesById = once(() => new Map<string, AnyRule>(allRules.map(rule => [rule.id, rule])))
 
 /** Those of `own` that share with one of `explaining` what they must share. */
 function explainedBy<F extends UnnamedFinding>(
@@ -113,7 +125,7 @@ function groupOf(rule: string): string {
  * Parts that yield, each behind all to which it yields. Throws where they yield in a circle: that is a fault of the
  * rules, and no input leads there.
  */
-function inOrderOfYielding(rules: readonly AnyRule[]): readonly Part[] {
+export function inOrderOfYielding(rules: readonly AnyRule[]): readonly Part[] {
   const partsOf = new Map(rules.map(rule => [rule.id, [partOf(rule, 'major'), partOf(rule, 'minor')]]))
   const ordered: Part[] = []
   const state = new Map<Part, 'begun' | 'done'>()

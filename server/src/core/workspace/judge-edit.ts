@@ -5,11 +5,13 @@
  */
 
 import { type FindingHere, placeByPlace, type UnnamedFinding } from '../findings/finding.ts'
+import { withRulesYieldedTo } from '../findings/precedence.ts'
 import type { Model } from '../model/build-model.ts'
 import { type Node, nodesByFile } from '../model/node/node.ts'
 import { nodeWith } from '../model/node/node-facts.ts'
 import { fileThing, settingIn, type Thing } from '../model/thing.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { addTo } from '../text/groups.ts'
 import { memo } from '../text/memo.ts'
 import { filesBehind } from '../text/rendered-file.ts'
 import type { SourceFile } from '../text/source-file.ts'
@@ -35,8 +37,8 @@ export interface EditedFile {
   readonly after: ParsedFile
 }
 
-/** Files of these kinds say something of their own node, whatever else they do. */
-const ofNodes: ReadonlySet<ParsedFile['kind']> = new Set([
+/** Files of these kinds can be wrong by themselves or for their own node, whatever else they do. */
+const judgedAtOnce: ReadonlySet<ParsedFile['kind']> = new Set([
   'cassandra-yaml',
   'rackdc',
   'topology',
@@ -44,6 +46,7 @@ const ofNodes: ReadonlySet<ParsedFile['kind']> = new Set([
   'cassandra-env',
   'wireguard',
   'cql',
+  'foretell-yaml',
 ])
 
 /**
@@ -80,7 +83,7 @@ export function judgeEdit(
       about: finding.about.map(asBefore),
       concerns: finding.concerns.map(asBefore),
     })),
-    ...last.judged.ofMany.map(finding => movedFinding(finding, moved)),
+    ...bearingOn(last.judged, paths, own).map(finding => movedFinding(finding, moved)),
   ]
   const { declared } = last.model
   const { names } = last.judged
@@ -95,14 +98,43 @@ export function judgeEdit(
     assumedFiles: new Set(),
   })
   const here = findings.flatMap(placeByPlace)
-  return new Map(
-    [...paths].map(path => {
-      const before = last.findingsOf(path)
-      const now = here.filter(({ span }) => span.file.path === path)
-      return [path, now.map(finding => withPlacesOf(finding, before))]
-    }),
-  )
+  const inFile = (path: string) => here.filter(({ span }) => span.file.path === path)
+  return new Map([...paths].map(path => [path, shownNow(inFile(path), last.findingsOf(path), moved)]))
 }
+
+function shownNow(
+  now: readonly FindingHere[],
+  before: readonly FindingHere[],
+  moved: (span: Span) => Span,
+): readonly FindingHere[] {
+  return now.flatMap(finding => {
+    if (moved(finding.span) === finding.span) return [withPlacesOf(finding, before)]
+    // In the text of before: about a suppression of foretell.yaml. Whether that hides anything only a pass can tell.
+    const stood = before.some(({ rule, span }) => rule === finding.rule && span.start === finding.span.start)
+    const there = movedFinding(finding, moved)
+    return stood ? [{ ...there, places: [there] as const }] : []
+  })
+}
+
+/** What was found of several nodes, as far as it bears on what these files show. */
+function bearingOn(
+  judged: JudgedModel,
+  paths: ReadonlySet<string>,
+  own: readonly UnnamedFinding[],
+): readonly UnnamedFinding[] {
+  const { byRule, byPath } = sortedOut(judged)
+  const here = [...own, ...[...paths].flatMap(path => byPath.get(path) ?? [])].map(({ rule }) => rule)
+  return [...withRulesYieldedTo(here, byRule.keys())].flatMap(rule => byRule.get(rule) ?? [])
+}
+
+const sortedOut = memo(({ ofMany }: JudgedModel) => {
+  const [byRule, byPath] = [new Map<string, UnnamedFinding[]>(), new Map<string, UnnamedFinding[]>()]
+  for (const finding of ofMany) {
+    addTo(byRule, finding.rule, finding)
+    addTo(byPath, finding.span.file.path, finding)
+  }
+  return { byRule, byPath }
+})
 
 /** Of the same fault on other hosts nothing was asked: those places are where they were. */
 function withPlacesOf(finding: FindingHere, before: readonly FindingHere[]): FindingHere {
@@ -118,7 +150,7 @@ const mostOwners = 10
 function isStillTheSame(before: ParsedFile, after: ParsedFile): boolean {
   const isTemplate = (file: ParsedFile) => 'template' in file && file.template
   return (
-    ofNodes.has(before.kind) &&
+    judgedAtOnce.has(before.kind) &&
     before.kind === after.kind &&
     before.encryption === after.encryption &&
     isTemplate(before) === isTemplate(after) &&
@@ -196,7 +228,7 @@ function moveBetween({ text: old }: SourceFile, file: SourceFile): (span: Span) 
   return span => ({ file, start: startNow(span.start), end: Math.max(startNow(span.start), endNow(span.end)) })
 }
 
-function movedFinding(finding: UnnamedFinding, moved: (span: Span) => Span): UnnamedFinding {
+function movedFinding<F extends UnnamedFinding>(finding: F, moved: (span: Span) => Span): F {
   const span = moved(finding.span)
   if (span === finding.span) return finding
   return { ...finding, span, related: finding.related.map(({ at, message }) => ({ at: moved(at), message })) }

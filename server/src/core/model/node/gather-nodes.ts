@@ -1,7 +1,9 @@
 /** Which files describe the same host: by foretell.yaml, then the folder, then names in the path, then addresses. */
+
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 import { addTo } from '../../text/groups.ts'
+import { memoByKey } from '../../text/memo.ts'
 import { writtenAt } from '../../text/rendered-file.ts'
 import { baseName, folderOf, isInFolder, joinPath } from '../../text/source-file.ts'
 import { endingOf } from '../../text/text-ends.ts'
@@ -146,13 +148,16 @@ function unclaimedSides({ sides, claimed }: Gathering): readonly SideFile[] {
   return sides.filter(side => !claimed.has(side))
 }
 
+/** The same object each time: else every node would be judged anew after every edit. */
+const withJava = memoByKey((node: DeclaredNode, java: string): DeclaredNode => ({ java: Number(java), ...node }))
+
 /** What is found when every node has its own files: token files, the Java that is declared for all. */
 function completeDrafts(drafts: readonly NodeDraft[], { files, declared }: Gathering): void {
   const byPath = new Map(declared.nodes.size > 0 ? files.map(({ file }) => [file.path, file] as const) : [])
   for (const draft of drafts) {
     const { tokens } = draft.declared
     if (tokens !== undefined) draft.tokenFile = byPath.get(tokenFilePath(declared, tokens))
-    if (declared.java !== undefined) draft.declared = { java: declared.java, ...draft.declared }
+    if (declared.java !== undefined) draft.declared = withJava(draft.declared, `${declared.java}`)
   }
 }
 
