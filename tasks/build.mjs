@@ -65,7 +65,13 @@ async function startQuickly(path) {
     define: { CODE_NAME: JSON.stringify(name) },
     write: false,
   })
-  writeFileSync(path, `#!/usr/bin/env node\n${outputFiles[0].text}/*${name}\n${code.replaceAll('*/', '*\x01/')}*/\n`)
+  // Minified code has line breaks in template literals alone. As one line it needs no other escapes in a comment.
+  const line = code
+    .replace(/^\/\/# sourceMappingURL.*/m, '')
+    .trimEnd()
+    .replaceAll('\n', '\\n')
+  const comment = `function commentWithCode() {//(function (exports, require, module, __filename, __dirname) {${line}})\n}`
+  writeFileSync(path, `#!/usr/bin/env node\n${outputFiles[0].text}${comment}\n`)
 }
 
 /** Makes bundles again after every change, until the process ends. Many bundles that begin together are one build. */

@@ -1,5 +1,7 @@
 /** The bundles that are shipped: where each starts, where it goes, and what it runs on. */
+
 import { coreFolder, coreFrom, coreOf, coreVariable } from './shared-core.mjs'
+import { tablesOnDemand } from './tables-on-demand.mjs'
 
 const node = {
   platform: 'node',
@@ -20,6 +22,7 @@ export const bundles = {
     banner: { js: '#!/usr/bin/env node' },
     charset: 'ascii',
     startsQuickly: true,
+    plugins: [tablesOnDemand],
   },
   core: {
     entry: coreFolder,

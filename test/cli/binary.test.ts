@@ -1,7 +1,7 @@
 /** The built binary on a real disk: exit status, colours, standard input, bad input. `npm run build` makes it. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -33,6 +33,43 @@ test('exit status 0, 1 and 2', () => {
   expect(foretell(['check', 'good'])).toMatchObject({ status: 0, stderr: '' })
   expect(foretell(['check', 'bad'])).toMatchObject({ status: 1, stderr: '' })
   expect(foretell(['check', 'nowhere'])).toMatchObject({ status: 2, stdout: '' })
+})
+
+describe.runIf(process.platform === 'linux')('on Linux', () => {
+  test('the compiled code grows with another run, stays with the same, and is made anew when it is broken', () => {
+    const folder = join(root, 'cache/foretell')
+    const run = (word: string) => {
+      expect(foretell(['check', word], { env: { XDG_CACHE_HOME: dirname(folder) } })).toMatchObject({
+        status: 0,
+        stderr: '',
+      })
+      expect(readdirSync(folder)).toHaveLength(1)
+      return statSync(join(folder, readdirSync(folder)[0]!))
+    }
+    write('cache/foretell/foretell-of-last-year', '')
+    utimesSync(join(folder, 'foretell-of-last-year'), 0, 0)
+    const [help, first, second] = [run('--help'), run('good'), run('good')]
+    expect(first.size).toBeGreaterThan(help.size)
+    expect(second.mtimeMs).toBe(first.mtimeMs)
+    writeFileSync(join(folder, readdirSync(folder)[0]!), 'no code '.repeat(10))
+    expect(run('good').size).toBeGreaterThan(help.size)
+  })
+
+  test('a slow reader gets all, one that leaves changes no status, and a full disk is status 2', () => {
+    write(
+      'long/cassandra.yaml',
+      `cluster_name: a\nnum_tokens: 1\n${Array.from({ length: 400 }, (_, i) => `key_${i}: 1\n`).join('')}`,
+    )
+    const into = (reader: string) =>
+      spawnSync(
+        'bash',
+        ['-c', `set -o pipefail; "$0" "$1" check --format json long ${reader}`, process.execPath, binary],
+        { cwd: root, encoding: 'utf8' },
+      )
+    expect(JSON.parse(into('| (sleep 1; cat)').stdout).findings.length).toBeGreaterThan(400)
+    expect(into('| head -1')).toMatchObject({ status: 1, stderr: '' })
+    expect(into('> /dev/full').status).toBe(2)
+  })
 })
 
 test('paths are relative to the working directory, also below a foretell.yaml', () => {

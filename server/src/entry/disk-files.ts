@@ -112,7 +112,7 @@ function* filesBelow(folder: string, ignoreFiles: readonly IgnoreFile[], walk: W
   const hasOwn = entries.some(entry => entry.name === '.gitignore' && entry.isFile())
   const ignoring = withOwn(ignoreFiles, folder, hasOwn)
   for (const entry of entries) {
-    const inside = join(folder, entry.name)
+    const inside = pathIn(folder, entry.name)
     const why = whyNotMet(entry, folder, ignoring)
     if (why === 'of no matter') {
       if (entry.isSymbolicLink() && entry.name === 'foretell.yaml') walk.unreadable(inside, 'it is a symbolic link')
@@ -137,13 +137,14 @@ type Entry = Pick<Stats, 'isDirectory' | 'isFile'> & { readonly name: string }
 function whyNotMet(entry: Entry, folder: string, ignoring: readonly IgnoreFile[]): string | undefined {
   const { name } = entry
   const isFolder = entry.isDirectory()
-  if (isFolder ? neverEntered.has(name) : !entry.isFile() || !isRead(slashes(join(folder, name)))) return 'of no matter'
+  if (isFolder ? neverEntered.has(name) : !entry.isFile() || !isRead(slashes(pathIn(folder, name))))
+    return 'of no matter'
   if (!isFolder && isNameOfConfiguration(name)) return undefined
-  return isIgnored(slashes(join(folder, name)), isFolder, ignoring) ? 'git ignores it' : undefined
+  return isIgnored(slashes(pathIn(folder, name)), isFolder, ignoring) ? 'git ignores it' : undefined
 }
 
 function entryNamed(folder: string, name: string): Entry | undefined {
-  const found = lstatSync(join(folder, name), { throwIfNoEntry: false })
+  const found = lstatSync(pathIn(folder, name), { throwIfNoEntry: false })
   return found && { name, isDirectory: () => found.isDirectory(), isFile: () => found.isFile() }
 }
 
@@ -203,12 +204,15 @@ export function findForetellFileAbove(base: string, path: string): string | unde
   }
 }
 
+/** As `join`, of a resolved folder and one name: nothing is left to be normalised. */
+const pathIn = (folder: string, name: string) => (folder.endsWith(sep) ? folder + name : folder + sep + name)
+
 function entriesOf(folder: string) {
   return readdirSync(folder, { withFileTypes: true }).sort((a, b) => compareTexts(a.name, b.name))
 }
 
 function ignoreFileOf(folder: string): IgnoreFile | undefined {
-  const path = join(folder, '.gitignore')
+  const path = pathIn(folder, '.gitignore')
   const read = isPlainFile(path) ? readText(path, '') : undefined
   return read === undefined || 'why' in read ? undefined : parseIgnoreFile(slashes(folder), read.text)
 }

@@ -3,7 +3,7 @@
  * auto_repair. Which release takes which, and which values, as the validators in its jars have them.
  */
 import { isBefore, isSince } from './release.ts'
-import { type ReleaseLine, releaseLines } from './releases/release-lines.ts'
+import type { ReleaseLine } from './releases/release-lines.ts'
 
 /** How a value is read; every value is a text to the validators. */
 export type MapOptionValue =
@@ -123,13 +123,13 @@ type KnownInLine = (line: ReleaseLine) => ReadonlyMap<string, MapOptionValue>
 function byLine(options: MapOptions): KnownInLine {
   const isIn = ({ since, until }: MapOption, line: ReleaseLine) =>
     (!since || isSince(line, since)) && (!until || isBefore(line, until))
-  const known = new Map(
-    releaseLines.map(line => [
-      line,
-      new Map(Object.entries(options).flatMap(([name, option]) => (isIn(option, line) ? [[name, option.value]] : []))),
-    ]),
-  )
-  return line => known.get(line)!
+  const known = new Map<ReleaseLine, ReadonlyMap<string, MapOption['value']>>()
+  const optionsIn = (line: ReleaseLine) =>
+    new Map(Object.entries(options).flatMap(([name, option]) => (isIn(option, line) ? [[name, option.value]] : [])))
+  return line => {
+    if (!known.has(line)) known.set(line, optionsIn(line))
+    return known.get(line)!
+  }
 }
 
 const ofStrategies = new Map(

@@ -114,7 +114,7 @@ export interface FoundProperty {
   readonly of?: readonly (string | null)[]
 }
 
-const found = new Map<ReleaseLine, Map<string, ReadonlyMap<string, FoundProperty>>>()
+const found = new Map<ReleaseLine, Map<string, Map<string, FoundProperty>>>()
 
 /** A key of a class as the release's loader finds it; undefined when it refuses the key. */
 export function findProperty(line: ReleaseLine, className: string, key: string): FoundProperty | undefined {
@@ -123,22 +123,12 @@ export function findProperty(line: ReleaseLine, className: string, key: string):
     classes = new Map()
     found.set(line, classes)
   }
-  let properties = classes.get(className)
-  if (!properties) {
-    properties = propertiesOf(line, className)
-    classes.set(className, properties)
-  }
-  return properties.get(key)
-}
-
-function propertiesOf(line: ReleaseLine, className: string): ReadonlyMap<string, FoundProperty> {
-  const result = new Map<string, FoundProperty>()
+  const known = classes.get(className)?.get(key)
+  if (known) return known
   const shape = classShape(line, className)
-  for (const key of [...Object.keys(shape?.properties ?? {}), ...Object.keys(shape?.replaced ?? {})]) {
-    const property = makeProperty(shape!, key)
-    if (property) result.set(key, property)
-  }
-  return result
+  const property = shape && makeProperty(shape, key)
+  if (property) classes.set(className, (classes.get(className) ?? new Map()).set(key, property))
+  return property
 }
 
 function makeProperty(shape: ClassShape, key: string): FoundProperty | undefined {

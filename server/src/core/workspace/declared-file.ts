@@ -3,13 +3,13 @@
  * are named.
  */
 import type { Declared } from '../model/declared/declared.ts'
-import { readForetellYaml } from '../model/declared/foretell-yaml.ts'
+import { declarationsOf } from '../model/declared/foretell-yaml.ts'
 import { matchesPattern } from '../model/declared/path-pattern.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
 import { folderOf, type SourceFile } from '../text/source-file.ts'
 
 export function declaredBy(file: SourceFile): Declared {
-  return readForetellYaml(parseForetellYaml(file))
+  return declarationsOf(parseForetellYaml(file))
 }
 
 /** Whether a foretell.yaml excludes a path below a folder: its own, or the root for one that is given by `--config`. */

@@ -15,7 +15,7 @@ import {
 } from '../model/build-model.ts'
 import type { Declared } from '../model/declared/declared.ts'
 import { type DeclaredFolders, declaredEverywhere, declaredFolders } from '../model/declared/declared-folders.ts'
-import { nothingDeclared, readForetellYaml } from '../model/declared/foretell-yaml.ts'
+import { declarationsOf, nothingDeclared } from '../model/declared/foretell-yaml.ts'
 import { isolatedModel } from '../model/isolated-model.ts'
 import { leftOutOf } from '../model/left-out.ts'
 import { lookAt } from '../model/look-at.ts'
@@ -69,16 +69,13 @@ export interface Workspace {
 }
 
 const undeclared = nothingDeclared()
-/** Whatever a file that is given by `--config` is called. */
-const parseConfig = memo(parseForetellYaml)
 
-/** `isFrugal`: for a process that stays and shares its machine. It takes a third longer to judge many files at first. */
+/** `isFrugal`: for a process that stays and shares its machine. It keeps the places of few files. */
 export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false): Workspace {
   const files = new Map<string, SourceFile>()
   const known = noBlocks(isFrugal ? 8 : 1500)
   const memory: Memory = {
     parse: memo(file => parseSafely(file, known)),
-    declare: memo(readForetellYaml),
     model: emptyModelMemory(),
   }
   let options = initial
@@ -154,7 +151,6 @@ interface JudgedSnapshot extends Snapshot {
 
 interface Memory {
   readonly parse: (file: SourceFile) => ParsedFile
-  readonly declare: (parsed: ParsedForetellYaml) => Declared
   readonly model: ModelMemory
 }
 
@@ -173,8 +169,8 @@ function takeSnapshot(
 ): JudgedSnapshot {
   const inOrder = [...files].sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0))
   const parsed = inOrder.map(memory.parse)
-  const config = options.foretellFile && parseConfig(options.foretellFile)
-  const declared = foldersOf(parsed, config, options, memory.declare)
+  const config = options.foretellFile && parseForetellYaml(options.foretellFile)
+  const declared = foldersOf(parsed, config, options)
   const present = keptFiles(parsed, declared, options)
   const kept = options.isolated ? present : withImageScripts(present)
   const judged = config ? [...kept, config] : kept
@@ -284,15 +280,14 @@ function foldersOf(
   files: readonly ParsedFile[],
   config: ParsedForetellYaml | undefined,
   { isolated }: WorkspaceOptions,
-  declare: Memory['declare'],
 ): DeclaredFolders {
-  if (config) return declaredEverywhere(declare(config))
+  if (config) return declaredEverywhere(declarationsOf(config))
   if (isolated) return declaredEverywhere(undeclared)
   const own = files
     .filter((file): file is ParsedForetellYaml => file.kind === 'foretell-yaml')
     .filter(({ file }) => baseName(file.path) === 'foretell.yaml')
     .sort((a, b) => a.file.path.split('/').length - b.file.path.split('/').length)
-    .map(declare)
+    .map(declarationsOf)
   const counted: Declared[] = []
   for (const one of own) if (!counted.some(above => isExcludedBy(above, one.file!.path))) counted.push(one)
   return declaredFolders(counted, undeclared)

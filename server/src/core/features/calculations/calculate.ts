@@ -1,4 +1,5 @@
 /** The calculations by name, and how typed-in numbers reach them: what cannot be used is said, never filled in. */
+import { once } from '../../text/memo.ts'
 import { nearestName } from '../../text/nearest-name.ts'
 import { unknownNameText } from '../pages/unknown-name.ts'
 import type { Calculated, Calculation } from './calculation.ts'
@@ -29,7 +30,9 @@ const calculations: { readonly [name: string]: Calculation } = {
 export const calculationNames: readonly string[] = Object.keys(calculations)
 
 /** Inputs of all calculations: a table of numbers may serve several. */
-const inputNames = new Set(Object.values(calculations).flatMap(({ inputs }) => Object.keys(inputs.def.shape)))
+const inputNames = once(
+  () => new Set(Object.values(calculations).flatMap(({ inputs }) => Object.keys(inputs().def.shape))),
+)
 
 /** The answer, or why there is none. */
 export function calculate(name: string, text: string): Calculated | string {
@@ -42,13 +45,13 @@ export function calculate(name: string, text: string): Calculated | string {
     return 'the input is no JSON'
   }
   if (typeof typed !== 'object' || typed === null || Array.isArray(typed)) return 'the input is no JSON object'
-  const own = Object.keys(chosen.inputs.def.shape)
-  const unknown = Object.keys(typed).find(key => !inputNames.has(key))
+  const own = Object.keys(chosen.inputs().def.shape)
+  const unknown = Object.keys(typed).find(key => !inputNames().has(key))
   if (unknown !== undefined) {
     const nearest = nearestName(unknown, own)
     return `${name} has no input "${unknown}"${nearest ? `: "${nearest}" is meant?` : `: it takes ${own.join(', ')}`}`
   }
-  const read = chosen.inputs.safeParse(typed)
+  const read = chosen.inputs().safeParse(typed)
   if (read.success) return chosen.answer(read.data)
   const [issue] = read.error.issues
   const place = issue!.path.join('.')

@@ -26,17 +26,16 @@ export interface Calculated {
 
 export interface Calculation {
   /** The inputs by name; what belongs to another calculation is passed over. */
-  readonly inputs: z.ZodMiniObject
+  readonly inputs: () => z.ZodMiniObject
   readonly answer: (inputs: unknown) => Calculated
 }
 
-/** Ties a calculation to the form of its inputs. */
+/** Ties a calculation to the form of its inputs, which is made when it is needed: most runs calculate nothing. */
 export function calculation<Shape extends z.core.$ZodLooseShape>(
-  shape: Shape,
+  shape: () => Shape,
   answer: (inputs: z.output<z.ZodMiniObject<Shape, z.core.$strip>>) => Calculated,
 ): Calculation {
-  const inputs = z.object(shape)
-  return { inputs: inputs as unknown as z.ZodMiniObject, answer: typed => answer(typed as never) }
+  return { inputs: () => z.object(shape()) as unknown as z.ZodMiniObject, answer: typed => answer(typed as never) }
 }
 
 export const amount = z.number('a number').check(z.minimum(0, 'a number from 0 on'))
@@ -54,23 +53,24 @@ export const release = z._default(
 export const level = z.enum(consistencyLevels, `one of ${consistencyLevels.join(', ')}`)
 
 /** Settings that may be typed in, in the units of their names. */
-export const settings = z._default(
-  z.strictObject({
-    hintThrottleKiB: z.optional(amount),
-    hintThreads: z.optional(atLeastOne),
-    hintWindowS: z.optional(amount),
-    hintsPerHostBytes: z.optional(amount),
-    hintsEnabled: z.optional(truth),
-    phi: z.optional(positive),
-    compactionMiBps: z.optional(amount),
-    streamOutBps: z.optional(amount),
-    interDcBps: z.optional(amount),
-    entireBps: z.optional(amount),
-    entireInterDcBps: z.optional(amount),
-    writeTimeoutMs: z.optional(amount),
-  }),
-  {},
-)
+export const settings = () =>
+  z._default(
+    z.strictObject({
+      hintThrottleKiB: z.optional(amount),
+      hintThreads: z.optional(atLeastOne),
+      hintWindowS: z.optional(amount),
+      hintsPerHostBytes: z.optional(amount),
+      hintsEnabled: z.optional(truth),
+      phi: z.optional(positive),
+      compactionMiBps: z.optional(amount),
+      streamOutBps: z.optional(amount),
+      interDcBps: z.optional(amount),
+      entireBps: z.optional(amount),
+      entireInterDcBps: z.optional(amount),
+      writeTimeoutMs: z.optional(amount),
+    }),
+    {},
+  )
 
 /** Settings as typed in, else as the release has them. */
 export class ReleaseDefaults {

@@ -31,7 +31,7 @@ function isDecimal(text: string): boolean {
 }
 
 export const load = calculation(
-  {
+  () => ({
     nodes: z.array(
       z.object({ name: word, dc: word, rack: word, tokens: z.array(token, 'a list of tokens') }, 'a node'),
       'a list of nodes',
@@ -40,7 +40,7 @@ export const load = calculation(
     lost: z._default(z.array(word, 'a list of nodes'), []),
     clientDatacenter: word,
     level,
-  },
+  }),
   inputs => {
     const nodes = inputs.nodes.map(
       ({ name, dc, rack, tokens }): RingNode => ({
@@ -88,13 +88,13 @@ export const load = calculation(
 )
 
 export const staleness = calculation(
-  {
+  () => ({
     n: atLeastOne,
     r: atLeastOne,
     w: atLeastOne,
     versions: z._default(z.union([atLeastOne, z.array(atLeastOne)], 'numbers of versions'), [1, 2, 5]),
     roundTripMs: z.optional(amount),
-  },
+  }),
   ({ n, r, w, versions, roundTripMs }) => {
     const quorum = { replicas: n, read: Math.min(r, n), written: Math.min(w, n) }
     const pStale = staleReadChance(quorum)
@@ -125,7 +125,7 @@ export const staleness = calculation(
 )
 
 export const skew = calculation(
-  { skewMs: amount, conflictingWritesPerS: z.optional(amount) },
+  () => ({ skewMs: amount, conflictingWritesPerS: z.optional(amount) }),
   ({ skewMs, conflictingWritesPerS }) => {
     const atRisk = conflictingWritesPerS === undefined ? null : misorderedWrites(skewMs, conflictingWritesPerS)
     const steps: Step[] = [
@@ -141,7 +141,7 @@ export const skew = calculation(
 )
 
 export const repair = calculation(
-  {
+  () => ({
     release,
     nodes: atLeastOne,
     rf: atLeastOne,
@@ -151,8 +151,8 @@ export const repair = calculation(
     validationBps: z.optional(positive),
     sequential: z._default(truth, false),
     primaryRange: z._default(truth, true),
-    settings,
-  },
+    settings: settings(),
+  }),
   inputs => {
     const { intervalS, gcGraceS, settings: typed } = inputs
     const defaults = new ReleaseDefaults(inputs.release)

@@ -24,7 +24,7 @@ import {
 const usualGcGrace = 864_000
 
 export const hints = calculation(
-  {
+  () => ({
     release,
     nodes: numberByDatacenter,
     replication: numberByDatacenter,
@@ -36,8 +36,8 @@ export const hints = calculation(
     roundTripMs: z._default(amount, 0),
     gcGraceS: z._default(amount, usualGcGrace),
     diskFreeBytes: z.optional(amount),
-    settings,
-  },
+    settings: settings(),
+  }),
   inputs => {
     const { nodes, lost, outageS, gcGraceS, diskFreeBytes, settings: typed } = inputs
     const defaults = new ReleaseDefaults(inputs.release)
@@ -131,7 +131,7 @@ function backlogSteps(backlog: HintBacklog): readonly Step[] {
 }
 
 export const bytesOfHint = calculation(
-  { mutationBytes: amount, gcGraceS: z._default(amount, usualGcGrace) },
+  () => ({ mutationBytes: amount, gcGraceS: z._default(amount, usualGcGrace) }),
   ({ mutationBytes, gcGraceS }) => {
     const bytes = hintBytes(mutationBytes, gcGraceS)
     return {
@@ -143,7 +143,7 @@ export const bytesOfHint = calculation(
 )
 
 export const batchlog = calculation(
-  { release, nodes: atLeastOne, throttleKiB: z.optional(amount), settings },
+  () => ({ release, nodes: atLeastOne, throttleKiB: z.optional(amount), settings: settings() }),
   ({ release: line, nodes, throttleKiB, settings: typed }) => {
     const defaults = new ReleaseDefaults(line)
     const throttle = defaults.number(times(throttleKiB, 1024), 'batchlog_replay_throttle') / 1024

@@ -88,71 +88,80 @@ function floorStep(time: RequestTime | undefined): Step {
 
 const millis = (value: number) => ({ value, unit: 'ms', relation: 'atLeast' }) as const
 
-export const latency = calculation(requestShape, inputs => {
-  const request = requestOf(inputs)
-  const time = requestTime(distancesOf(inputs), request)
-  const mismatch = time && mismatchMillis(time.floorMillis, inputs.readRepair)
-  const steps = [floorStep(time)]
-  if (time?.consensusMillis)
-    steps.push({ what: 'decided after', says: `${sayTold(millis(time.consensusMillis))}, without the commit` })
-  if (request.operation === 'read' && mismatch)
-    steps.push({ what: 'replicas differ', says: `${sayTold(millis(mismatch))}, for they are read again` })
-  if (time?.worstLeaderMillis && time.worstLeaderMillis > time.floorMillis)
-    steps.push({
-      what: 'another leads',
-      says: `${sayTold(millis(time.worstLeaderMillis))}, for the replica that leads is drawn`,
-    })
-  return {
-    answers: {
-      floorMs: time?.floorMillis ?? null,
-      rounds: time?.roundTrips ?? null,
-      ...(request.operation === 'lwt' ? { consensusMs: time?.consensusMillis ?? null } : {}),
-      ...(request.operation === 'read' ? { digestMismatchMs: mismatch ?? null } : {}),
-      ...(request.operation === 'counter' ? { worstLeaderMs: time?.worstLeaderMillis ?? null } : {}),
-    },
-    steps,
-    assuming: [],
-  }
-})
+export const latency = calculation(
+  () => requestShape,
+  inputs => {
+    const request = requestOf(inputs)
+    const time = requestTime(distancesOf(inputs), request)
+    const mismatch = time && mismatchMillis(time.floorMillis, inputs.readRepair)
+    const steps = [floorStep(time)]
+    if (time?.consensusMillis)
+      steps.push({ what: 'decided after', says: `${sayTold(millis(time.consensusMillis))}, without the commit` })
+    if (request.operation === 'read' && mismatch)
+      steps.push({ what: 'replicas differ', says: `${sayTold(millis(mismatch))}, for they are read again` })
+    if (time?.worstLeaderMillis && time.worstLeaderMillis > time.floorMillis)
+      steps.push({
+        what: 'another leads',
+        says: `${sayTold(millis(time.worstLeaderMillis))}, for the replica that leads is drawn`,
+      })
+    return {
+      answers: {
+        floorMs: time?.floorMillis ?? null,
+        rounds: time?.roundTrips ?? null,
+        ...(request.operation === 'lwt' ? { consensusMs: time?.consensusMillis ?? null } : {}),
+        ...(request.operation === 'read' ? { digestMismatchMs: mismatch ?? null } : {}),
+        ...(request.operation === 'counter' ? { worstLeaderMs: time?.worstLeaderMillis ?? null } : {}),
+      },
+      steps,
+      assuming: [],
+    }
+  },
+)
 
-export const covered = calculation({ ...requestShape, timeoutMs: amount }, inputs => {
-  const { timeoutMs } = inputs
-  const request = requestOf(inputs)
-  const time = requestTime(distancesOf(inputs), request)
-  if (!time) {
-    const answers = { floorMs: null, timeoutMs, verdict: 'unavailable', headroomMs: null }
-    return { answers, steps: [unavailable], assuming: [] }
-  }
-  const floorMs = millisWithinTimeout(time, request)
-  const never = floorMs >= timeoutMs
-  const within = floorMs > 0 ? `${sayTold(millis(floorMs))} of round trips` : 'no round trip that takes time'
-  return {
-    answers: { floorMs, timeoutMs, verdict: never ? 'never' : 'covered', headroomMs: timeoutMs - floorMs },
-    steps: [
-      { what: 'has to fit', says: `${within} into exactly ${timeoutMs} ms` },
-      { what: 'so', says: never ? 'it always times out' : 'nothing known speaks against it' },
-    ],
-    assuming: [],
-  }
-})
+export const covered = calculation(
+  () => ({ ...requestShape, timeoutMs: amount }),
+  inputs => {
+    const { timeoutMs } = inputs
+    const request = requestOf(inputs)
+    const time = requestTime(distancesOf(inputs), request)
+    if (!time) {
+      const answers = { floorMs: null, timeoutMs, verdict: 'unavailable', headroomMs: null }
+      return { answers, steps: [unavailable], assuming: [] }
+    }
+    const floorMs = millisWithinTimeout(time, request)
+    const never = floorMs >= timeoutMs
+    const within = floorMs > 0 ? `${sayTold(millis(floorMs))} of round trips` : 'no round trip that takes time'
+    return {
+      answers: { floorMs, timeoutMs, verdict: never ? 'never' : 'covered', headroomMs: timeoutMs - floorMs },
+      steps: [
+        { what: 'has to fit', says: `${within} into exactly ${timeoutMs} ms` },
+        { what: 'so', says: never ? 'it always times out' : 'nothing known speaks against it' },
+      ],
+      assuming: [],
+    }
+  },
+)
 
-export const detour = calculation({ legsMs: z.array(amount, 'a list of round trips') }, ({ legsMs }) => {
-  const roundTripMs = detourMillis(legsMs)
-  return {
-    answers: { roundTripMs },
-    steps: [{ what: 'round trip', says: `${sayTold(millis(roundTripMs))}, the sum of the links` }],
-    assuming: [],
-  }
-})
+export const detour = calculation(
+  () => ({ legsMs: z.array(amount, 'a list of round trips') }),
+  ({ legsMs }) => {
+    const roundTripMs = detourMillis(legsMs)
+    return {
+      answers: { roundTripMs },
+      steps: [{ what: 'round trip', says: `${sayTold(millis(roundTripMs))}, the sum of the links` }],
+      assuming: [],
+    }
+  },
+)
 
 export const notice = calculation(
-  {
+  () => ({
     phi: z._default(positive, 8),
     freshWindow: z._default(truth, false),
     requestsPerS: z.optional(amount),
     shareNeedingLost: z._default(share, 1),
     timeoutMs: z.optional(amount),
-  },
+  }),
   ({ phi, freshWindow, requestsPerS, shareNeedingLost, timeoutMs }) => {
     const convictedS = convictionSeconds(phi)
     const steps: Step[] = [

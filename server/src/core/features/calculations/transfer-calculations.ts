@@ -26,13 +26,13 @@ import {
 const efficiency = z._default(share.check(z.positive('a share above 0')), 1)
 
 export const wan = calculation(
-  {
+  () => ({
     writesPerS: amount,
     mutationBytes: amount,
     linkBps: z.optional(positive),
     linkEfficiency: efficiency,
     roundTripMs: z.optional(amount),
-  },
+  }),
   ({ writesPerS, mutationBytes, linkBps, linkEfficiency, roundTripMs }) => {
     const bytesPerS = writeTraffic(writesPerS, mutationBytes, linkEfficiency)
     const utilisation = linkBps === undefined ? null : bytesPerS / linkBps
@@ -65,11 +65,11 @@ export const wan = calculation(
 )
 
 export const wg = calculation(
-  {
+  () => ({
     mtu: z.number('an MTU in bytes').check(z.int('a whole number'), z.minimum(576, 'an MTU from 576 bytes')),
     v6: z._default(truth, false),
     timestamps: z._default(truth, true),
-  },
+  }),
   ({ mtu, v6, timestamps }) => {
     const value = tunnelEfficiency(mtu, tunnelOverhead(v6 ? 6 : 4), timestamps)
     return {
@@ -86,7 +86,7 @@ export const wg = calculation(
 )
 
 export const streaming = calculation(
-  {
+  () => ({
     release,
     bytes: amount,
     senders: atLeastOne,
@@ -97,8 +97,8 @@ export const streaming = calculation(
     linkEfficiency: efficiency,
     nicBps: z.optional(positive),
     windowS: z.optional(amount),
-    settings,
-  },
+    settings: settings(),
+  }),
   inputs => {
     const { settings: typed, linkBps, windowS } = inputs
     const defaults = new ReleaseDefaults(inputs.release)
@@ -145,7 +145,7 @@ export const streaming = calculation(
 const form = { racks: atLeastOne, nodesPerRack: atLeastOne, rf: atLeastOne }
 
 export const sources = calculation(
-  {
+  () => ({
     operation: z.enum(
       ['bootstrap', 'replace', 'rebuild', 'decommission'],
       'bootstrap, replace, rebuild or decommission',
@@ -153,7 +153,7 @@ export const sources = calculation(
     ...form,
     numTokens: z._default(atLeastOne, 16),
     sourceNodes: z.optional(wholeNumber),
-  },
+  }),
   ({ operation, racks, nodesPerRack, rf, numTokens, sourceNodes }) => {
     const senders = mostSenders(
       operation,
@@ -169,7 +169,7 @@ export const sources = calculation(
 )
 
 export const disk = calculation(
-  { ...form, dataBytes: amount, removed: z._default(wholeNumber, 1), volumeBytes: z.optional(positive) },
+  () => ({ ...form, dataBytes: amount, removed: z._default(wholeNumber, 1), volumeBytes: z.optional(positive) }),
   ({ racks, nodesPerRack, rf, dataBytes, removed, volumeBytes }) => {
     const after = bytesAfterRemoval({ racks, nodesPerRack, factor: rf }, dataBytes, removed)
     const says =

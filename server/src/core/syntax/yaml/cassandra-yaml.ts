@@ -1,4 +1,5 @@
 /** cassandra.yaml and foretell.yaml, parsed. Both are YAML; cassandra.yaml may also be a template. */
+import { memo } from '../../text/memo.ts'
 import { hasTemplateSuffix, withoutTemplateSuffix } from '../../text/placeholder.ts'
 import { baseName, type SourceFile } from '../../text/source-file.ts'
 import { spanOf } from '../../text/span.ts'
@@ -88,7 +89,7 @@ function malformedByte(file: SourceFile): readonly YamlProblem[] {
 }
 
 /** foretell.yaml as a tree; what its keys mean is read by the model. */
-export function parseForetellYaml(file: SourceFile): ParsedForetellYaml {
+export const parseForetellYaml = memo((file: SourceFile): ParsedForetellYaml => {
   const { root, problems } = parseYamlDocument(file)
   const conflict = findMergeConflict(file)
   return {
@@ -97,7 +98,7 @@ export function parseForetellYaml(file: SourceFile): ParsedForetellYaml {
     root: root?.kind === 'mapping' ? root : undefined,
     problems: conflict ? [conflict] : [...problems, ...wrongTop(file, root, problems)],
   }
-}
+})
 
 /** A placeholder that stands for many values; what is encrypted is one. */
 function isTemplates(node: YamlNode | undefined): boolean {
