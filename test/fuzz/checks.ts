@@ -23,12 +23,9 @@ import { applyEdits } from '../../server/src/core/text/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace } from '../../server/src/core/workspace/workspace.ts'
 import type { Chance } from '../model-check/chance.ts'
-import { plantedSecrets } from '../secrets/planted-secrets.ts'
-import type { Input } from './inputs.ts'
+import { type Input, plantedKeys } from './inputs.ts'
 
 const today = '2026-06-01'
-/** Whole keys are known wherever a mutation puts them; a password that lost its name is a word like others. */
-const keys = plantedSecrets().secrets.filter(secret => secret.length > 40)
 
 /** Everything that people read of the findings, in order. */
 export function saidOf({ findings }: Snapshot): string {
@@ -54,24 +51,40 @@ function fresh(files: Input): Snapshot {
   return workspace.snapshot()
 }
 
-/** Every place in an answer, however deep. */
-function* spansIn(answer: unknown, depth = 0): Generator<Span> {
-  if (answer === null || typeof answer !== 'object' || depth > 8) return
-  const { file, start, end } = answer as Partial<Span>
-  if (typeof start === 'number' && typeof end === 'number' && file && typeof file.text === 'string') {
-    yield { file, start, end }
-    return
-  }
-  for (const inner of Object.values(answer)) yield* spansIn(inner, depth + 1)
+interface Contents {
+  readonly spans: Set<Span>
+  /** Without those of edits, which put back what stands in the file. */
+  readonly texts: string[]
 }
 
-function misplaced(answer: unknown, { parsed }: Snapshot): string | undefined {
-  for (const { file, start, end } of spansIn(answer)) {
+/** Every place and every text in an answer, however deep. */
+function contentsOf(answer: unknown, found: Contents = { spans: new Set(), texts: [] }, depth = 0): Contents {
+  if (typeof answer === 'string') found.texts.push(answer)
+  if (answer === null || typeof answer !== 'object' || depth > 200) return found
+  const { file, start, end } = answer as Partial<Span>
+  if (typeof start === 'number' && typeof end === 'number' && typeof file?.text === 'string')
+    found.spans.add(answer as Span)
+  else if (Array.isArray(answer)) for (const inner of answer) contentsOf(inner, found, depth + 1)
+  else
+    for (const key in answer)
+      if (key !== 'file') contentsOf(answer[key as never], key === 'edits' ? { ...found, texts: [] } : found, depth + 1)
+  return found
+}
+
+function misplaced({ spans }: Contents, { parsed }: Snapshot): string | undefined {
+  for (const { file, start, end } of spans) {
     if (start < 0 || end < start || end > file.text.length) return `${file.path} ${start}-${end} of ${file.text.length}`
     const now = parsed.get(file.path)
     if (now && now.file.text !== file.text) return `${file.path} in a text of before`
   }
   return undefined
+}
+
+function checkKeys(what: string, texts: readonly string[], faults: Faults): void {
+  for (const text of texts)
+    if (text.length > 40)
+      for (const key of plantedKeys)
+        if (text.includes(key)) faults.add(`${what} shows a key: ${text.split(key)[0]!.slice(-80)}`)
 }
 
 /** What an editor asks of one file, at one place. */
@@ -117,15 +130,11 @@ function safely<A>(what: string, faults: Faults, ask: () => A): A | undefined {
 }
 
 /** Milliseconds of this process: other processes do not count. */
-function since(before: NodeJS.CpuUsage): number {
-  const { user, system } = process.cpuUsage(before)
-  return (user + system) / 1000
-}
-
 function timeOf(run: () => unknown): number {
   const before = process.cpuUsage()
   run()
-  return since(before)
+  const { user, system } = process.cpuUsage(before)
+  return (user + system) / 1000
 }
 
 /** The least of three passes, as a collection of garbage may fall into one. */
@@ -160,47 +169,45 @@ function checkFixes(files: Input, first: Snapshot, faults: Faults): void {
   faults.add(`fixes do not settle: ${[...new Set(rules)].join()}`)
 }
 
-/** The faults of a workspace; `last` is one that had other files before. */
-export function faultsOf(files: Input, last: Workspace, chance: Chance): Faults {
+/** The faults of a workspace; `last` is one that had other files before, and has to come to the same. */
+export function faultsOf(files: Input, last: Workspace | undefined, chance: Chance): Faults {
   const faults: Faults = new Set()
-  const before = process.cpuUsage()
+  const before = performance.now()
   const snapshot = safely('a pass', faults, () => {
     const made = fresh(files)
     saidOf(made)
     return made
   })
-  const time = since(before)
+  const time = performance.now() - before
   if (!snapshot) return faults
   checkTime(files, time, faults)
   for (const rule of snapshot.failedRules) faults.add(`a rule throws: ${rule}`)
   const said = saidOf(snapshot)
   const outside = misplaced(
-    snapshot.findings.map(({ span, related, places }) => [span, related, places.map(one => one.span)]),
+    contentsOf(snapshot.findings.map(({ span, related, places }) => [span, related, places.map(one => one.span)])),
     snapshot,
   )
   if (outside) faults.add(`a finding lies outside: ${outside}`)
-  const told = [said, writeBaseline(snapshot.findings)]
-  for (const file of files.slice(0, 6)) {
-    const offset = chance.between(0, file.text.length)
-    for (const [what, ask] of Object.entries(answersOn(snapshot, file, offset))) {
-      const answer = safely(what, faults, ask)
-      const place = misplaced(answer, snapshot)
-      if (place) faults.add(`${what} lies outside: ${place}`)
-      // Edits put back what stands in the file.
-      if (!['formatting', 'actions', 'rename'].includes(what))
-        told.push(JSON.stringify(answer, (key, value) => (key === 'file' || key === 'edits' ? undefined : value)) ?? '')
-    }
+  const told = new Map([['a finding', [said, writeBaseline(snapshot.findings)]]])
+  const file = chance.oneOf(files)
+  for (const [what, ask] of Object.entries(answersOn(snapshot, file, chance.between(0, file.text.length)))) {
+    const contents = contentsOf(safely(what, faults, ask))
+    const place = misplaced(contents, snapshot)
+    if (place) faults.add(`${what} lies outside: ${place}`)
+    // Edits put back what stands in the file.
+    if (!['formatting', 'actions', 'rename'].includes(what)) told.set(what, contents.texts)
   }
   for (const rule of snapshot.failedFixes) faults.add(`a fix throws: ${rule}`)
-  for (const text of told)
-    for (const key of keys) if (text.includes(key)) faults.add(`a key is shown: ${text.split(key)[0]!.slice(-80)}`)
+  if (files.some(({ text }) => plantedKeys.some(key => text.includes(key))))
+    for (const [what, texts] of told) checkKeys(what, texts, faults)
   safely('fixing', faults, () => checkFixes(files, snapshot, faults))
-  if (saidOf(fresh([...files].reverse())) !== said) faults.add('another order of files gives other findings')
+  if (!last) return faults
   const paths = new Set(files.map(({ path }) => path))
   const gone = [...last.snapshot().parsed.keys()].filter(path => !paths.has(path))
   safely('a change', faults, () => {
-    last.apply({ set: files, remove: gone })
-    if (saidOf(last.snapshot()) !== said) faults.add('a change gives other findings than a fresh look')
+    last.apply({ set: [...files].reverse(), remove: gone })
+    if (saidOf(last.snapshot()) !== said)
+      faults.add('a change, in another order of files, gives other findings than a fresh look')
   })
   return faults
 }

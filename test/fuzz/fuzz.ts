@@ -86,7 +86,9 @@ function run(): void {
     const chance: Chance = chanceFrom(seed * 1_000_003 + number)
     const input = mutated(chance.oneOf(pool), pool, chance)
     if (number % 100 === 0) last = newWorkspace()
-    const faults = faultsOf(input, last, chance)
+    if (number % 10_000 === 9999) console.log(`${number + 1} inputs in ${Math.round(process.uptime())} s`)
+    // A second pass takes as long as the first, and has a fault far less often.
+    const faults = faultsOf(input, number % 4 === 0 ? last : undefined, chance)
     if (isNew() && pool.length < first + 3000) pool.push(input)
     for (const fault of faults) {
       const kind = kindOf(fault)

@@ -2,6 +2,7 @@
  * Inputs that nobody wrote: workspaces of the corpus whose lines, words and signs were moved about. They stay close to
  * what readers know, so that faults behind the first refusal are reached, too.
  */
+import { memo } from '../../server/src/core/text/memo.ts'
 import type { SourceFile } from '../../server/src/core/text/source-file.ts'
 import { healthyCluster } from '../fixture.ts'
 import type { Chance } from '../model-check/chance.ts'
@@ -70,6 +71,8 @@ const telling =
  class SimpleStrategy org.apache.cassandra.locator.SimpleSeedProvider include: extends: &a *a !!str ENC[ sops: hosts: services: kind: foretell: %i ;`.split(
     /\s+/,
   )
+/** Whole keys are known wherever a mutation puts them; a password that lost its name is a word like others. */
+export const plantedKeys = plantedSecrets().secrets.filter(secret => secret.length > 40)
 const signs = [...'\t\r\n \u0000\u0007\u0085\u00a0\u2028\ufeff\ufffd\ud800é𝔸', '\r\n', '\n\n', '  ', '\u202e']
 
 /** Mostly once; now and then so often that whatever looks at each of them anew takes seconds. */
@@ -93,7 +96,8 @@ function mutatedText(text: string, other: string, chance: Chance): string {
   const joined = (from: number, gone: number, ...put: readonly string[]) =>
     [...lines.slice(0, from), ...put, ...lines.slice(from + gone)].join('\n')
   const put = (piece: string) => text.slice(0, offset) + piece + text.slice(offset + length)
-  switch (chance.between(0, 11)) {
+  const word = () => chance.oneOf(chance.isTrue(0.15) ? plantedKeys : telling)
+  switch (chance.between(0, 12)) {
     case 0:
       return joined(at, chance.between(1, 4))
     case 1:
@@ -113,12 +117,21 @@ function mutatedText(text: string, other: string, chance: Chance): string {
     case 8:
       return put(chance.oneOf(telling).repeat(timesOf(chance, 10)))
     case 9:
-      return text.replace(/[\w.-]+(?=\s*$)/m, () => chance.oneOf(telling))
+      return joined(at, 1, lines[at]!.replace(/(?<=[:=] ?)[^ ].*/, word))
     case 10: {
-      const word = /[\w./-]+/y
-      word.lastIndex = offset
-      const found = word.exec(text)
-      return found ? text.slice(0, offset) + chance.oneOf(telling) + text.slice(offset + found[0].length) : put(' ')
+      const rest = /[\w./-]+/y
+      rest.lastIndex = offset
+      const found = rest.exec(text)
+      return found ? text.slice(0, offset) + word() + text.slice(offset + found[0].length) : put(' ')
+    }
+    case 11: {
+      // Copies that differ: no answer for one of them serves the next.
+      const [line, cut] = [lines[at]!, chance.between(0, lines[at]!.length)]
+      const copies = Array.from(
+        { length: timesOf(chance, line.length) },
+        (_, i) => line.slice(0, cut) + i + line.slice(cut),
+      )
+      return joined(at, 0, copies.join('\n'))
     }
     default:
       return joined(
@@ -129,17 +142,35 @@ function mutatedText(text: string, other: string, chance: Chance): string {
   }
 }
 
+/** A change in a comment asks little, and stock files are mostly comments. */
+const blocksOf = memo(({ text }: SourceFile) => text.replace(/^[ \t]*(?:#(?!.*foretell).*)?\n/gm, '').split(/^(?=\S)/m))
+
+const mostBlocks = 24
+
+/** Without comments, and of a long file its beginning and some other stretch. */
+function shortened(file: SourceFile, chance: Chance): SourceFile {
+  const blocks = blocksOf(file)
+  const from = chance.between(4, Math.max(4, blocks.length - mostBlocks))
+  return { path: file.path, text: [...blocks.slice(0, 4), ...blocks.slice(from, from + mostBlocks)].join('') }
+}
+
+/** One in twenty is the whole workspace, three are a few of its files, the others one or two short ones. */
+function partOf(input: Input, chance: Chance): SourceFile[] {
+  const [from, size] = [chance.between(0, input.length - 1), chance.between(1, 20)]
+  if (size === 1) return [...input]
+  if (size <= 4) return input.slice(from, from + size)
+  return input.slice(from, from + (size <= 8 ? 2 : 1)).map(file => shortened(file, chance))
+}
+
 /** One to eight changes of a workspace. */
 export function mutated(input: Input, pool: readonly Input[], chance: Chance): Input {
-  // Few files for most: more inputs, and what two of them do to each other is still asked.
-  const from = chance.between(0, input.length - 1)
-  const files = chance.isTrue(0.2) ? [...input] : input.slice(from, from + chance.between(1, 4))
+  const files = partOf(input, chance)
   for (let left = chance.between(1, 8); left > 0 && files.length > 0; left--) {
     const at = chance.between(0, files.length - 1)
     const file = files[at]!
     const other = chance.oneOf(chance.oneOf(pool))
     if (chance.isTrue(0.04)) files.splice(at, 1)
-    else if (chance.isTrue(0.05) && files.length < mostFiles + 4) files.push(other)
+    else if (chance.isTrue(0.02) && files.length < mostFiles + 4) files.push(other)
     else {
       const text = mutatedText(file.text, chance.isTrue(0.5) ? file.text : other.text, chance)
       files[at] = { path: file.path, text: text.slice(0, 4 * longestFile) }
