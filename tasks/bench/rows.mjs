@@ -14,6 +14,10 @@ export const rows = {
   memory: ['Memory with one file', 'yaml-language-server'],
   coldStart: ['Language server on 1,000 nodes, stock files: processor', 'reading them, and `yaml` alone'],
   check: ['`foretell check` on the sample of six nodes: processor', '`node -e 0`'],
+  checkBare: ['The same, both without `NODE_EXTRA_CA_CERTS`', '`node -e 0`'],
+  firstAt5000: ['First pass over 5,000 nodes, stripped files: processor', 'that over 1,000'],
+  changeAt5000: ['Change a setting with 5,000 nodes loaded', 'that with 1,000'],
+  changeAt10000: ['Change a setting with 10,000 nodes loaded', 'that with 1,000'],
   diff: ['`foretell diff` of one edit in 1,000 nodes: processor', 'two runs of `foretell check`'],
   placement: ['Placing all ranges of 1,000 nodes × 16 tokens', "Cassandra's own Java"],
 }
@@ -25,5 +29,6 @@ export const growth = {
   wireguard: 'The same in a WireGuard file',
   keyspace: 'The same in a keyspace',
   declared: 'The same in foretell.yaml',
+  later: 'The pass over everything that follows a keystroke, ms of the processor',
   memory: 'Memory after the first pass, MB',
 }

@@ -4,7 +4,16 @@
  */
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { cpus, loadavg, totalmem } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -30,6 +39,12 @@ function workspaceOf(nodes, stripped = false) {
     writeFileSync(join(folder, path), text)
   }
   return folder
+}
+
+/** Whoever read the files first would pay for the disk. */
+function readOnce(folder) {
+  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) readFileSync(join(entry.parentPath, entry.name))
 }
 
 /** One stock file of its own, and a schema of its keys: without one the peer has nothing to say on hover. */
@@ -97,7 +112,7 @@ const lineOfSetting = text => text.split('\n').findIndex(line => line.startsWith
 /** In each kind of file a word, and a mistake in its place. */
 const edits = {
   setting: { path: stockFile, right: 'num_tokens: 16', wrong: 'num_tokens: many' },
-  rackdc: { path: 'dc1/db1/cassandra-rackdc.properties', right: 'rack=r1', wrong: 'rak=r1' },
+  rackdc: { path: 'dc1/db1/cassandra-rackdc.properties', right: 'rack=r1', wrong: 'rack="r1"' },
   wireguard: { path: 'gateways/dc1/wg0.conf', right: 'MTU =', wrong: 'MTO =' },
   keyspace: { path: 'schema.cql', right: 'CREATE KEYSPACE service1 WITH', wrong: 'CREATE KEYSPACE service1 WHIT' },
   declared: { path: 'foretell.yaml', right: 'cassandra:', wrong: 'casandra:' },
@@ -122,6 +137,7 @@ async function typeInto(editor, { path, right, wrong }, text, times) {
 
 /** The first pass over a folder, then keystrokes of these kinds. */
 async function largeFolder(folder, kinds) {
+  readOnce(folder)
   const editor = await openEditor(ours, folder)
   const pass = editor.pass()
   await editor.start()
@@ -132,11 +148,20 @@ async function largeFolder(folder, kinds) {
     const opened = editor.pass()
     await editor.open(edits[kind].path, text)
     await opened
-    // An even number leaves the file right. Each edit of foretell.yaml is a whole pass.
-    found[kind] = middle(await typeInto(editor, edits[kind], text, { setting: 14, declared: 2 }[kind] ?? 6))
+    // An even number leaves the file right.
+    found[kind] = middle(await typeInto(editor, edits[kind], text, kind === 'setting' ? 30 : 6))
+    if (kind === 'setting') found.later = await passAfterKeystroke(editor)
   }
   await editor.close()
   return found
+}
+
+async function passAfterKeystroke(editor) {
+  await settledMemory(editor)
+  const [{ cpu }, pass, start] = [editor.use(), editor.pass(), { line: 0, character: 0 }]
+  await editor.edit(stockFile, { start, end: start }, '\n')
+  await pass
+  return editor.use().cpu - cpu
 }
 
 /** Once it no longer works. */
@@ -150,9 +175,9 @@ async function settledMemory(editor) {
 }
 
 /** Milliseconds of the processor that a program takes, from its start to its end. */
-function processorOf(words, times = 1) {
+function processorOf(words, times = 1, env = process.env) {
   const before = processorOfChildren()
-  for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd: root, stdio: 'ignore' })
+  for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd: root, env, maxBuffer: 2 ** 30 })
   return (processorOfChildren() - before) / times
 }
 
@@ -183,8 +208,9 @@ async function besidePeer() {
   const found = {}
   for (const name of ['initialise', 'open', 'change', 'hover', 'completion', 'memory'])
     found[name] = ratioOf(taken.map(({ own, other }) => [own[name], other[name]]))
-  const { keystrokes, cold } = await oneLargeWorkspace(many)
+  const { keystrokes, cold, memory } = await oneLargeWorkspace(many)
   found.changeAmongMany = ratioOf(taken.map(({ other }, i) => [keystrokes[i], other.change]))
+  found.memoryOfMany = memory
   found.coldStart = ratioOf(cold)
   return found
 }
@@ -193,23 +219,27 @@ async function besidePeer() {
 async function oneLargeWorkspace(folder) {
   const keystrokes = []
   const cold = []
+  const memories = []
   for (let i = 0; i < rounds; i++) {
+    readOnce(folder)
     const alone = processorOf([join(root, 'tasks/bench/yaml-alone.mjs'), folder])
-    const { first, setting } = await largeFolder(folder, ['setting'])
+    const { first, setting, memory } = await largeFolder(folder, ['setting'])
     cold.push([first, alone])
+    memories.push(memory)
     keystrokes.push(setting)
   }
-  return { keystrokes, cold }
+  return { keystrokes, cold, memory: middle(memories) }
 }
 
 const cli = join(root, 'dist/cli.cjs')
 
-function commandLine() {
-  const pairs = Array.from({ length: rounds }, () => [
-    processorOf([cli, 'check', 'samples/two-datacenters'], 10),
-    processorOf(['-e', '0'], 10),
-  ])
-  return ratioOf(pairs)
+function commandLine(env) {
+  const check = [cli, 'check', 'samples/two-datacenters']
+  // The first run of a build writes its compiled code to the cache folder.
+  processorOf(check)
+  return ratioOf(
+    Array.from({ length: 5 * rounds }, () => [processorOf(check, 5, env), processorOf(['-e', '0'], 5, env)]),
+  )
 }
 
 function diffBesideCheck() {
@@ -248,10 +278,23 @@ function besideJava() {
   return { ratio: 1 / Number(usual), least, most }
 }
 
+/** By size, what each round has measured. */
 async function costBySize() {
-  const bySize = []
-  for (const nodes of sizes) bySize.push(await largeFolder(workspaceOf(nodes, true), Object.keys(edits)))
+  const bySize = new Map(sizes.map(nodes => [nodes, []]))
+  for (let i = 0; i < rounds; i++)
+    for (const [nodes, taken] of bySize)
+      if (i === 0 || nodes >= 1000)
+        taken.push(await largeFolder(workspaceOf(nodes, true), i === 0 ? Object.keys(edits) : ['setting']))
   return bySize
+}
+
+function besideThousand(bySize) {
+  const ratio = (nodes, name) => ratioOf(bySize.get(nodes).map((one, i) => [one[name], bySize.get(1000)[i][name]]))
+  return {
+    firstAt5000: ratio(5000, 'first'),
+    changeAt5000: ratio(5000, 'setting'),
+    changeAt10000: ratio(10_000, 'setting'),
+  }
 }
 
 /** Of the power of the number of nodes that a cost grows with, from 100 on: below that a start is most of it. */
@@ -268,10 +311,10 @@ const shown = value => (value >= 100 ? value.toFixed(0) : value.toPrecision(2))
 function textOf(found, bySize, hostile) {
   const lines = Object.entries(rows).map(([name, [what, peer]]) => {
     const one = found[name]
-    return `| ${what} | ${peer} | ${one ? `${shown(one.ratio)} | ${shown(one.least)} to ${shown(one.most)}` : 'not measured | '} |`
+    return `| ${what} | ${peer} | ${one ? `${one.ratio.toPrecision(one.ratio < 1 ? 2 : 3)} | ${shown(one.least)} to ${shown(one.most)}` : 'not measured | '} |`
   })
   const costs = Object.entries(growth).map(([name, what]) => {
-    const all = bySize.map(one => one[name])
+    const all = [...bySize.values()].map(taken => middle(taken.flatMap(one => one[name] ?? [])))
     return `| ${what} | ${all.map(shown).join(' | ')} | ${exponentOf(all).toFixed(2)} |`
   })
   const machine = `${cpus().length} × ${cpus()[0].model.trim()}, ${Math.round(totalmem() / 2 ** 30)} GB`
@@ -286,7 +329,9 @@ Node ${process.version} on ${machine}; load ${loadavg()[0].toFixed(1)} at the en
 |---|---|---|---|
 ${lines.join('\n')}
 
-yaml-language-server is release ${peerRelease}, with a schema of the file's keys.
+yaml-language-server is release ${peerRelease}, with a schema of the file's keys. With 1,000 nodes of stock files the server holds ${shown(found.memoryOfMany)} MB.
+\`foretell check\` took ${shown(found.check.own)} ms, from its second run on. Where \`NODE_EXTRA_CA_CERTS\` is set, every start of Node reads certificates, which flatters the
+ratio; on this machine it is ${process.env.NODE_EXTRA_CA_CERTS ? 'set' : 'not set'}.
 
 ## How cost grows
 
@@ -298,7 +343,7 @@ cost grows with, from 100 nodes on: 1 is in step, 0 not at all.
 ${costs.join('\n')}
 
 A keystroke is timed until the findings of its own file arrive. Findings about several nodes follow in a pass over everything, which grows with the
-workspace; an edit of foretell.yaml, and one that only such a pass can judge, waits for it.
+workspace; what an edit of foretell.yaml means for other files waits for it, too.
 
 ## Hostile sizes
 
@@ -311,8 +356,15 @@ ${hostile.join('\n')}
 }
 
 export async function printTable() {
-  const found = { ...(await besidePeer()), check: commandLine(), diff: diffBesideCheck(), placement: besideJava() }
-  const text = textOf(found, await costBySize(), hostileRows())
+  const found = {
+    ...(await besidePeer()),
+    check: commandLine(process.env),
+    checkBare: commandLine({ ...process.env, NODE_EXTRA_CA_CERTS: undefined }),
+    diff: diffBesideCheck(),
+    placement: besideJava(),
+  }
+  const bySize = await costBySize()
+  const text = textOf({ ...found, ...besideThousand(bySize) }, bySize, hostileRows())
   console.log(text)
   if (process.env.UPDATE) writeFileSync(join(root, page), text)
 }
