@@ -70,8 +70,8 @@ const meantAmong = memo((keys: readonly string[]) => answersByText(500_000, key 
 
 function meantBy(key: string, keys: readonly string[]): MeantKeys {
   const near = lookAlike(key, keys)
-  // Other signs are no slip of the hand: they may be those of a template.
-  if (near !== undefined) return { names: [near], isCertain: !/[{}<>%$]/.test(key) }
+  // Signs of a template and control characters are no slip of the hand.
+  if (near !== undefined) return { names: [near], isCertain: !/[{}<>%$\0-\x1f]/.test(key) }
   const longer = new Set(keys.filter(name => isPartOf(key, name)).map(name => presentName(name, keys)))
   return longer.size === 0 || longer.size > 2 ? nothing : { names: [...longer], isCertain: false }
 }
