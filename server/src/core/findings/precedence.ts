@@ -2,11 +2,11 @@
  * One finding for each root cause: a finding gives way to the one that explains it. Which rules do, stands with each
  * rule (`yieldsTo`).
  */
+
 import type { Thing } from '../model/thing.ts'
-import { allRules } from '../rules/all-rules.ts'
 import { type AnyRule, type Severity, type SharedKind, severities, type Yield } from '../rules/rule.ts'
-import { once } from '../text/memo.ts'
 import type { UnnamedFinding } from './finding.ts'
+import { ruleById } from './rule-by-id.ts'
 import type { ThingNames } from './thing-names.ts'
 
 /** The findings of a rule that may give way together: those that a person must act on, and the others. */
@@ -26,7 +26,7 @@ const weightOf = (severity: Severity): Part['weight'] =>
 export function leaveSilenced<F extends UnnamedFinding>(findings: readonly F[], names: ThingNames): readonly F[] {
   const shown = groupByRule(findings)
   const silenced = new Set<F>()
-  const rules = [...shown.keys()].sort().flatMap(id => rulesById().get(id) ?? [])
+  const rules = [...shown.keys()].sort().flatMap(id => ruleById.get(id) ?? [])
   for (const { rule, weight, yieldsTo } of inOrderOfYielding(rules)) {
     const own = shown.get(rule.id)?.filter(finding => weightOf(finding.severity) === weight)
     if (!own || own.length === 0) continue
@@ -46,13 +46,11 @@ export function withRulesYieldedTo(rules: Iterable<string>, others: Iterable<str
   const present = new Map(Array.from(others, id => [id, id]))
   // A set that grows is gone through to its end.
   for (const id of deciding) {
-    const rule = rulesById().get(id)
+    const rule = ruleById.get(id)
     for (const one of rule?.yieldsTo ?? []) for (const other of meantBy(one, rule!, present)) deciding.add(other)
   }
   return deciding
 }
-
-const rulesById = once(() => new Map<string, AnyRule>(allRules.map(rule => [rule.id, rule])))
 
 /** Those of `own` that share with one of `explaining` what they must share. */
 function explainedBy<F extends UnnamedFinding>(

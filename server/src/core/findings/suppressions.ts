@@ -2,6 +2,7 @@
  * What is not shown: findings that a comment, foretell.yaml or a baseline suppresses, and severities that foretell.yaml
  * sets. Suppressions police themselves: those without effect, out of date or of unknown rules become findings.
  */
+
 import type { Declared, DeclaredSuppression } from '../model/declared/declared.ts'
 import { type SuppressionComment, suppressionComments } from '../model/declared/suppression-comment.ts'
 import { fileThing } from '../model/thing.ts'
@@ -18,6 +19,7 @@ import type { Span } from '../text/span.ts'
 import { applyBaseline, type NeedlessEntry } from './baseline.ts'
 import type { Finding, UnnamedFinding } from './finding.ts'
 import { findingOf, nameFindings } from './finding-of-report.ts'
+import { ruleById } from './rule-by-id.ts'
 import { lastPart, namesOfModel } from './thing-names.ts'
 
 /** Where findings were found, as far as suppressions go by it. */
@@ -61,7 +63,6 @@ interface Suppression {
   readonly ambiguous?: readonly string[]
 }
 
-const ruleById = new Map(allRules.map(rule => [rule.id, rule] as const))
 const groups = new Set(allRules.map(rule => rule.id.slice(0, rule.id.indexOf('/'))))
 const policing = new Set([expired.id, needless.id, unknownRule.id, withoutReason.id])
 

@@ -113,8 +113,9 @@ export function sentenceWithoutSecrets(text: string): string {
   return shown.replace(keyLike, key => (isOfWords(key) ? key : dots(key)))
 }
 
-/** 32 bytes in base64 as `wg` writes them, without the `=` behind. */
-const wholeKey = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]$/
+/** 32 bytes in base64, as `wg` writes them. */
+export const keyPattern = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/
+/** Without the `=` behind. */
 const keyLength = 43
 
 /**
@@ -137,7 +138,7 @@ export function nameWithoutKeys(name: string): string {
 function keyAtEndOf(text: string): string | undefined {
   const key = text.slice(-keyLength - 1, -1)
   // The long name of a flag of Java, or of its G1, may stand before a `=` too.
-  return text.endsWith('=') && wholeKey.test(key) && !/^\+?(?:G1)?(?:[A-Z][a-z]+)+$/.test(key) ? key : undefined
+  return keyPattern.test(text.slice(-keyLength - 1)) && !/^\+?(?:G1)?(?:[A-Z][a-z]+)+$/.test(key) ? key : undefined
 }
 
 /** Whether a text was made of such a name: then it has no place in a file. */

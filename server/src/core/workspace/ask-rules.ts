@@ -41,8 +41,7 @@ function questionsOfRule(rule: AnyRule, scope: Scope): readonly Question<Scope>[
 const questions = once(() => new Map<Scope, readonly Question<Scope>[]>())
 
 function questionsOf<S extends Scope>(scope: S): readonly Question<S>[] {
-  const isAsked = (rule: AnyRule) => rule.scope === scope || rule.checkFile !== undefined
-  const known = questions().get(scope) ?? allRules.filter(isAsked).flatMap(rule => questionsOfRule(rule, scope))
+  const known = questions().get(scope) ?? allRules.flatMap(rule => questionsOfRule(rule, scope))
   questions().set(scope, known)
   return known as readonly Question<S>[]
 }

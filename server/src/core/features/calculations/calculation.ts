@@ -2,10 +2,12 @@
  * What a calculation on typed-in numbers is: named inputs with their forms, bare answers for programs, and the same in
  * steps for people. The arithmetic itself is the analysis room's; defaults are those of the stated release.
  */
+
 import * as z from 'zod/mini'
 import { consistencyLevels } from '../../analysis/requests/consistency-level.ts'
 import { newestStableLine, type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
 import { knownValue } from '../../text/fact.ts'
+import { once } from '../../text/memo.ts'
 import { defaultSetting } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
 
 /** A bare answer: null where there is none, or no limit. */
@@ -35,7 +37,10 @@ export function calculation<Shape extends z.core.$ZodLooseShape>(
   shape: () => Shape,
   answer: (inputs: z.output<z.ZodMiniObject<Shape, z.core.$strip>>) => Calculated,
 ): Calculation {
-  return { inputs: () => z.object(shape()) as unknown as z.ZodMiniObject, answer: typed => answer(typed as never) }
+  return {
+    inputs: once(() => z.object(shape()) as unknown as z.ZodMiniObject),
+    answer: typed => answer(typed as never),
+  }
 }
 
 export const amount = z.number('a number').check(z.minimum(0, 'a number from 0 on'))

@@ -14,8 +14,6 @@ export interface RefusedOption {
   readonly java: string
 }
 
-export const lineStart = ({ span }: JvmFlag): number => span.file.text.lastIndexOf('\n', span.start - 1) + 1
-
 const locks = ['diagnostic', 'experimental'] as const
 
 /** The last options of which none was refused: the next host most likely has the same. */

@@ -15,7 +15,7 @@ import { heapConflicts } from './heap-conflicts-table.ts'
 import { javaOfRelease } from './java-of-release-table.ts'
 import { sayCut, sayGone, sayRefusal, unlockFlag } from './option-refusal-words.ts'
 import { propertyRefusals } from './property-refusals-table.ts'
-import { lineStart, type RefusedOption, refusedOptionsOf } from './refused-options-table.ts'
+import { type RefusedOption, refusedOptionsOf } from './refused-options-table.ts'
 
 export default rule({
   id: 'jvm/startup-refused',
@@ -97,6 +97,8 @@ function* refusedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Repor
     }
   }
 }
+
+const lineStart = ({ span }: JvmFlag): number => span.file.text.lastIndexOf('\n', span.start - 1) + 1
 
 /** Of a word that an option stands before: the line up to it. */
 function wordBehind(flag: JvmFlag): string {

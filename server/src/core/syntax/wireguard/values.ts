@@ -3,6 +3,7 @@
  * keys, marks and intervals through its own checks. Every reader is total: a value or the reason for refusing it.
  */
 
+import { keyPattern } from '../../text/hidden-secret.ts'
 import { readIpv4, readIpv6 } from '../../text/ip-literal.ts'
 import type { IpAddress } from '../../text/ip-network.ts'
 import type { WireGuardRefusalKind } from './file.ts'
@@ -41,7 +42,6 @@ function readIpLiteral(text: string): IpAddress | undefined {
 export function isKey(text: string): boolean {
   return text.length === 44 && keyPattern.test(text)
 }
-const keyPattern = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/
 
 /**
  * A service as getaddrinfo reads it: strtoul into an int, which is cut to 16 bits; else a name of /etc/services for

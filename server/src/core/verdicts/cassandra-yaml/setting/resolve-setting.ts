@@ -81,9 +81,8 @@ export function resolveInFile(file: AskedFile, name: string): ResolvedSetting {
   const unset = unsetSetting(file.line, name)
   const { field, newest } = unset.asked
   const isWritten = field !== undefined && file.byField.has(field)
-  const isUnset = !isWritten && !file.misnamed.has(newest) && (field === undefined || !mayBeSetElsewhere(file, newest))
-  if (isUnset) return unset
-  if (!isWritten && !file.misnamed.has(newest)) return setElsewhere(unset)
+  if (!isWritten && !file.misnamed.has(newest))
+    return field !== undefined && mayBeSetElsewhere(file, newest) ? setElsewhere(unset) : unset
   if (!file.resolved.has(name)) file.resolved.set(name, resolveWritten(file, unset.asked))
   return file.resolved.get(name)!
 }

@@ -6,7 +6,7 @@ import { catalogueOf, newestName, type ReleaseCatalogue } from '../../../catalog
 import type { YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import { mostEntriesKept } from '../../../syntax/yaml/yaml-tree.ts'
 import { isSameData } from '../../../text/lasting-answers.ts'
-import type { StartConfig } from './start-config.ts'
+import { type StartConfig, topOf } from './start-config.ts'
 import type { StartRefusal } from './start-refusal.ts'
 
 /** It asks for settings through start-config.ts alone. */
@@ -55,5 +55,5 @@ export function refusalsOfChecks(checks: readonly StartCheck[], config: StartCon
 /** By newest name. One that has only moved is among them: of two lines the later counts. */
 function differingSettings(before: readonly YamlEntry[], now: readonly YamlEntry[]): readonly string[] {
   const differing = [...before.filter((one, at) => one !== now[at]), ...now.filter((one, at) => one !== before[at])]
-  return differing.map(({ key }) => newestName(key.text.split('.')[0]!))
+  return differing.map(({ key }) => newestName(topOf(key.text)))
 }

@@ -51,7 +51,8 @@ export function startConfig(
   return { line, yaml, surroundings, file: askedFile(yaml, line), refusedKeys, asked: undefined }
 }
 
-function topOf(path: string): string {
+/** The top-level key of a dotted name. */
+export function topOf(path: string): string {
   return path.split('.')[0]!
 }
 
