@@ -25,7 +25,8 @@ export interface Recall<T> {
 export function createRecall<T>(known: ReadonlyMap<string, Remembered<T>> = new Map()): Recall<T> {
   let last = known
   let now = new Map<string, Remembered<T>>()
-  let within = new Map<string, Remembered<T>>()
+  /** Of what is being made; nothing gathers what is asked for outside, as it would never be forgotten. */
+  let within: Map<string, Remembered<T>> | undefined
   const make = (inputs: readonly unknown[], work: () => T): Remembered<T> => {
     const around = within
     within = new Map()
@@ -49,7 +50,7 @@ export function createRecall<T>(known: ReadonlyMap<string, Remembered<T>> = new 
       const entry = old ?? make(inputs, () => work(last.get(key)?.value))
       if (old) keep(old)
       now.set(key, entry)
-      within.set(key, entry)
+      within?.set(key, entry)
       return entry.value
     },
     settle() {

@@ -10,31 +10,32 @@ export interface RecentAnswers<K, V> {
   forget(): void
 }
 
-/** As `memo`, for the last so many objects that were asked about. */
+/**
+ * As `memo`, for the last so many objects that were asked about. Only their answers are held: a file that was replaced
+ * would keep its tree and its findings alive.
+ */
 export function recentAnswers<K extends WeakKey, V>(most: number, compute: (key: K) => V): RecentAnswers<K, V> {
-  let answers = new WeakMap<K, V>()
-  let asked: K[] = []
-  let next = 0
+  /** Answers are numbered as they are given, and each takes the place of the oldest. */
+  let numbers = new WeakMap<K, number>()
+  let answers: V[] = []
+  let given = 0
   const know = (key: K, answer: V): void => {
-    const oldest = asked[next]
-    if (oldest) answers.delete(oldest)
-    asked[next] = key
-    next = (next + 1) % most
-    answers.set(key, answer)
+    answers[given % most] = answer
+    numbers.set(key, given++)
   }
   return {
     ask(key) {
-      const known = answers.get(key)
-      if (known !== undefined || answers.has(key)) return known as V
+      const number = numbers.get(key)
+      if (number !== undefined && given - number <= most) return answers[number % most]!
       const answer = compute(key)
       know(key, answer)
       return answer
     },
     know,
     forget() {
-      answers = new WeakMap()
-      asked = []
-      next = 0
+      numbers = new WeakMap()
+      answers = []
+      given = 0
     },
   }
 }

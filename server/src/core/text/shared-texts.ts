@@ -14,8 +14,10 @@ export interface SharedTexts {
 /** Shorter ones weigh less than what would have to be remembered of their parts. */
 const worthSharing = 1000
 const mostWhole = 12
+/** More than one host has files; names come and go. */
+const mostNames = 100
 /** Parts that no file has any more are forgotten together with all others: then files share from there on. */
-const mostCharacters = 5_000_000
+const mostCharacters = 1_500_000
 
 export function sharedTexts(): SharedTexts {
   /** Of the last file of each name: the next one most likely has the same, which is told sooner than by searching. */
@@ -29,6 +31,7 @@ export function sharedTexts(): SharedTexts {
       const name = baseName(file.path)
       const last = before.get(name) ?? []
       const pieces = piecesOf(text).map((piece, i) => (last[i] === piece ? last[i] : keepPart(piece)))
+      if (before.size > mostNames) before.clear()
       before.set(name, pieces)
       // Whoever reads files parses them next.
       whole.know(pieces, text)
