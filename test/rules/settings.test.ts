@@ -228,3 +228,42 @@ test.each(shipped)('the shipped file of %s, %s: no error, no warning', (version,
   )
   expect(found.filter(({ severity }) => severity === 'error' || severity === 'warning')).toEqual([])
 })
+
+describe('removing a key takes nothing else with it', () => {
+  test.each([
+    ['client_encryption_options: { zzz: 1, enabled: false }', 'client_encryption_options: { enabled: false }'],
+    ['client_encryption_options: { enabled: false, zzz: 1 }', 'client_encryption_options: { enabled: false }'],
+    ['client_encryption_options: {\n  zzz: 1, enabled: false }', 'client_encryption_options: {\n  enabled: false }'],
+    ['client_encryption_options: {\n  zzz: 1,\n  enabled: false }', 'client_encryption_options: {\n  enabled: false }'],
+    ['zzz: |\n  text\nnum_tokens: 16', 'num_tokens: 16'],
+    ['zzz:\n  a: 1\n  b:\n# Few.\nnum_tokens: 16', '# Few.\nnum_tokens: 16'],
+    ['zzz:\n  - a\n\n# Few.\nnum_tokens: 16', '\n# Few.\nnum_tokens: 16'],
+    ['zzz:\n  -\nnum_tokens: 16', 'num_tokens: 16'],
+    ['zzz: 1 # why\nnum_tokens: 16', 'num_tokens: 16'],
+  ])('%j', (before, after) => {
+    checkFix('settings/unknown-key', stated('5.0', `${before}\n`), stated('5.0', `${after}\n`))
+  })
+
+  test('the dash of a list stays for the next key', () => {
+    const after = stated('5.0', '')
+    checkFix('settings/repeated-key', after.replace('- seeds:', '- seeds: 10.0.0.9\n        seeds:'), after)
+  })
+})
+
+describe('a missing line is the one of most nodes', () => {
+  const offered = (policies: readonly string[]) => {
+    const lines = ['', ...policies.map(policy => `disk_failure_policy: ${policy}\n`)]
+    const files = lines.map(
+      (line, i) =>
+        `#- db${1000 + i}/cassandra.yaml\ncluster_name: shop\nlisten_address: 10.0.${i >> 7}.${(i % 128) + 1}\n${line}${needed}`,
+    )
+    return findingsOf('disk/failures-ignored', files.join(''))[0]!.fixes()[0]!.title
+  }
+  test('all of them are counted', () => {
+    const policies = Array.from({ length: 450 }, (_, i) => (i % 3 === 0 ? 'best_effort' : 'die'))
+    expect(offered(policies)).toBe('Insert disk_failure_policy: die')
+  })
+  test('unless they have the same mistake', () => {
+    expect(offered(['ignore', 'ignore'])).toBe('Insert disk_failure_policy: stop')
+  })
+})

@@ -69,10 +69,10 @@ export function namesOfModel(
     const nodes = owner.kind === 'node' ? [owner] : nodesOfFile(owner.file.path)
     return nodes.flatMap(node => clusterOf.get(node) ?? [])[0]
   }
-  const neighboursOf = (node: Node) => (clusterOf.get(node)?.nodes ?? []).filter(other => other !== node)
+  const nodesAround = (node: Node) => clusterOf.get(node)?.nodes ?? []
   const clusterOfAny = (thing: Thing) => clusterOfThing(thing, clusterOfOwner)
   const namesOf = memo((things: readonly Thing[]) => things.flatMap(thing => nameOf(thing) ?? []))
-  return { nameOf, namesOf, placesOf, neighboursOf, ownersOf, clusterOf: clusterOfAny, ...failuresOfFixes() }
+  return { nameOf, namesOf, placesOf, nodesAround, ownersOf, clusterOf: clusterOfAny, ...failuresOfFixes() }
 }
 
 /** How a model names what its things are in. */

@@ -1,6 +1,7 @@
 /** Edits of whole lines, and the numbers by which messages speak of lines. */
+import type { YamlEntry } from '../syntax/yaml/yaml-tree.ts'
 import { positionAt } from '../text/line-index.ts'
-import { type Span, spanOf } from '../text/span.ts'
+import { type Span, spanOf, textAt } from '../text/span.ts'
 import type { TextEdit } from '../text/text-edit.ts'
 
 /** The line on which a span starts, from 1. */
@@ -24,6 +25,38 @@ export function deleteLines(span: Span): TextEdit {
 
 /** As SnakeYAML has them: behind any of these another setting may begin. */
 const lineEnds = '\n\r\x85\u2028\u2029'
+
+/** Takes a key of YAML away with its value: its lines, but not what other keys have in them. */
+export function deleteEntry({ span }: YamlEntry): TextEdit {
+  const { file, start } = span
+  const { text } = file
+  const end = start + textAt(span).trimEnd().length
+  const lines = deleteLines(spanOf(file, start, end))
+  const before = text.slice(lines.at.start, start)
+  const next = nextSign(text, end)
+  if (text[next] === ',' || text[next] === '}') {
+    const following = text[next] === ',' ? nextSign(text, next + 1) : next
+    if (before.trim() === '' && next < lines.at.end && following >= lines.at.end) return lines
+    const comma = before.trimEnd()
+    const isLast = text[next] === '}' && comma.endsWith(',')
+    return replace(isLast ? spanOf(file, lines.at.start + comma.length - 1, end) : spanOf(file, start, following), '')
+  }
+  const isNextBelow = next < text.length && positionAt(file, next).column === before.length
+  // The dash of a list is that of the other keys of the item, too.
+  return before.includes('-') && isNextBelow ? replace(spanOf(file, start, next), '') : lines
+}
+
+/** The offset of what comes next beside blanks and comments. */
+function nextSign(text: string, from: number): number {
+  let isComment = false
+  for (let at = from; at < text.length; at++) {
+    const sign = text[at]!
+    if (lineEnds.includes(sign)) isComment = false
+    else if (sign === '#') isComment = true
+    else if (!isComment && sign !== ' ' && sign !== '\t') return at
+  }
+  return text.length
+}
 
 /** Puts lines below the line in which a span ends. */
 export function insertBelow(span: Span, ...lines: readonly string[]): TextEdit {

@@ -18,19 +18,14 @@ export function mostFrequent(values: readonly string[]): string | undefined {
   )?.[0]
 }
 
-/** Of more nodes an even sample is asked: a line may be missing on thousands of them. */
-const mostAsked = 200
-
-/** The lines with which most neighbours write a top-level setting; undefined where none does, or only by template. */
-export function linesOfNeighbours(neighbours: readonly Node[], key: string): string | undefined {
-  const step = Math.max(1, Math.ceil(neighbours.length / mostAsked))
-  const asked = Array.from({ length: Math.ceil(neighbours.length / step) }, (_, i) => neighbours[i * step]!)
-  return mostFrequent(asked.flatMap(node => linesIn(node, key) ?? []))
-}
+/** The lines with which most nodes write a top-level setting; undefined where none does, or only by template. */
+export const linesOfNeighbours = memoByKey((nodes: readonly Node[], key: string) =>
+  mostFrequent(nodes.flatMap(node => linesIn(node, key) ?? [])),
+)
 
 const linesIn = memoByKey(({ yaml }: Node, key: string): string | undefined => {
   const entry = yaml?.template ? undefined : entryOf(yaml?.root, key)
-  if (!entry) return undefined
+  if (!entry?.value) return undefined
   const { file, start } = entry.span
   const isAtMargin = start === 0 || file.text[start - 1] === '\n'
   return isAtMargin ? textAt(entry.span).trimEnd() : undefined

@@ -94,10 +94,10 @@ export interface Fix {
 /** What a fix may look at beside its rule's subject. */
 export interface Neighbourhood {
   /**
-   * The other nodes of a node's cluster. What they have is meant for this one, too, before any default: a fix that
-   * inserts a value asks them first.
+   * All nodes of a node's cluster: one list for all of them. What the others have is meant for this one, too, before
+   * any default: a fix that inserts a value asks them first.
    */
-  readonly neighboursOf: (node: Node) => readonly Node[]
+  readonly nodesAround: (node: Node) => readonly Node[]
   /** Is told the id of a rule whose fixes threw: they are missing. */
   readonly fixFailed: (rule: string) => void
 }

@@ -86,7 +86,7 @@ function withValueOf(text: string, { key, value }: YamlEntry, newValue: string):
   return `${text.slice(0, colon)} ${newValue}${text.slice(colon)}`
 }
 
-/** Blocks end where the next thing begins: blanks behind them are no part of them. */
+/** The line breaks at the end of a text behind `|` or `>` stay. */
 const endOf = (text: string, end: number) => text.slice(0, end).trimEnd().length
 
 function inserted(text: string, { entries, flow, span }: YamlMapping, keys: readonly string[], value: string): string {

@@ -55,8 +55,9 @@ export default rule({
         ),
         about: [settingOf(node, 'disk_failure_policy')],
         concerns: [node],
-        fixes: ({ neighboursOf }) => {
-          const line = linesOfNeighbours(neighboursOf(node), 'disk_failure_policy') ?? 'disk_failure_policy: stop'
+        fixes: ({ nodesAround }) => {
+          const theirs = linesOfNeighbours(nodesAround(node), 'disk_failure_policy')
+          const line = theirs && !theirs.toLowerCase().includes('ignore') ? theirs : 'disk_failure_policy: stop'
           return [{ title: `Insert ${line}`, safe: false, edits: [appendLines(node.yaml!.root!.span, line)] }]
         },
       }

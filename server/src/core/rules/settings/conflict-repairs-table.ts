@@ -7,7 +7,7 @@ import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../text/fact.ts'
 import type { StartRefusal } from '../../verdicts/cassandra-yaml/start/start-refusal.ts'
-import { appendLines, deleteLines, replace } from '../line-edits.ts'
+import { appendLines, deleteEntry, replace } from '../line-edits.ts'
 import type { Fix, Neighbourhood } from '../rule.ts'
 import { entryAt } from './entry-words.ts'
 
@@ -41,8 +41,8 @@ const repairs: { readonly [check: string]: (conflict: Conflict) => readonly Chan
   'commitlog-access-standard': ({ a }) => write(a, 'auto'),
   'tokens-without-count': ({ b, refusal }) => write(b, refusal.found),
   // Nodes of a datacenter have equally many tokens: where the others have fewer, one of these is too many.
-  'token-count-differs': ({ b, refusal, neighbours }) =>
-    neighbours.some(({ tokenCount }) => String(knownValue(tokenCount)) === refusal.against)
+  'token-count-differs': ({ b, refusal, node, neighbours }) =>
+    neighbours.some(other => other !== node && String(knownValue(other.tokenCount)) === refusal.against)
       ? []
       : write(b, refusal.found),
   'wildcard-rpc-address': ({ node, b }) => write(b, knownValue(node.addresses.effectiveBroadcast)),
@@ -60,10 +60,10 @@ const repairs: { readonly [check: string]: (conflict: Conflict) => readonly Chan
   'dynamic-snitch-without-delay': first,
 }
 
-export function repairsOf(node: Node, refusal: StartRefusal, { neighboursOf }: Neighbourhood): readonly Fix[] {
+export function repairsOf(node: Node, refusal: StartRefusal, { nodesAround }: Neighbourhood): readonly Fix[] {
   const [a = '', b = ''] = refusal.settings
   const known = Object.hasOwn(repairs, refusal.check) ? repairs[refusal.check] : undefined
-  const changes = known ? known({ refusal, node, neighbours: neighboursOf(node), a, b }) : eitherSide(refusal.settings)
+  const changes = known ? known({ refusal, node, neighbours: nodesAround(node), a, b }) : eitherSide(refusal.settings)
   return changes.flatMap(({ name, value }) => (value === undefined ? removal(node, name) : writing(node, name, value)))
 }
 
@@ -75,7 +75,7 @@ function eitherSide(settings: readonly string[]): readonly Change[] {
 
 function removal(node: Node, name: string): readonly Fix[] {
   const entry = entryAt(node.yaml?.root, name)?.entry
-  return entry ? [{ title: `Remove ${name}`, safe: false, edits: [deleteLines(entry.span)] }] : []
+  return entry ? [{ title: `Remove ${name}`, safe: false, edits: [deleteEntry(entry)] }] : []
 }
 
 function writing(node: Node, name: string, value: string): readonly Fix[] {

@@ -7,7 +7,7 @@ import { settingOf } from '../../model/thing.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { sentences } from '../../text/say.ts'
-import { deleteLines } from '../line-edits.ts'
+import { deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -47,7 +47,7 @@ seed_provider:
           `Cassandra ${release.line} ignores it or a later release will refuse it.`,
         ),
         about: [settingOf(node, entry.key.text)],
-        fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteLines(entry.span)] }],
+        fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteEntry(entry)] }],
       }
     }
   },

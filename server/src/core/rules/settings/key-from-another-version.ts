@@ -14,7 +14,7 @@ import { sentences } from '../../text/say.ts'
 import type { TextEdit } from '../../text/text-edit.ts'
 import { unitOfOldName } from '../../verdicts/cassandra-yaml/load/convert-old-name.ts'
 import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
-import { deleteLines, replace } from '../line-edits.ts'
+import { deleteEntry, replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { entryAt } from './entry-words.ts'
 import { linesWithKey } from './meant-key-words.ts'
@@ -86,7 +86,7 @@ function* keysOfLaterPatches(node: Node): Iterable<Report> {
         'Remove the line, or upgrade first.',
       ),
       about: [settingOf(node, key)],
-      fixes: () => [{ title: `Remove ${key}`, safe: false, edits: [deleteLines(entry.span)] }],
+      fixes: () => [{ title: `Remove ${key}`, safe: false, edits: [deleteEntry(entry)] }],
     }
   }
 }
@@ -101,7 +101,7 @@ function successorIn(line: ReleaseLine, key: string): string | undefined {
 function fixesOf(node: Node, refusal: LoadRefusal, successor: string | undefined): readonly Fix[] {
   const found = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
   if (!found) return []
-  const removal: Fix = { title: `Remove ${refusal.path}`, safe: false, edits: [deleteLines(found.entry.span)] }
+  const removal: Fix = { title: `Remove ${refusal.path}`, safe: false, edits: [deleteEntry(found.entry)] }
   if (successor === undefined || found.siblings.includes(successor)) return [removal]
   const edits = successorEdits(successor, found.entry)
   // Without the line its default would count, or the start miss it.

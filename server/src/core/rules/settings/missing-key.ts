@@ -91,8 +91,8 @@ function missingLines(node: Node, missing: readonly Reported<StartRefusal>[]): R
 }
 
 /** Lines for what is missing: those of the other nodes, else the shipped ones. */
-function insertion(node: Node, names: readonly string[], { neighboursOf }: Neighbourhood): Fix {
-  const neighbours = neighboursOf(node)
+function insertion(node: Node, names: readonly string[], { nodesAround }: Neighbourhood): Fix {
+  const neighbours = nodesAround(node)
   const own = knownValue(node.addresses.effectiveBroadcast)
   const isSet = (name: string) => node.yaml?.root?.entries.some(({ key }) => key.text === name) === true
   const lines = names.flatMap(name => {

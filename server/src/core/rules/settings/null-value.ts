@@ -6,7 +6,7 @@ import { settingOf } from '../../model/thing.ts'
 import { sentences } from '../../text/say.ts'
 import type { Span } from '../../text/span.ts'
 import { defaultSetting } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
-import { deleteLines } from '../line-edits.ts'
+import { deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { entryAt } from './entry-words.ts'
 import { quoted } from './setting-words.ts'
@@ -63,7 +63,7 @@ seed_provider:
           const { entry, siblings } = written
           // Without it an earlier line of the same key would count.
           const safe = siblings.indexOf(entry.key.text) === siblings.lastIndexOf(entry.key.text)
-          return [{ title: `Remove ${refusal.path}`, safe, edits: [deleteLines(entry.span)] }]
+          return [{ title: `Remove ${refusal.path}`, safe, edits: [deleteEntry(entry)] }]
         },
       }
     }
@@ -73,6 +73,6 @@ seed_provider:
 /** A quote follows the key: a value whose end is not found is not missing. */
 const isQuoted = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))
 
-/** Else the line holds more: the dash of a list, or the other entries in braces. */
+/** Else it may be all that an item of a list holds, and the list is left without a value. */
 const beginsItsLine = ({ file: { text }, start }: Span) =>
   text.slice(text.lastIndexOf('\n', start) + 1, start).trim() === ''

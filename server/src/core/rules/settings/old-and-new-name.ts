@@ -8,7 +8,7 @@ import type { Node } from '../../model/node/node.ts'
 import { judgementOf, loadRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
 import { sentences } from '../../text/say.ts'
-import { deleteLines, replace } from '../line-edits.ts'
+import { deleteEntry, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { entriesWithOldNames, entryAt } from './entry-words.ts'
 import { meantAmount } from './meant-amount-words.ts'
@@ -102,7 +102,7 @@ function withoutOldName({ yaml, release }: Node, old: string, name: string): rea
   if (!entry) return []
   const type = quantityType(findProperty(release.line, topClass, name)?.type ?? '')
   const problem = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
-  const edits = [deleteLines(entry.span)]
+  const edits = [deleteEntry(entry)]
   if (type && value?.kind === 'scalar' && typeof problem === 'string') {
     const amount = meantAmount(value.text, type, name, problem)
     if (amount === undefined) return []

@@ -6,7 +6,7 @@ import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import { entrySearch, tableOf } from '../../syntax/yaml/yaml-tree.ts'
 import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
-import { deleteLines } from '../line-edits.ts'
+import { deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { allMappings } from './entry-words.ts'
 import { quoted } from './setting-words.ts'
@@ -81,7 +81,7 @@ seed_provider:
           : `\`${key}\` is set twice; the last one${shownValue(counting)} counts. Delete this one.`,
         see: [{ at: counting.key.span, message: 'this one counts' }],
         about: [settingOf(node, key)],
-        fixes: () => [{ title: 'Delete the line that does not count', safe: false, edits: [deleteLines(entry.span)] }],
+        fixes: () => [{ title: 'Delete the line that does not count', safe: false, edits: [deleteEntry(entry)] }],
       }
     }
   },

@@ -6,7 +6,7 @@ import { readInteger } from '../../syntax/yaml/snake-yaml.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { TextEdit } from '../../text/text-edit.ts'
 import { converterOf } from '../../verdicts/cassandra-yaml/load/convert-old-name.ts'
-import { deleteLines, replace } from '../line-edits.ts'
+import { deleteEntry, replace } from '../line-edits.ts'
 
 const secretKey = /(?:password|passphrase|secret|private_key|credential|token)(?!_file)\b|_password\b/i
 
@@ -89,6 +89,6 @@ export function renameEdits(entry: YamlEntry, found: FoundProperty): readonly Te
   if (value.kind !== 'scalar' || value.placeholder) return undefined
   const text = convertedText(value.text, found)
   if (text === undefined) return undefined
-  if (text === null) return [deleteLines(entry.span)]
+  if (text === null) return [deleteEntry(entry)]
   return [replace(entry.key.span, found.name), replace(value.span, text)]
 }

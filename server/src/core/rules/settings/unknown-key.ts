@@ -12,7 +12,7 @@ import { sentences } from '../../text/say.ts'
 import type { TextEdit } from '../../text/text-edit.ts'
 import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
 import { productOfKey } from '../../verdicts/cassandra-yaml/other-products.ts'
-import { deleteLines, replace } from '../line-edits.ts'
+import { deleteEntry, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { entryAt } from './entry-words.ts'
 import { type Impostor, impostorOf } from './impostors-table.ts'
@@ -96,7 +96,7 @@ function fixesOf(node: Node, refusal: LoadRefusal, meant: MeantKeys, impostor?: 
     return edits ? [{ title: `Write ${name}`, safe: meant.isCertain && edits.length === 1, edits }] : []
   })
   const isWanted = free.length > 0 || (impostor !== undefined && !impostor.remove)
-  if (!isWanted) fixes.push({ title: `Remove ${refusal.path}`, safe: false, edits: [deleteLines(found.entry.span)] })
+  if (!isWanted) fixes.push({ title: `Remove ${refusal.path}`, safe: false, edits: [deleteEntry(found.entry)] })
   return fixes
 }
 

@@ -49,13 +49,10 @@ interface FileOfBlocks {
   readonly file: SourceFile
   readonly blocks: readonly YamlEntry[]
   readonly starts: readonly number[]
-  readonly lengths: readonly number[]
-  /** Of the whole text: who asks for that puts it together again. */
-  readonly end: number
 }
 
-/** More than all hosts together write, and less than a day of typing. */
-const mostCharacters = 3_000_000
+/** Room for the stock files of all releases. What was typed and is gone counts too, until all is forgotten. */
+const mostCharacters = 1_000_000
 
 /** Of so many files the trees are kept; others are made again from their blocks. */
 export function noBlocks(mostTrees: number): KnownBlocks {
@@ -71,7 +68,6 @@ export function noBlocks(mostTrees: number): KnownBlocks {
 export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping | undefined {
   const blocks: YamlEntry[] = []
   const starts: number[] = []
-  const lengths: number[] = []
   let start = 0
   const pieces = piecesOf(file.text)
   // Each entry with the comments before it.
@@ -86,7 +82,6 @@ export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping 
     if (block !== 'comments') {
       blocks.push(block)
       starts.push(start)
-      lengths.push(piece.length)
     }
     start += piece.length
   }
@@ -95,9 +90,8 @@ export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping 
   const { texts } = known.lastKeys
   if (texts.length !== blocks.length || blocks.some(({ key }, at) => key.text !== texts[at]))
     known.lastKeys = keysOf(blocks)
-  const end = last.span.end === lengths.at(-1) ? start : starts.at(-1)! + last.span.end
-  const span = { file, start: starts[0]! + first.span.start, end }
-  return mappingOfBlocks({ file, blocks, starts, lengths, end: start }, span, known)
+  const span = { file, start: starts[0]! + first.span.start, end: starts.at(-1)! + last.span.end }
+  return mappingOfBlocks({ file, blocks, starts }, span, known)
 }
 
 function mappingOfBlocks(own: FileOfBlocks, span: Span, { trees, lastKeys }: KnownBlocks): YamlMapping {
@@ -152,20 +146,18 @@ function isPlaceholder(node: YamlNode | undefined): boolean {
   }
 }
 
-function placedBlock({ file, blocks, starts, lengths, end }: FileOfBlocks, at: number): YamlEntry {
-  return placedEntry(blocks[at]!, { file, by: starts[at]!, length: lengths[at]!, end: starts[at + 1] ?? end })
+function placedBlock({ file, blocks, starts }: FileOfBlocks, at: number): YamlEntry {
+  return placedEntry(blocks[at]!, { file, by: starts[at]! })
 }
 
-/** Where a block stands in a file. What is open until the next setting begins ends there: at `end`. */
+/** Where a block stands in a file. */
 interface Place {
   readonly file: SourceFile
   readonly by: number
-  readonly length: number
-  readonly end: number
 }
 
-function placedSpan({ start, end }: Span, place: Place): Span {
-  return { file: place.file, start: start + place.by, end: end === place.length ? place.end : end + place.by }
+function placedSpan({ start, end }: Span, { file, by }: Place): Span {
+  return { file, start: start + by, end: end + by }
 }
 
 function placedEntry({ key, value, span }: YamlEntry, place: Place): YamlEntry {

@@ -73,9 +73,11 @@ export function comes(builder: YamlBuilder, ...kinds: readonly YamlTokenKind[]):
   return kinds.includes(peek(builder).kind)
 }
 
-/** Where the token before ends. */
-export function endBefore(builder: YamlBuilder): number {
-  return builder.tokens[Math.max(0, builder.next - 1)]!.end
+/** Where the last written token ends. The end of a block is noticed at the next key, behind the comments of that. */
+export function endBefore({ tokens, next }: YamlBuilder): number {
+  let at = Math.max(0, next - 1)
+  while (at > 0 && tokens[at]!.kind === 'block-end') at--
+  return tokens[at]!.end
 }
 
 export function spanFrom(builder: YamlBuilder, start: number, end: number): Span {
