@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config'
 
 /** They put another module in the place of one of the sources. */
 const withMocks = ['test/findings/failed-rule.test.ts']
-const common = { testTimeout: 60_000, hookTimeout: 60_000 }
+const common = { testTimeout: 60_000, hookTimeout: 60_000, setupFiles: ['test/properties.ts'] }
 
 export default defineConfig({
   test: {
