@@ -1,9 +1,10 @@
 /**
  * `npm run stress -- --edits 10000 --seed 1`: a language server that is typed at, asked, cancelled, told nonsense and
- * shown a disk on which thousands of files come and go. In the end it must say what a fresh look at the same files says,
- * and remember no more than in the middle.
+ * shown folders and thousands of files that come and go. After each round it must say what a fresh look at the same files
+ * says. Then it gets its first files back and is weighed: what it holds beyond them is what it has not let go.
  */
 import { parseArgs } from 'node:util'
+import { writeHeapSnapshot } from 'node:v8'
 import { CancellationTokenSource } from 'vscode-languageserver/node'
 import { placeByPlace } from '../../server/src/core/findings/finding.ts'
 import { positionAt } from '../../server/src/core/text/line-index.ts'
@@ -13,10 +14,18 @@ import { type Chance, chanceFrom } from '../model-check/chance.ts'
 import { firstInputs, mutated } from './inputs.ts'
 
 const { values } = parseArgs({
-  options: { seed: { type: 'string', default: '1' }, edits: { type: 'string', default: '10000' } },
+  options: {
+    seed: { type: 'string', default: '1' },
+    edits: { type: 'string', default: '10000' },
+    /** A file for the last heap, to see in a debugger who holds what. */
+    snapshot: { type: 'string' },
+  },
 })
 const edits = Number(values.edits)
 const seed = Number(values.seed)
+const rounds = 10
+/** MiB above the start, however many edits there are. Compiled code and full caches weigh 28 after 50,000. */
+const mostGrowth = 35
 /** Files that come and go at once. */
 const manyFiles = Math.min(2000, edits)
 
@@ -138,52 +147,76 @@ async function settle(stress: Stress): Promise<void> {
     })
 }
 
-const usedHeap = () => {
+/** MiB. */
+function usedHeap(): number {
   globalThis.gc?.()
   return Math.round(process.memoryUsage().heapUsed / 2 ** 20)
 }
 
-async function run(): Promise<void> {
-  const chance = chanceFrom(seed)
-  const files = startInputs
-    .slice(0, 12)
-    .flatMap((input, i) => input.slice(0, 3).map(one => [`w${i}/${one.path}`, one.text]))
-  const stress: Stress = {
-    it: await converse(Object.fromEntries(files)),
-    chance,
-    open: new Map(),
-    pending: [],
-    version: 1,
-  }
-  const paths = files.map(([path]) => path!)
-  const heaps: number[] = []
-  for (let done = 0; done < edits; done++) {
+function close(stress: Stress, path: string): void {
+  send(stress, 'textDocument/didClose', { textDocument: { uri: stress.it.uri(path) } })
+  stress.open.delete(path)
+}
+
+function removeAndAddFolder(stress: Stress): void {
+  const folders = [{ uri: stress.it.uri('').slice(0, -1), name: 'workspace' }]
+  send(stress, 'workspace/didChangeWorkspaceFolders', { event: { added: [], removed: folders } })
+  send(stress, 'workspace/didChangeWorkspaceFolders', { event: { added: folders, removed: [] } })
+}
+
+async function editAtRandom(stress: Stress, paths: readonly string[], count: number): Promise<void> {
+  const { chance } = stress
+  for (let done = 0; done < count; done++) {
     const path = chance.oneOf(paths)
     edit(stress, path)
     if (chance.isTrue(0.5)) ask(stress, path)
     if (chance.isTrue(0.1)) touchDisk(stress, path)
-    if (chance.isTrue(0.05)) {
-      send(stress, 'textDocument/didClose', { textDocument: { uri: stress.it.uri(path) } })
-      stress.open.delete(path)
-    }
+    if (chance.isTrue(0.05)) close(stress, path)
+    if (chance.isTrue(0.002)) removeAndAddFolder(stress)
     if (chance.isTrue(0.01))
       send(stress, chance.oneOf(['no/such', '$/no', 'textDocument/didSave']), chance.oneOf(nonsense))
-    if (done === Math.floor(edits / 3)) touchMany(stress, true)
-    if (done === Math.floor((2 * edits) / 3)) touchMany(stress, false)
     // As fast as it is read, not faster: else one pass would judge them all.
     if (done % 20 === 19) await Promise.all(stress.pending.splice(0))
-    if (done % Math.ceil(edits / 8) === 0) heaps.push(usedHeap())
   }
   await settle(stress)
-  heaps.push(usedHeap())
-  const different = differences(stress)
-  const errors = stress.it.errors.filter(error => !/^Notification|Unhandled method/.test(error))
-  console.log(`Seed ${seed}: ${edits} edits, ${stress.open.size} documents open, heap ${heaps.join(' ')} MiB.`)
+}
+
+async function restore(stress: Stress, files: Readonly<Record<string, string>>): Promise<void> {
+  const { it } = stress
+  for (const path of [...stress.open.keys()]) close(stress, path)
+  for (const [path, text] of Object.entries(files)) it.disk.set(path, text)
+  touchMany(stress, false)
+  const changes = Object.keys(files).map(path => ({ uri: it.uri(path), type: 1 }))
+  send(stress, 'workspace/didChangeWatchedFiles', { changes })
+  await settle(stress)
+  // The editor's side lives in this process, too.
+  it.log.length = 0
+}
+
+async function run(): Promise<void> {
+  const files = Object.fromEntries(
+    startInputs.slice(0, 12).flatMap((input, i) => input.slice(0, 3).map(one => [`w${i}/${one.path}`, one.text])),
+  )
+  const it = await converse(files, { capabilities: { workspace: { workspaceFolders: true } } })
+  const stress: Stress = { it, chance: chanceFrom(seed), open: new Map(), pending: [], version: 1 }
+  const heaps = [usedHeap()]
+  const different: string[] = []
+  for (let round = 0; round < rounds; round++) {
+    if (round % 3 === 0) touchMany(stress, true)
+    await editAtRandom(stress, Object.keys(files), Math.ceil(edits / rounds))
+    for (const one of differences(stress)) different.push(one)
+    await restore(stress, files)
+    heaps.push(usedHeap())
+  }
+  if (values.snapshot) writeHeapSnapshot(values.snapshot)
+  const errors = it.errors.filter(error => !/^Notification|Unhandled method/.test(error))
+  console.log(`Seed ${seed}: ${edits} edits; heap at first and after each round: ${heaps.join(' ')} MiB.`)
   console.log(`${different.length} differences to a fresh look, ${errors.length} errors in the log.`)
   for (const one of [...different, ...new Set(errors)].slice(0, 30)) console.log(`  ${one}`)
-  const grows = heaps.at(-1)! > 1.5 * heaps[Math.floor(heaps.length / 4)]! + 50
+  // The median of the last five: after a single round a huge file may still be among the last that were read.
+  const grows = heaps.slice(-5).sort((a, b) => a - b)[2]! > heaps[0]! + mostGrowth
   if (grows) console.log('  the heap grows')
-  await stress.it.end()
+  await it.end()
   process.exit(different.length + errors.length > 0 || grows ? 1 : 0)
 }
 
