@@ -2,16 +2,17 @@
  * A path is judged with its workspace: what is printed of a part is what the whole says of it, no more and no less. On
  * the real disk, as folders above the working directory count.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { tool } from '../cases/judge-case.ts'
 import { healthyCluster } from '../fixture.ts'
 
 interface Shown {
   readonly id: string
+  readonly rule: string
   readonly file: string
   readonly message: string
   readonly places?: readonly { readonly file: string }[]
@@ -30,6 +31,15 @@ describe.each(readdirSync(samples))('samples/%s', name => {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile() && entry.name !== 'expected.txt')
     .map(entry => join(entry.parentPath, entry.name).slice(folder.length + 1))
+
+  test('the same is found from a folder beside it, wherever the two lie', async () => {
+    const root = mkdtempSync(join(tmpdir(), 'foretell-'))
+    onTestFinished(() => rmSync(root, { recursive: true }))
+    cpSync(folder, join(root, '.checkouts/ops'), { recursive: true })
+    mkdirSync(join(root, 'beside'))
+    const rules = (findings: readonly Shown[]) => findings.map(({ rule }) => rule)
+    expect(rules(await findingsOf(join(root, 'beside'), '../.checkouts/ops'))).toEqual(rules(await findingsOf(folder)))
+  })
 
   test('any three files print exactly what the whole says of them', async () => {
     const whole = await findingsOf(folder)

@@ -44,3 +44,15 @@ export function joinPath(folder: string, path: string): string {
   }
   return (whole.startsWith('/') ? '/' : '') + parts.join('/')
 }
+
+/** The longest folder that holds all paths; empty at the root. */
+export function commonFolder(paths: readonly string[]): string {
+  let shared = folderOf(paths[0] ?? '').split('/')
+  for (const path of paths) {
+    const other = folderOf(path).split('/')
+    let depth = 0
+    while (depth < shared.length && shared[depth] === other[depth]) depth++
+    shared = shared.slice(0, depth)
+  }
+  return shared.join('/')
+}

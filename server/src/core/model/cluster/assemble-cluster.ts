@@ -5,7 +5,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { knownValue } from '../../text/fact.ts'
 import { nameWithoutKeys } from '../../text/hidden-secret.ts'
 import { holds, type IpPrefix, isLoopback, readAddress, widthOf } from '../../text/ip-network.ts'
-import { folderOf } from '../../text/source-file.ts'
+import { commonFolder } from '../../text/source-file.ts'
 import type { Declared } from '../declared/declared.ts'
 import { datacentersNamedIn, gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
@@ -92,18 +92,6 @@ export function nameClusters(parts: readonly (readonly Node[])[]): readonly stri
     const folder = commonFolder(parts[i]!.map(nodePath))
     return `${name} (${folder === '' ? parts[i]![0]!.name : folder})`
   })
-}
-
-/** The longest folder that holds all paths; empty at the root. */
-export function commonFolder(paths: readonly string[]): string {
-  let shared = folderOf(paths[0] ?? '').split('/')
-  for (const path of paths) {
-    const other = folderOf(path).split('/')
-    let depth = 0
-    while (depth < shared.length && shared[depth] === other[depth]) depth++
-    shared = shared.slice(0, depth)
-  }
-  return shared.join('/')
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 import { memo } from '../../../text/memo.ts'
 import { withoutTemplateSuffix } from '../../../text/placeholder.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../../text/source-file.ts'
+import { baseName, commonFolder, folderOf, joinPath, type SourceFile } from '../../../text/source-file.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { playsOf } from '../plays/playbooks.ts'
 import { isInventory } from './inventory-sources.ts'
@@ -64,8 +64,8 @@ type Use =
 
 const useOf = memo((file: SourceFile): Use => {
   const { path } = file
-  // Folders of tools: what Vagrant writes down for itself, downloaded collections, trials of roles.
-  if (/(?:^|\/)(?:\.|molecule\/|roles\/[^/]+\/tests\/)/.test(path)) return { kind: 'nothing' }
+  // Trials of roles.
+  if (/(?:^|\/)(?:molecule\/|roles\/[^/]+\/tests\/)/.test(path)) return { kind: 'nothing' }
   const variables = variablesOf(path)
   if (variables !== undefined) return { kind: 'variables', of: variables }
   const role = rolePath.exec(path)
@@ -75,12 +75,22 @@ const useOf = memo((file: SourceFile): Use => {
   return yamlName.test(path) && playsOf(file).length > 0 ? { kind: 'playbook' } : { kind: 'nothing' }
 })
 
+/**
+ * Hidden folders are those of tools: what Vagrant writes down for itself, downloaded collections. The way to a workspace
+ * outside of the working directory is none, whatever it leads through.
+ */
+function withoutHidden(files: readonly SourceFile[]): readonly SourceFile[] {
+  const isOutside = (path: string) => path.startsWith('../')
+  const way = commonFolder(files.map(({ path }) => path).filter(isOutside))
+  return files.filter(({ path }) => !/(?:^|\/)\.[^.]/.test(isOutside(path) ? path.slice(way.length) : path))
+}
+
 export function gatherAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'>): AnsibleFiles | undefined {
   const templates = [...byPath.values()].filter(({ path }) => isTemplatePath(path))
   if (!templates.some(isNodeTemplate)) return undefined
   const [variables, roles] = [new Map<string, SourceFile[]>(), new Map<string, SourceFile[]>()]
   const [inventories, playbooks, all]: SourceFile[][] = [[], [], []]
-  for (const file of byPath.values()) {
+  for (const file of withoutHidden([...byPath.values()])) {
     const use = useOf(file)
     if (use.kind === 'nothing') continue
     all!.push(file)
