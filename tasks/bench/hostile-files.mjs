@@ -13,6 +13,18 @@ export const hostileFiles = [
     text: count => settings + lines(count, i => `key_${i}: 1\n`),
   },
   {
+    what: 'unknown keys in one line',
+    name: 'cassandra.yaml',
+    most: 60_000,
+    text: count => `${settings}audit_logging_options: { ${lines(count, i => `key_${i}: 1, `)}}\n`,
+  },
+  {
+    what: 'unknown flags',
+    name: 'jvm-server.options',
+    most: 100_000,
+    text: count => lines(count, i => `-XX:+UseThing${i}Collector\n`),
+  },
+  {
     what: 'peers',
     name: 'wg0.conf',
     most: 100_000,

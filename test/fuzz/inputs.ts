@@ -85,6 +85,18 @@ function timesOf(chance: Chance, length: number): number {
 /** What is slow above it is no fault of one place. */
 const mostLetters = 1_000_000
 
+/** A long line: copies that differ of something between commas or brackets, or of the whole value. */
+function withManyItems(line: string, chance: Chance): string {
+  const parts = line.split(/([,[\]{}()="])/)
+  const at = 2 * chance.between(0, parts.length >> 1)
+  const [item, cut] = [parts[at]!, chance.between(0, parts[at]!.length)]
+  const copies = Array.from(
+    { length: timesOf(chance, item.length) },
+    (_, i) => item.slice(0, cut) + i + item.slice(cut),
+  )
+  return parts.with(at, [item, ...copies].join(',')).join('')
+}
+
 /** Another text of about the same kind; `other` is one to take pieces from. */
 function mutatedText(text: string, other: string, chance: Chance): string {
   const lines = text.split('\n')
@@ -97,7 +109,7 @@ function mutatedText(text: string, other: string, chance: Chance): string {
     [...lines.slice(0, from), ...put, ...lines.slice(from + gone)].join('\n')
   const put = (piece: string) => text.slice(0, offset) + piece + text.slice(offset + length)
   const word = () => chance.oneOf(chance.isTrue(0.15) ? plantedKeys : telling)
-  switch (chance.between(0, 12)) {
+  switch (chance.between(0, 13)) {
     case 0:
       return joined(at, chance.between(1, 4))
     case 1:
@@ -133,6 +145,8 @@ function mutatedText(text: string, other: string, chance: Chance): string {
       )
       return joined(at, 0, copies.join('\n'))
     }
+    case 12:
+      return joined(at, 1, withManyItems(lines[at]!, chance))
     default:
       return joined(
         at,

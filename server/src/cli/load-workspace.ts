@@ -155,7 +155,8 @@ function filesOf(
   host: Host,
 ): readonly SourceFile[] {
   const files = new Map(read.files.map(file => [file.path, file]))
-  if (found && !files.has(found.path)) files.set(found.path, found)
+  // As the same object it is parsed once.
+  if (found) files.set(found.path, found)
   if (request.overlay) {
     const path = host.pathFrom(root, request.overlay.path)
     files.set(path, { path, text: request.overlay.text })

@@ -30,20 +30,32 @@ const lineEnds = '\n\r\x85\u2028\u2029'
 export function deleteEntry({ span }: YamlEntry): TextEdit {
   const { file, start } = span
   const { text } = file
-  const end = start + textAt(span).trimEnd().length
-  const lines = deleteLines(spanOf(file, start, end))
-  const before = text.slice(lines.at.start, start)
-  const next = nextSign(text, end)
+  const written = spanOf(file, start, start + textAt(span).trimEnd().length)
+  const [before, next] = [signBefore(span), nextSign(text, written.end)]
+  if (text[next] === '}' && text[before] === ',') return replace(spanOf(file, before, written.end), '')
   if (text[next] === ',' || text[next] === '}') {
     const following = text[next] === ',' ? nextSign(text, next + 1) : next
-    if (before.trim() === '' && next < lines.at.end && following >= lines.at.end) return lines
-    const comma = before.trimEnd()
-    const isLast = text[next] === '}' && comma.endsWith(',')
-    return replace(isLast ? spanOf(file, lines.at.start + comma.length - 1, end) : spanOf(file, start, following), '')
+    const lines = beginsItsLine(span) ? deleteLines(written) : undefined
+    return lines && next < lines.at.end && following >= lines.at.end
+      ? lines
+      : replace(spanOf(file, start, following), '')
   }
-  const isNextBelow = next < text.length && positionAt(file, next).column === before.length
   // The dash of a list is that of the other keys of the item, too.
-  return before.includes('-') && isNextBelow ? replace(spanOf(file, start, next), '') : lines
+  const sharesDash =
+    text[before] === '-' && next < text.length && positionAt(file, next).column === positionAt(file, start).column
+  return sharesDash ? replace(spanOf(file, start, next), '') : deleteLines(written)
+}
+
+/** Nothing but blanks stands before it. */
+export function beginsItsLine(span: Span): boolean {
+  return lineEnds.includes(span.file.text[signBefore(span)] ?? '\n')
+}
+
+/** The offset of what stands before the blanks before a span. No line is read whole: one may hold a whole file. */
+function signBefore({ file: { text }, start }: Span): number {
+  let at = start - 1
+  while (text[at] === ' ' || text[at] === '\t') at--
+  return at
 }
 
 /** The offset of what comes next beside blanks and comments. */

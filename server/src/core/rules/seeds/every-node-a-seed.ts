@@ -49,9 +49,9 @@ export default rule({
     }
     const first = cluster.nodes[0]!
     const list = map.listOf.get(first)!
-    const standing = [...new Set(list.map(({ entry }) => entry.value.text))].filter(
-      name => list.filter(({ entry }) => entry.value.text === name).length > 1,
-    )
+    const counts = new Map<string, number>()
+    for (const { entry } of list) counts.set(entry.value.text, (counts.get(entry.value.text) ?? 0) + 1)
+    const standing = [...counts].flatMap(([name, count]) => (count > 1 ? name : []))
     yield {
       at: placeOf(first.seeds) ?? first.span,
       message: sentences(

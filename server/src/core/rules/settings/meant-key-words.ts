@@ -46,8 +46,14 @@ const keysAtTop = once(() => new Map(releaseLines.map(line => [line, topKeys(lin
 function keysOf(line: ReleaseLine, owner: string, path: string): readonly string[] {
   if (owner === topClass) return keysAtTop().get(line)!
   const shape = classShape(line, classOfBlock(line, path) ?? owner)
-  return [...Object.keys(shape?.properties ?? {}), ...Object.keys(shape?.replaced ?? {})]
+  return shape ? keysOfShape(shape) : noKeys
 }
+
+const noKeys: readonly string[] = []
+const keysOfShape = memo(({ properties, replaced }: NonNullable<ReturnType<typeof classShape>>) => [
+  ...Object.keys(properties),
+  ...Object.keys(replaced ?? {}),
+])
 
 function classOfBlock(line: ReleaseLine, path: string): string | undefined {
   return path
@@ -66,7 +72,7 @@ export function meantKeys(refusal: LoadRefusal, line: ReleaseLine): MeantKeys {
 }
 
 /** A slip in a template is on every host. */
-const meantAmong = memo((keys: readonly string[]) => answersByText(500_000, key => meantBy(key, keys)))
+const meantAmong = memo((keys: readonly string[]) => answersByText(50_000, key => meantBy(key, keys)))
 
 function meantBy(key: string, keys: readonly string[]): MeantKeys {
   const near = lookAlike(key, keys)

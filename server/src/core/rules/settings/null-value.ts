@@ -6,7 +6,7 @@ import { settingOf } from '../../model/thing.ts'
 import { sentences } from '../../text/say.ts'
 import type { Span } from '../../text/span.ts'
 import { defaultSetting } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
-import { deleteEntry } from '../line-edits.ts'
+import { beginsItsLine, deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { entryAt } from './entry-words.ts'
 import { quoted } from './setting-words.ts'
@@ -59,6 +59,7 @@ seed_provider:
         about: [settingOf(node, refusal.path)],
         fixes: () => {
           const written = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
+          // Behind a dash it may be all that the list holds, which would be left without a value.
           if (!written || !beginsItsLine(written.entry.key.span)) return []
           const { entry, siblings } = written
           // Without it an earlier line of the same key would count.
@@ -72,7 +73,3 @@ seed_provider:
 
 /** A quote follows the key: a value whose end is not found is not missing. */
 const isQuoted = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))
-
-/** Else it may be all that an item of a list holds, and the list is left without a value. */
-const beginsItsLine = ({ file: { text }, start }: Span) =>
-  text.slice(text.lastIndexOf('\n', start) + 1, start).trim() === ''

@@ -13,6 +13,7 @@ import {
 import { addTo } from '../../text/groups.ts'
 import { memo, once } from '../../text/memo.ts'
 import { editDistance } from '../../text/nearest-name.ts'
+import { answersByText } from '../../text/recent.ts'
 import { type PlainRefusal, refusalOfPlainOption } from './plain-option.ts'
 
 export type OptionRefusal =
@@ -100,14 +101,17 @@ function missingIn(java: number, name: string): OptionRefusal {
 
 /** A name that no Java has is judged only where another one is near: builds of some makers have flags of their own. */
 function misspelt(name: string): OptionRefusal | undefined {
-  if (name.length > 60) return undefined
+  const nearest = name.length > 60 ? '' : nearestFlag(name)
+  return nearest === '' ? undefined : { kind: 'misspelt', name, nearest }
+}
+
+/** Empty where none is near. Each Java asks the same. */
+const nearestFlag = answersByText(10_000, name => {
   const lower = name.toLowerCase()
   const alike = [-1, 0, 1].flatMap(more => endsOf(name, more).flatMap(end => flagsByEnds().get(end) ?? [])).sort()
-  const nearest =
-    alike.find(one => one.toLowerCase() === lower) ??
-    (name.length < 8 ? undefined : alike.find(one => editDistance(one, name, 2) < 2))
-  return nearest === undefined ? undefined : { kind: 'misspelt', name, nearest }
-}
+  const same = alike.find(one => one.toLowerCase() === lower)
+  return same ?? alike.find(one => name.length >= 8 && editDistance(one, name, 2) < 2) ?? ''
+})
 
 /** One slip leaves the first letters of a name or its last ones as they are. With the length that is looked for. */
 const endsOf = (name: string, more = 0) => [
