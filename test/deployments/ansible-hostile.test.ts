@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { deploymentsOf } from './declared-case.ts'
 
 const many = 20_000
+const inLoops = (body: string) => `{% for a in range(9000) %}{% for b in range(9000) %}${body}{% endfor %}{% endfor %}`
 const nodesOf = (template: string, variables = '', hosts = '[cassandra]\na ansible_host=10.0.0.1\nb\n') =>
   deploymentsOf([
     { path: 'hosts', text: hosts },
@@ -20,6 +21,13 @@ test.each([
     'texts that double',
     '{% set n = namespace(a="x") %}{% for i in range(60) %}{% set n.a = n.a ~ n.a %}{% endfor %}{{ n.a }}',
   ],
+  ['texts that are replaced by longer ones', `{{ "a"${'|replace("a", "aaaa")'.repeat(30)} }}`],
+  ['quotes in quotes', `{{ "a b"${'|quote|to_json'.repeat(40)} }}`],
+  ['a long text in loops', inLoops('# '.repeat(5000))],
+  ['work on a long text', `{% set t = "a b" * 300000 %}${inLoops('{% set u = t.split() ~ t|reverse %}')}`],
+  ['work on a long list', inLoops('{% set u = range(9000)|unique|intersect(range(9000)) %}')],
+  ['a list that grows', `{% set l = [] %}${inLoops('{{ l.append(b) }}')}`],
+  ['powers of powers', inLoops('{{ (9 ** 1000) ** 4000 }}')],
   ['numbers that grow', '{{ 9 ** 9 ** 9 }}{{ "x" * 1000000000 }}'],
   ['expressions that try every way', `{{ '${'a'.repeat(250)}' is search('a*a*a*b') }}`],
 ])('%s', (_, template) => {

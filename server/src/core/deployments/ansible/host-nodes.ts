@@ -11,8 +11,8 @@ import { filesOfTask, type HostFile, releaseOf } from './plays/host-file.ts'
 import type { Repository } from './plays/roles.ts'
 import type { WrittenFile } from './plays/written-files.ts'
 
-/** Steps for the templates of one host, and of all hosts of an inventory together. */
-const stepsOfHost = 400_000
+/** Steps for the templates of one host, which may speak of every other, and of all hosts of an inventory together. */
+const stepsOfHost = (hosts: number) => 30_000 + 3000 * hosts
 const stepsOfAll = 12_000_000
 
 interface Made<T> {
@@ -137,7 +137,7 @@ function remembered<T>(
   }
   const reads: Reads = { own: new Map(), ofAll: new Map() }
   const looked = new Map<string, SourceFile | undefined>()
-  const steps = Math.min(stepsOfHost, Math.ceil(stepsOfAll / site.inventory.hosts.size))
+  const steps = Math.min(stepsOfHost(site.inventory.hosts.size), Math.ceil(stepsOfAll / site.inventory.hosts.size))
   const value = make({ site, host, play, playHosts, reads, budget: { steps, depth: 0 } }, looked, before?.value)
   made.set(key, { value, reads, looked, written })
   return value

@@ -76,8 +76,8 @@ const useOf = memo((file: SourceFile): Use => {
 })
 
 /**
- * Hidden folders are those of tools: what Vagrant writes down for itself, downloaded collections. The way to a workspace
- * outside of the working directory is none, whatever it leads through.
+ * Hidden folders are those of tools: what Vagrant writes down for itself, downloaded collections. The way to a
+ * workspace outside of the working directory is none, whatever it leads through.
  */
 function withoutHidden(files: readonly SourceFile[]): readonly SourceFile[] {
   const isOutside = (path: string) => path.startsWith('../')

@@ -4,7 +4,7 @@
  */
 import { attributeOf, itemOf, keyOf } from './access.ts'
 import type { Argument, Expression } from './expression-tree.ts'
-import type { Evaluation } from './filter.ts'
+import { type Evaluation, paidFor } from './filter.ts'
 import { filters } from './filters.ts'
 import { arithmetic, compare, contains } from './operators.ts'
 import { writtenOut } from './python-text.ts'
@@ -28,6 +28,17 @@ import {
 const deepest = 400
 
 export function evaluate(expression: Expression, evaluation: Evaluation): Value {
+  return paidFor(inOneStep(expression, evaluation), evaluation.budget)
+}
+
+/** To take a member of a list or a dictionary costs the same whatever its size. */
+function ownerOf(expression: Expression, evaluation: Evaluation): Value {
+  const value = inOneStep(expression, evaluation)
+  const isAtHand = value.kind !== 'text' && ['name', 'attribute', 'item'].includes(expression.kind)
+  return isAtHand ? value : paidFor(value, evaluation.budget)
+}
+
+function inOneStep(expression: Expression, evaluation: Evaluation): Value {
   const { budget } = evaluation
   if (--budget.steps < 0 || budget.depth > deepest) return unknownValue
   budget.depth++
@@ -47,9 +58,9 @@ function valueOfExpression(expression: Expression, evaluation: Evaluation): Valu
     case 'dictionary':
       return dictionaryOf(expression.entries, evaluation)
     case 'attribute':
-      return attributeOf(evaluate(expression.of, evaluation), expression.name)
+      return attributeOf(ownerOf(expression.of, evaluation), expression.name)
     case 'item':
-      return itemOf(evaluate(expression.of, evaluation), evaluate(expression.key, evaluation))
+      return itemOf(ownerOf(expression.of, evaluation), evaluate(expression.key, evaluation))
     case 'slice':
       return sliceOf(
         evaluate(expression.of, evaluation),

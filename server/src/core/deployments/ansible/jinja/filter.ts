@@ -1,5 +1,5 @@
 /** What a filter of templates is, and what it is worked out with. */
-import { type Given, isOpen, unknownValue, type Value } from './value.ts'
+import { type Given, isOpen, longestText, unknownValue, type Value } from './value.ts'
 
 /** What an expression is worked out with. */
 export interface Evaluation {
@@ -26,3 +26,11 @@ export const known =
   (filter: Filter): Filter =>
   (value, given, evaluation) =>
     isOpen(value) ? unknownValue : filter(value, given, evaluation)
+
+/** A large value costs steps by its size, as working with it takes that long; a text that is too long is unknown. */
+export function paidFor(value: Value, budget: Budget): Value {
+  if (value.kind === 'list' || value.kind === 'dictionary') budget.steps -= value.size >> 6
+  if (value.kind !== 'text') return value
+  budget.steps -= (value.text.length >> 6) + ((value.parts?.length ?? 0) >> 3)
+  return value.text.length > longestText ? unknownValue : value
+}

@@ -7,9 +7,9 @@ import { tests } from './tests.ts'
 import {
   type Given,
   holdsUnknown,
-  isEqual,
   isOpen,
   list,
+  numberOf,
   text,
   truthOf,
   undefinedValue,
@@ -93,15 +93,15 @@ const sorted: ListFilter = (items, given) => {
 function withoutRepeats(items: readonly Value[]): readonly Value[] | undefined {
   if (items.some(holdsUnknown)) return undefined
   const seen = new Set<string>()
-  const kept: Value[] = []
-  for (const item of items) {
-    if (item.kind === 'text') {
-      if (seen.has(item.text)) continue
-      seen.add(item.text)
-    } else if (kept.some(other => isEqual(other, item))) continue
-    kept.push(item)
-  }
-  return kept
+  return items.filter(item => seen.size < seen.add(identityOf(item)).size)
+}
+
+/** Equal for known values that Python takes for equal. */
+function identityOf(value: Value): string {
+  if (value.kind === 'text') return JSON.stringify(value.text)
+  if (value.kind === 'list') return `[${value.items.map(identityOf)}]`
+  if (value.kind !== 'dictionary') return String(numberOf(value))
+  return `{${[...value.entries].map(([key, item]) => JSON.stringify(key) + identityOf(item)).sort()}}`
 }
 
 const listOrUnknown = (items: readonly Value[] | undefined): Value => (items ? list(items) : unknownValue)
@@ -114,7 +114,11 @@ const withOther =
     return listOrUnknown(withoutRepeats(combine(items, others)))
   }
 
-const isAmong = (items: readonly Value[], wanted: Value): boolean => items.some(item => isEqual(item, wanted))
+const byPresence = (isWanted: boolean) =>
+  withOther((items, others) => {
+    const present = new Set(others.map(identityOf))
+    return items.filter(item => present.has(identityOf(item)) === isWanted)
+  })
 
 const extreme =
   (sign: 1 | -1): ListFilter =>
@@ -167,8 +171,8 @@ export const listFilters: { readonly [name: string]: Filter } = {
   min: ofItems(extreme(-1)),
   max: ofItems(extreme(1)),
   union: ofItems(withOther((items, others) => [...items, ...others])),
-  intersect: ofItems(withOther((items, others) => items.filter(item => isAmong(others, item)))),
-  difference: ofItems(withOther((items, others) => items.filter(item => !isAmong(others, item)))),
+  intersect: ofItems(byPresence(true)),
+  difference: ofItems(byPresence(false)),
   flatten: ofItems((items, given) => {
     const levels = argument(given, 0, 'levels')
     return list(

@@ -5,7 +5,17 @@ import { argument, type Filter, known } from './filter.ts'
 import { capitalized, splitText, titled } from './methods.ts'
 import { patternOf } from './patterns.ts'
 import { writtenOut } from './python-text.ts'
-import { isOpen, joinedText, type Text, text, truthOf, unknownValue, type Value } from './value.ts'
+import {
+  isOpen,
+  joinedText,
+  longestText,
+  replacedText,
+  type Text,
+  text,
+  truthOf,
+  unknownValue,
+  type Value,
+} from './value.ts'
 
 /** Of anything that can be written, as Jinja takes it. */
 const changing = (change: (value: string) => string): Filter =>
@@ -30,10 +40,7 @@ const replaced = known((value, given) => {
   const written = writtenOut(value)
   const [old, next] = [textArgument(argument(given, 0, 'old')), textArgument(argument(given, 1, 'new'))]
   if (!written || old === undefined || next === undefined || given.positional.length > 2) return unknownValue
-  return text(
-    written.text.replaceAll(old, () => next),
-    written.at,
-  )
+  return replacedText(written, old, next)
 })
 
 /** Blanks before all lines but the first and empty ones; also of texts with placeholders. */
@@ -79,7 +86,7 @@ const expressionReplaced = known((value, given) => {
   const next = textArgument(argument(given, 1, 'replacement')) ?? ''
   if (!written || pattern === undefined || given.positional.length > 2 || given.named.size > 0) return unknownValue
   const expression = patternOf(pattern, written.text)
-  if (!expression || /\\[^\d]/.test(next)) return unknownValue
+  if (!expression || written.text.length * next.length > longestText || /\\[^\d]/.test(next)) return unknownValue
   const filled = ({ start, end, groups }: PatternMatch) =>
     next.replace(/\\(\d)/g, (_, group) => (group === '0' ? written.text.slice(start, end) : (groups[group] ?? '')))
   return text(replaceIn(expression, written.text, filled), written.at)

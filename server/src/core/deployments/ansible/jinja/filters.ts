@@ -1,5 +1,5 @@
 /** Jinja's and Ansible's filters that templates of Cassandra and WireGuard use. Any other gives something unknown. */
-import { argument, type Filter, known } from './filter.ts'
+import { argument, type Filter, known, paidFor } from './filter.ts'
 import { dictionaryFilters } from './filters-of-dictionaries.ts'
 import { attributePath, type ListFilter, listFilters, ofItems, withoutFirst } from './filters-of-lists.ts'
 import { textFilters } from './filters-of-texts.ts'
@@ -116,7 +116,9 @@ const mapped: ListFilter = (items, given, evaluation) => {
   if (!filter) return unknownValue
   return list(
     items.map(item =>
-      --evaluation.budget.steps < 0 ? unknownValue : filter(item, withoutFirst(given, 1), evaluation),
+      --evaluation.budget.steps < 0
+        ? unknownValue
+        : paidFor(filter(item, withoutFirst(given, 1), evaluation), evaluation.budget),
     ),
   )
 }

@@ -8,6 +8,7 @@ import {
   type List,
   list,
   nothing,
+  replacedText,
   type Text,
   text,
   truth,
@@ -101,10 +102,7 @@ const ofTexts: { readonly [name: string]: Method<Text> } = {
   replace(value, given) {
     const [old, next] = [textAt(given, 0), textAt(given, 1)]
     if (old === undefined || next === undefined || given.positional.length > 2) return unknownValue
-    return text(
-      value.text.replaceAll(old, () => next),
-      value.at,
-    )
+    return replacedText(value, old, next)
   },
   join(value, given) {
     const [values] = given.positional

@@ -71,7 +71,7 @@ function ofWholes(operator: BinaryOperator, a: bigint, b: bigint): Value {
       return b === 0n ? unknownValue : whole(remainder(a, b))
     case '**':
       if (b < 0n) return fraction(Number(a) ** Number(b))
-      return b > 4096n || isHuge(a) ? unknownValue : whole(a ** b)
+      return a.toString(2).length * Number(b) > 2 * mostDigits ? unknownValue : whole(a ** b)
     default:
       return unknownValue
   }

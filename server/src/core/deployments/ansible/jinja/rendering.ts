@@ -7,7 +7,7 @@ import { changesIn } from './changes-in-place.ts'
 import { decide, evaluate, textOf } from './evaluation.ts'
 import type { JinjaSource } from './expression-tokens.ts'
 import type { Expression } from './expression-tree.ts'
-import type { Evaluation } from './filter.ts'
+import { type Evaluation, paidFor } from './filter.ts'
 import { itemsOf } from './filters-of-lists.ts'
 import { namesSetIn } from './template-parser.ts'
 import type { Branch, Extent, Statement } from './template-tree.ts'
@@ -120,7 +120,7 @@ function change(expression: Expression, rendering: Rendering): Value | undefined
   for (const { name, added } of changes) {
     const { scopes, lookup } = rendering
     const scope = scopes.findLast(scope => scope.has(name)) ?? scopes[0]!
-    const before = lookup(name)
+    const before = paidFor(lookup(name), rendering.budget)
     const isKnown = added && before.kind === 'list'
     scope.set(name, isKnown ? list([...before.items, evaluate(added, rendering)], before.at) : unknownValue)
   }

@@ -103,14 +103,14 @@ export const text = (value: string, at?: Span): Text => ({ kind: 'text', text: v
 export const whole = (value: bigint | number, at?: Span): Whole => ({ kind: 'whole', value: BigInt(value), at })
 export const truth = (value: boolean, at?: Span): Truth => ({ kind: 'truth', value, at })
 
-const most = { size: 200_000, depth: 60 }
+const most = { size: 200_000, depth: 60, parts: 50_000 }
 
 /** Undefined for more than anybody means to write. */
 function extentsOf(values: Iterable<Value>): Extents | undefined {
   let [size, depth] = [1, 0]
   for (const value of values) {
     const isWhole = value.kind === 'list' || value.kind === 'dictionary'
-    size += isWhole ? value.size : 1
+    size += isWhole ? value.size : 1 + (value.kind === 'text' ? value.text.length >> 6 : 0)
     depth = Math.max(depth, isWhole ? value.depth : 0)
   }
   return size > most.size || depth >= most.depth ? undefined : { size, depth: depth + 1 }
@@ -135,6 +135,7 @@ export const longestText = 1_000_000
 
 /** A text of others behind one another. */
 export function joinedText(parts: readonly Text[]): Value {
+  if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > most.parts) return unknownValue
   const kept = parts.flatMap(part => part.parts ?? (part.text === '' ? [] : [part]))
   if (kept.length < 2) return kept[0] ?? text('')
   let length = 0
@@ -142,6 +143,15 @@ export function joinedText(parts: readonly Text[]): Value {
   if (length > longestText) return unknownValue
   const isPartial = kept.some(part => part.isPartial) || undefined
   return { kind: 'text', text: kept.map(part => part.text).join(''), parts: kept, isPartial }
+}
+
+/** As Python's `replace`. */
+export function replacedText(value: Text, old: string, next: string): Value {
+  if ((value.text.split(old).length - 1) * next.length > longestText) return unknownValue
+  return text(
+    value.text.replaceAll(old, () => next),
+    value.at,
+  )
 }
 
 /** Neither known nor decidedly absent: nothing may be concluded from it. */

@@ -5,26 +5,30 @@
 import type { RenderedFile, RenderedPiece } from '../../../text/rendered-file.ts'
 import type { SourceFile } from '../../../text/source-file.ts'
 import { type Span, spanOf } from '../../../text/span.ts'
-import type { Evaluation } from '../jinja/filter.ts'
+import type { Budget, Evaluation } from '../jinja/filter.ts'
 import { type RenderedOutput, render } from '../jinja/rendering.ts'
 import { breaksAtEnd, parseTemplateFile } from '../jinja/template-file.ts'
 import type { Extent } from '../jinja/template-tree.ts'
-import type { Text } from '../jinja/value.ts'
+import { longestText, type Text } from '../jinja/value.ts'
 
 interface Building {
   readonly texts: string[]
   readonly pieces: RenderedPiece[]
+  /** Is used up by a text that is too long: the rest stays undecided. */
+  readonly budget: Budget
 }
 
 function put(
-  { texts, pieces }: Building,
+  { texts, pieces, budget }: Building,
   text: string,
   kind: RenderedPiece['kind'],
   from: RenderedPiece['from'],
 ): void {
   if (text === '') return
   texts.push(text)
-  pieces.push({ end: (pieces.at(-1)?.end ?? 0) + text.length, from, kind })
+  const end = (pieces.at(-1)?.end ?? 0) + text.length
+  pieces.push({ end, from, kind })
+  if (end > longestText) budget.steps = 0
 }
 
 export function filledTemplate(
@@ -32,7 +36,7 @@ export function filledTemplate(
   evaluation: Evaluation,
   { path, declaration }: Pick<RenderedFile, 'path' | 'declaration'>,
 ): RenderedFile {
-  const building: Building = { texts: [], pieces: [] }
+  const building: Building = { texts: [], pieces: [], budget: evaluation.budget }
   render(parseTemplateFile(source), outputInto(source, building), evaluation)
   const { texts, pieces } = building
   const whole = texts.join('')
