@@ -41,7 +41,9 @@ interface ExpectedClusters {
 }
 
 export function deploymentsOf(files: readonly SourceFile[]): readonly Deployment[] {
-  return gatherDeployments(files, createRecall())
+  const deployments = gatherDeployments(files, createRecall())
+  for (const { failure } of deployments) if (failure) throw failure.error
+  return deployments
 }
 
 /** What is declared otherwise than the real programs have it: one line for each difference. */

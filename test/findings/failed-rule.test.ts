@@ -37,6 +37,11 @@ vi.mock('../../server/src/core/syntax/cql/parser.ts', () => ({
     throw new RangeError('hunter2 of a file')
   },
 }))
+vi.mock('../../server/src/core/deployments/ansible/ansible-deployments.ts', () => ({
+  ansibleDeployments: () => {
+    throw new RangeError('hunter2 of a file')
+  },
+}))
 
 const yaml = 'cluster_name: prod\nnum_tokens: 16\nnothing_known: 1\n'
 const wireguard = '[Interface]\nAddress = 10.0.0.1/24\n'
@@ -83,6 +88,7 @@ test('a reader that throws costs its file', async () => {
   expect(output).toContain(
     'schema.cql:1:1: info internal/rule-failed The reader of schema.cql failed here (RangeError)',
   )
+  expect(output).toContain('The reader of inventories failed here (RangeError)')
   expect(output + complaint).not.toContain('hunter2')
   expect(status).toBe(2)
 })

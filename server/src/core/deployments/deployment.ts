@@ -157,6 +157,8 @@ export interface Deployment {
   readonly otherDatacenters?: readonly string[]
   /** Seeds are named that are none of its nodes: the cluster may be larger than what is declared. */
   readonly mayHaveOtherNodes?: boolean
+  /** Its reader gave up, and it stands for all that this one would have found. */
+  readonly failure?: { readonly error: unknown; readonly at: Span }
 }
 
 /** What readers look at: the files that one foretell.yaml speaks of, or none. */

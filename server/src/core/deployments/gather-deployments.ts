@@ -2,17 +2,32 @@
 
 import type { Recall } from '../text/recall.ts'
 import { isInFolder, type SourceFile } from '../text/source-file.ts'
+import { spanOf } from '../text/span.ts'
 import { ansibleDeployments } from './ansible/ansible-deployments.ts'
 import { composeDeployments } from './compose/compose-deployments.ts'
 import { scriptDeployments } from './cql-inside/schemas-in-scripts.ts'
 import type { Deployment, DeploymentSources } from './deployment.ts'
 import { kubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
+import { TooManyNodes } from './node-limit.ts'
 
+const readers = [
+  { form: 'compose', scope: 'compose files', read: composeDeployments },
+  { form: 'kubernetes', scope: 'manifests', read: kubernetesDeployments },
+  { form: 'ansible', scope: 'inventories', read: ansibleDeployments },
+  { form: 'shell', scope: 'scripts', read: scriptDeployments },
+] as const
+
+/** A reader that throws costs its own deployments, and leaves one with its `failure`. */
 export function gatherDeployments(files: readonly SourceFile[], memory: Recall<unknown>): readonly Deployment[] {
   const sources = deploymentSources(files, memory)
-  return [composeDeployments, kubernetesDeployments, ansibleDeployments, scriptDeployments].flatMap(read =>
-    read(sources),
-  )
+  return readers.flatMap(({ form, scope, read }): readonly Deployment[] => {
+    try {
+      return read(sources)
+    } catch (error) {
+      const at = error instanceof TooManyNodes ? error.at : spanOf(files[0]!, 0, 0)
+      return [{ form, scope, nodes: [], noNodes: [], schemas: [], uses: new Set(), failure: { error, at } }]
+    }
+  })
 }
 
 function deploymentSources(files: readonly SourceFile[], { recall }: Recall<unknown>): DeploymentSources {

@@ -16,3 +16,13 @@ export function reportOfFailure(failed: string, error: unknown, at: Span): Repor
       'All else is judged. Check by hand what this one looks for.',
   }
 }
+
+/** `files` is a kind of them, in the plural. */
+export function reportOfTooManyNodes(files: string, most: number, at: Span): Report {
+  return {
+    ...reportOfFailure(`reader of ${files}`, undefined, at),
+    message:
+      say`The ${files} declare more than ${most} nodes: none of them is judged. ` +
+      'Exclude some of these files in foretell.yaml.',
+  }
+}

@@ -100,3 +100,18 @@ export function placeOf({ pieces }: PlacedText): Span | undefined {
 export function renderedFrom({ text, pieces }: PlacedText, path: string, declaration: Span): RenderedFile {
   return { path, text, pieces, declaration }
 }
+
+/**
+ * For filling variables into one text: tells of each value whether it still has room. One that has none is to be left
+ * unknown, as variables that name each other twice double with every line.
+ */
+export function roomIn({ text }: PlacedText): (value: PlacedText) => boolean {
+  let room = 8000 + 20 * text.length
+  return value => {
+    if (room >= 0) room -= value.pieces.reduce((sum, { from }) => sum + weightOfPlace * from.length, value.text.length)
+    return room >= 0
+  }
+}
+
+/** In characters. */
+const weightOfPlace = 50

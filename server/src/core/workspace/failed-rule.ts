@@ -3,12 +3,15 @@
  * judgement with a hole is not taken for a whole one.
  */
 
+import type { Deployment } from '../deployments/deployment.ts'
+import { mostDeclaredNodes, TooManyNodes } from '../deployments/node-limit.ts'
 import type { UnnamedFinding } from '../findings/finding.ts'
 import { findingOf } from '../findings/finding-of-report.ts'
 import { fileThing, type Thing } from '../model/thing.ts'
-import { reportOfFailure } from '../rules/failure-of-rule.ts'
+import { reportOfFailure, reportOfTooManyNodes } from '../rules/failure-of-rule.ts'
 import type { AnyRule, Scope, Subjects } from '../rules/rule.ts'
 import type { ParsedFile, Unrecognised } from '../syntax/parsed-file.ts'
+import { writtenAt } from '../text/rendered-file.ts'
 import { baseName } from '../text/source-file.ts'
 import { type Span, spanOf } from '../text/span.ts'
 
@@ -24,8 +27,22 @@ export function failedReaders(files: readonly ParsedFile[]): readonly UnnamedFin
   return files.flatMap(file => (file.kind === 'unrecognised' && file.failure !== undefined ? [failedReader(file)] : []))
 }
 
+const reader = { id: 'reader of files', effects: ['informs'], certainty: 'proven' } as const
+
+/** What is said of the forms of deployments whose readers gave up. */
+export function failedDeployments(deployments: readonly Deployment[]): readonly UnnamedFinding[] {
+  return deployments.flatMap(({ scope, failure }) => {
+    if (!failure) return []
+    const at = writtenAt(failure.at)
+    const report =
+      failure.error instanceof TooManyNodes
+        ? reportOfTooManyNodes(scope, mostDeclaredNodes, at)
+        : reportOfFailure(`reader of ${scope}`, failure.error, at)
+    return { ...findingOf(reader, report, [fileThing(at.file)]), rule: failedRuleId }
+  })
+}
+
 function failedReader({ file, failure }: Unrecognised): UnnamedFinding {
-  const reader = { id: 'reader of files', effects: ['informs'], certainty: 'proven' } as const
   const report = reportOfFailure(`reader of ${baseName(file.path)}`, failure, spanOf(file, 0, 0))
   return { ...findingOf(reader, report, [fileThing(file)]), rule: failedRuleId }
 }

@@ -17,7 +17,7 @@ import {
   checkTemplate,
 } from './ask-rules.ts'
 import { conclude, type Judgement } from './conclude.ts'
-import { failedReaders } from './failed-rule.ts'
+import { failedDeployments, failedReaders } from './failed-rule.ts'
 import { fileSubjects, type OwnedFile } from './file-subjects.ts'
 import type { WorkspaceOptions } from './workspace.ts'
 
@@ -45,7 +45,7 @@ export function* judgeModel(
     return ++judged % inOneSlice === 0
   }
   const all = model.rendered.length === 0 ? files : [...files, ...model.rendered]
-  add(failedReaders(files))
+  add([...failedReaders(files), ...failedDeployments(model.deployments)])
   for (const ofFile of judgeFiles(fileSubjects(model, all, isolated))) if (add(ofFile)) yield 'judging files'
   for (const node of model.nodes) if (add(judgeNode(node))) yield 'judging nodes'
   for (const node of model.templates) add([...checkNode(node), ...checkTemplate(node)])

@@ -1,7 +1,9 @@
 /** Ansible inventories with the templates that their hosts are given. Each inventory is a cluster of its own. */
+
 import { isRendered } from '../../text/rendered-file.ts'
 import { folderOf } from '../../text/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
+import { readWithinLimit } from '../node-limit.ts'
 import { nodeOfHost } from './host-nodes.ts'
 import { type AnsibleFiles, gatherAnsibleFiles, homeOf } from './inventory/ansible-files.ts'
 import { chosenHosts } from './inventory/host-choice.ts'
@@ -24,7 +26,7 @@ export function ansibleDeployments(sources: DeploymentSources): readonly Deploym
       .flatMap(playsOf)
       .map(play => ({ play, written: filesWrittenBy(play, repository) }))
       .filter(({ written }) => written.length > 0)
-    return inventorySources(files.inventories).flatMap(source => deploymentOf(source, plans, repository) ?? [])
+    return readWithinLimit(inventorySources(files.inventories), source => deploymentOf(source, plans, repository))
   }) as readonly Deployment[]
 }
 

@@ -1,4 +1,5 @@
 /** Compose projects, and images that are built beside their configuration. */
+
 import { memoByKey } from '../../text/memo.ts'
 import type { PlacedText } from '../../text/placed-text.ts'
 import { writtenAt } from '../../text/rendered-file.ts'
@@ -6,6 +7,7 @@ import { baseName, folderOf, type SourceFile } from '../../text/source-file.ts'
 import { spanOf } from '../../text/span.ts'
 import { schemaFiles } from '../cql-inside/schemas-in-scripts.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NoNode } from '../deployment.ts'
+import { readWithinLimit } from '../node-limit.ts'
 import { type ComposeProject, composeProjects, filesOfProject } from './compose-projects.ts'
 import { servicesOf } from './compose-service.ts'
 import { type FilesAround, recallWhileSame } from './files-around.ts'
@@ -14,9 +16,9 @@ import { linksOf } from './service-networks.ts'
 import { declaredService } from './service-nodes.ts'
 
 export function composeDeployments(sources: DeploymentSources): readonly Deployment[] {
-  const projects = composeProjects(sources).flatMap(project => {
+  const projects = readWithinLimit(composeProjects(sources), project => {
     const paths = project.files.map(({ path }) => path).join(' ')
-    return recallWhileSame(sources, { key: `compose ${paths}` }, files => readProject(files, project)) ?? []
+    return recallWhileSame(sources, { key: `compose ${paths}` }, files => readProject(files, project))
   })
   return [...projects, ...imageDeployments(sources)]
 }
@@ -25,7 +27,7 @@ function readProject(sources: FilesAround, project: ComposeProject): Deployment 
   const files = filesOfProject(sources, project)
   const services = servicesOf(sources, files)
   const links = services.flatMap(linksOf)
-  const declared = services.map(service => {
+  const declared = readWithinLimit(services, service => {
     const linkedAs = links.filter(link => link.service === service.name).map(({ alias }) => alias)
     const question = {
       key: `service ${service.name} of ${project.main.path}`,

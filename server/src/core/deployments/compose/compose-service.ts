@@ -41,6 +41,9 @@ export function servicesOf(sources: FilesAround, files: readonly ComposeFile[]):
   return [...services.values()]
 }
 
+/** No chain of `extends` that people write is longer. */
+const mostLayers = 50
+
 function layersOf(
   sources: FilesAround,
   file: ComposeFile,
@@ -48,7 +51,7 @@ function layersOf(
   seen: Set<YamlMapping>,
 ): readonly ServiceLayer[] {
   const mapping = blockAt(blockAt(file.root, 'services'), name)
-  if (!mapping || seen.has(mapping)) return []
+  if (!mapping || seen.has(mapping) || seen.size > mostLayers) return []
   seen.add(mapping)
   const own = { mapping, of: file }
   const base = entryOf(mapping, 'extends')?.value

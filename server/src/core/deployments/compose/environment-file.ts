@@ -18,7 +18,7 @@ const key = /(?:^|(?<=\n))[ \t]*(?:export[ \t]+)?(?<name>[A-Za-z_][\w.-]*)[ \t]*
 export function environmentFile(file: SourceFile, outside: Environment): readonly FileVariable[] {
   const text = wholeFile(file)
   const variables: FileVariable[] = []
-  const known = new Map<string, PlacedText>()
+  const known = new Map(outside)
   key.lastIndex = 0
   let from = 0
   for (const match of file.text.matchAll(key)) {
@@ -27,9 +27,9 @@ export function environmentFile(file: SourceFile, outside: Environment): readonl
     const start = match.index + match[0].length
     const nameAt = match.index + match[0].lastIndexOf(name)
     const read = sign === undefined ? undefined : readValue(text, start)
-    const value = read?.isLiteral ? read.value : read && interpolated(read.value, new Map([...known, ...outside]))
+    const value = read?.isLiteral ? read.value : read && interpolated(read.value, known)
     variables.push({ name: cut(text, nameAt, nameAt + name.length), value })
-    if (value) known.set(name, value)
+    if (value && !outside.has(name)) known.set(name, value)
     from = read?.end ?? start
   }
   return variables

@@ -2,7 +2,7 @@
  * Variables in compose files, as Compose fills them in: `$NAME`, `${NAME:-default}` and their kin. A name that
  * neither a `.env` file nor a default gives stays as `${NAME}`: the caller's environment may have it.
  */
-import { cut, joined, made, noText, type PlacedText, placeOf } from '../../text/placed-text.ts'
+import { cut, joined, made, noText, type PlacedText, placeOf, roomIn } from '../../text/placed-text.ts'
 import type { Span } from '../../text/span.ts'
 
 /** Known variables by their names. */
@@ -11,7 +11,16 @@ export type Environment = ReadonlyMap<string, PlacedText>
 const start = /\$(?:\$|(?<name>[A-Za-z_]\w*)|\{(?<braced>[A-Za-z_]\w*)(?<sign>:?[-?+])?)/g
 const deepest = 10
 
-export function interpolated(text: PlacedText, environment: Environment, depth = 0): PlacedText {
+export function interpolated(text: PlacedText, environment: Environment): PlacedText {
+  return filledIn(text, { environment, hasRoom: roomIn(text) }, 0)
+}
+
+interface Filling {
+  readonly environment: Environment
+  readonly hasRoom: (value: PlacedText) => boolean
+}
+
+function filledIn(text: PlacedText, filling: Filling, depth: number): PlacedText {
   if (!text.text.includes('$') || depth > deepest) return text
   const parts: PlacedText[] = []
   let from = 0
@@ -20,8 +29,10 @@ export function interpolated(text: PlacedText, environment: Environment, depth =
     const { index, groups = {} } = match
     if (index < from) continue
     const found = variableAt(text, match[0], index, groups)
+    // A default that is never closed takes the rest of the text.
+    if (!found && groups.sign) break
     if (!found) continue
-    parts.push(cut(text, from, index), valueOfVariable(text, found, environment, depth))
+    parts.push(cut(text, from, index), valueOfVariable(text, found, filling, depth))
     from = found.end
   }
   return joined([...parts, cut(text, from)])
@@ -45,8 +56,9 @@ function variableAt(
 ): Variable | undefined {
   const end = index + whole.length
   if (braced === undefined) return { name, sign: '', word: noText, start: index, end }
+  if (sign === '' && text.text[end] !== '}') return undefined
   const close = closingBrace(text.text, end)
-  if (close === undefined || (sign === '' && close !== end)) return undefined
+  if (close === undefined) return undefined
   return { name: braced, sign, word: cut(text, end, close), start: index, end: close + 1 }
 }
 
@@ -59,17 +71,17 @@ function closingBrace(text: string, from: number): number | undefined {
   return undefined
 }
 
-function valueOfVariable(text: PlacedText, variable: Variable, environment: Environment, depth: number): PlacedText {
+function valueOfVariable(text: PlacedText, variable: Variable, filling: Filling, depth: number): PlacedText {
   const { name, sign, word, start: from, end } = variable
   const written = cut(text, from, end)
   const at = placeOf(written)!
   if (name === undefined) return made('$', at)
-  const value = environment.get(name)
+  const value = filling.environment.get(name)
   const counts = value !== undefined && !(sign.startsWith(':') && value.text === '')
-  const instead = () => interpolated(word, environment, depth + 1)
+  const instead = () => filledIn(word, filling, depth + 1)
   if (sign.endsWith('+') && value !== undefined) return counts ? instead() : noText
   if (sign.endsWith('+')) return unknown(name, written, at)
-  if (counts) return through(value, at)
+  if (counts) return filling.hasRoom(value) ? through(value, at) : unknown(name, written, at)
   if (sign.endsWith('-')) return instead()
   return value ?? unknown(name, written, at)
 }

@@ -50,9 +50,11 @@ export function settledTree(file: SourceFile, root: YamlMapping, memory: Pick<Re
     const key = `part ${part.entry.key.text} of ${file.path}`
     return memory.recall(key, inputs, () => movedEntry(part.entry, placed)) as YamlEntry
   }
+  const byEntry = new Map(others.map(part => [part.entry, part]))
+  const settledServices = services.map(settled)
   const entries = root.entries.map(entry => {
-    if (!isServices(entry)) return settled(others.find(part => part.entry === entry)!)
-    return { ...entry, value: { ...(entry.value as YamlMapping), entries: services.map(settled) } }
+    if (!isServices(entry)) return settled(byEntry.get(entry)!)
+    return { ...entry, value: { ...(entry.value as YamlMapping), entries: settledServices } }
   })
   return { root: { ...root, entries }, around: sameWhile('beside services of', others) }
 }

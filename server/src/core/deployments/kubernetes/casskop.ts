@@ -2,11 +2,13 @@
  * Clusters of casskop: each rack has its own number of nodes, and the first ones are seeds by their names. Several
  * Kubernetes clusters may share one, each with a part of its own.
  */
+
 import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type RenderedFile, renderedText } from '../../text/rendered-file.ts'
 import { joinPath } from '../../text/source-file.ts'
 import type { Located, Span } from '../../text/span.ts'
 import type { DeployedNode, Deployment, DeploymentFault } from '../deployment.ts'
+import { mapWithinLimit } from '../node-limit.ts'
 import { broughtSettings, withBrought } from './brought-settings.ts'
 import { blockOf, countOf, fieldOf, itemsOf, textOf } from './fields.ts'
 import { isZeroOfGo, mergedBlocks } from './merged-yaml.ts'
@@ -42,7 +44,12 @@ export function casskopDeployment(object: KubernetesObject): Deployment | undefi
   if (!first) return undefined
   const stated = itemsOf(object.root, 'spec', 'base', 'status', 'seedlist').flatMap(item => textOf(item) ?? [])
   const seeds = stated.length > 0 ? stated.map(({ value }) => value) : clusters.flatMap(seedsOf)
-  const nodes = clusters.flatMap(cluster => cluster.racks.flatMap(rack => nodesOf(cluster, rack, seeds)))
+  const racks = clusters.flatMap(cluster => cluster.racks.map(rack => ({ cluster, rack })))
+  const nodes = mapWithinLimit(
+    racks,
+    ({ cluster, rack }) => nodesOf(cluster, rack, seeds),
+    made => made,
+  ).flat()
   return {
     form: 'casskop',
     scope: `${object.file.path}:${object.namespace ?? ''}:${first.name.value}`,

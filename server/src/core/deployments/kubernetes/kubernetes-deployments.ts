@@ -1,8 +1,10 @@
 /** Kubernetes manifests and operators' resources. Of a large tree only files that speak of Cassandra are read. */
+
 import { memo } from '../../text/memo.ts'
 import type { RenderedFile } from '../../text/rendered-file.ts'
 import type { SourceFile } from '../../text/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
+import { readWithinLimit } from '../node-limit.ts'
 import { casskopDeployment } from './casskop.ts'
 import { instaclustrDeployment } from './instaclustr.ts'
 import { customized } from './kustomize/kustomizations.ts'
@@ -41,11 +43,12 @@ export function kubernetesDeployments(sources: DeploymentSources): readonly Depl
   }
   const manifests = speaking.flatMap(one => one.manifests)
   const objects = customized(objectsOfKinds(manifests, kindsOfOperators), sources)
+  const instaclustr = objects.filter(({ kind }) => kind === 'CassandraDataCenter')
   const casskop = objects.filter(({ group }) => group.endsWith('db.orange.com'))
   return [
     ...operatorClusters(objects, sources),
-    ...objects.flatMap(object => (object.kind === 'CassandraDataCenter' ? (instaclustrDeployment(object) ?? []) : [])),
-    ...casskop.flatMap(object => casskopDeployment(object) ?? []),
+    ...readWithinLimit(instaclustr, instaclustrDeployment),
+    ...readWithinLimit(casskop, casskopDeployment),
     ...manifestClusters(manifests, sources),
     ...speaking.flatMap(({ schemas }) => (schemas.length > 0 ? [deploymentOfSchemas(schemas)] : [])),
   ]

@@ -1,8 +1,10 @@
 /** Clusters of plain manifests: all pods of an environment that run Cassandra, and the CQL that stands beside them. */
+
 import { memo } from '../../text/memo.ts'
 import type { SourceFile } from '../../text/source-file.ts'
 import { textAt } from '../../text/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
+import { mapWithinLimit } from '../node-limit.ts'
 import { type ConfigMaps, configMapsFor } from './config-maps.ts'
 import { environmentsOf } from './environments.ts'
 import { blockOf } from './fields.ts'
@@ -36,10 +38,11 @@ export function manifestClusters(ofCassandra: readonly Manifest[], sources: Depl
   if (objects.length === 0) return []
   const manifests = allBeside(sources)
   const generated = generatedMaps(sources)
-  const workloads = objects.map(object => ({
-    object,
-    workload: recalledWorkload(object, { manifests, generated }, sources),
-  }))
+  const workloads = mapWithinLimit(
+    objects,
+    object => ({ object, workload: recalledWorkload(object, { manifests, generated }, sources) }),
+    ({ workload }) => workload.nodes.map(({ node }) => node),
+  )
   const nodes = workloads.flatMap(({ workload }) => workload.nodes)
   const findServices = () => servicesFor(nodes, manifests)
   const services = sources.recall('services for Cassandra', [...objects, manifests], findServices)

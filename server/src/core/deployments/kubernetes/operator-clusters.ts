@@ -1,6 +1,8 @@
 /** Clusters that operators of Kubernetes make: datacenters that share their seeds are one. */
+
 import type { SourceFile } from '../../text/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NoNode } from '../deployment.ts'
+import { mapWithinLimit, readWithinLimit } from '../node-limit.ts'
 import { declaredDatacenter } from './cass-operator.ts'
 import { clusterLabel, type Datacenter } from './datacenter.ts'
 import { datacenterNodes, seedNamesOf } from './datacenter-nodes.ts'
@@ -38,7 +40,7 @@ export function operatorClusters(
   )
   const namesByScope = firstNames(clusters)
   return [
-    ...clusters.map(cluster => deploymentOf(cluster, namesByScope.get(cluster.scope), recall)),
+    ...readWithinLimit(clusters, cluster => deploymentOf(cluster, namesByScope.get(cluster.scope), recall)),
     ...others.map(deploymentOfOthers),
   ]
 }
@@ -96,12 +98,13 @@ function deploymentOf(
 ): Deployment {
   const { form, scope, datacenters, otherDatacenters, object } = cluster
   const seedNames = seedNamesOf(datacenters)
-  const nodes = datacenters.flatMap(datacenter => {
+  const nodesOf = (datacenter: Datacenter) => {
     const { file, objectName, clusterName } = datacenter
     const key = `kubernetes:${file.path}:${objectName.value}:${clusterName.value}`
     const make = () => datacenterNodes(datacenter, seedNames)
     return recall(key, [objectName.span, seedNames.join()], make) as readonly DeployedNode[]
-  })
+  }
+  const nodes = mapWithinLimit(datacenters, nodesOf, made => made).flat()
   return {
     form,
     scope: `${scope}:${datacenters[0]!.clusterName.value}`,

@@ -1,7 +1,7 @@
 /** Variables of a container as Kubernetes sets them: from ConfigMaps, from the pod itself, and from one another. */
 import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { cut, joined, made, type PlacedText } from '../../text/placed-text.ts'
+import { cut, joined, made, type PlacedText, placeOf, roomIn } from '../../text/placed-text.ts'
 import type { Span } from '../../text/span.ts'
 import type { ContainerVariable } from '../image/container.ts'
 import { type ConfigMap, type ConfigMaps, dataOf } from './config-maps.ts'
@@ -75,12 +75,13 @@ function fieldOfPod(path: string, at: Span, { name, object, template }: PodOfSet
 function withReferences(value: PlacedText, variables: ReadonlyMap<string, ContainerVariable>): PlacedText {
   if (!value.text.includes('$')) return value
   const parts: PlacedText[] = []
+  const hasRoom = roomIn(value)
   let from = 0
   for (const match of value.text.matchAll(/\$\$|\$\(([^()]+)\)/g)) {
     const { index, 0: whole, 1: name } = match
     const known = name === undefined ? cut(value, index, index + 1) : variables.get(name)?.value
     if (!known) continue
-    parts.push(cut(value, from, index), known)
+    parts.push(cut(value, from, index), !name || hasRoom(known) ? known : made(`\${${name}}`, placeOf(value)!))
     from = index + whole.length
   }
   return joined([...parts, cut(value, from)])

@@ -54,10 +54,10 @@ export function situationOf(keyspace: Keyspace, run: RunStatement, line: Release
 export function refusalsOf(keyspace: Keyspace, run: RunStatement): readonly Refusal[] {
   const { release } = keyspace
   const judged = (line: ReleaseLine) => judgeKeyspaceStatement(run.statement, situationOf(keyspace, run, line)).refusals
-  const others = release.candidates.filter(line => line !== release.line).map(judged)
-  const same = (a: Refusal) => (b: Refusal) => a.kind === b.kind && a.at.start === b.at.start
+  const nameOf = ({ kind, at }: Refusal) => `${kind} ${at.start}`
+  const others = release.candidates.filter(line => line !== release.line).map(line => new Set(judged(line).map(nameOf)))
   return judged(release.line).filter(
-    refusal => !ranBefore(refusal, keyspace.cluster) && others.every(refusals => refusals.some(same(refusal))),
+    refusal => !ranBefore(refusal, keyspace.cluster) && others.every(refusals => refusals.has(nameOf(refusal))),
   )
 }
 

@@ -22,6 +22,8 @@ export interface YamlBuilder {
   /** Aliases of lists and blocks so far. */
   aliases: number
   readonly mostAliases: number
+  /** How many values further aliases may stand for; beyond that they are unknown. */
+  roomForAliases: number
   /** Column of the root's keys; -1 until the root is open. */
   rootColumn: number
   readonly anchors: Map<string, YamlNode | undefined>

@@ -3,7 +3,9 @@
  * SnakeYAML reads and says where it would refuse; after a refusal the rest of the file keeps its meaning. What a plain
  * scalar means is not decided here.
  */
+
 import type { SourceFile } from '../../text/source-file.ts'
+import { roomForAliases } from './alias-extent.ts'
 import { addProblem, comes, peek, take, UnexpectedToken, type YamlBuilder } from './yaml-builder.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { readNode } from './yaml-nodes.ts'
@@ -59,6 +61,7 @@ export function parseYamlDocument(file: SourceFile, options: YamlDocumentOptions
     depth: 0,
     aliases: 0,
     mostAliases: options.mostAliases ?? snakeYamlsMostAliases,
+    roomForAliases: roomForAliases(text.length - from),
     rootColumn: -1,
     anchors: new Map(),
     unfinished: new Set(),

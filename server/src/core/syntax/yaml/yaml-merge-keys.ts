@@ -16,7 +16,9 @@ export function mergedEntries(entries: readonly YamlEntry[], report: (entry: Yam
     const sources = entry.value?.kind === 'sequence' ? entry.value.items : [entry.value]
     for (const source of sources) {
       if (source?.kind !== 'mapping') {
-        report(entry)
+        // What is not known may hold any key.
+        if (source?.kind === 'scalar' && source.placeholder) merged.push({ ...entry, key: source, value: source })
+        else report(entry)
         continue
       }
       for (const one of source.entries) {

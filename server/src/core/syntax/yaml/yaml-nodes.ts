@@ -2,6 +2,7 @@
  * From tokens to nodes, as SnakeYAML's parser and composer go: anchors and tags, lists and blocks in both styles,
  * aliases, merge keys.
  */
+import { extentOf } from './alias-extent.ts'
 import {
   addProblem,
   comes,
@@ -124,6 +125,11 @@ function aliased(builder: YamlBuilder, token: YamlToken): YamlNode | undefined {
     addProblem(builder, { kind: 'recursive-alias' }, token)
     return undefined
   }
+  if (!target) return undefined
+  const { size, depth } = extentOf(target)
+  if (size > builder.roomForAliases || depth > deepest)
+    return emptyScalar(spanFrom(builder, token.start, token.end), true)
+  builder.roomForAliases -= size
   return target
 }
 
@@ -280,7 +286,7 @@ function entryWithoutKey(builder: YamlBuilder): YamlEntry | undefined {
 function generatedAfter(builder: YamlBuilder, from: number): YamlScalar | undefined {
   const { file, text } = builder
   const to = peek(builder).start
-  if (text === file.text || text.slice(from, to) === file.text.slice(from, to)) return undefined
+  if (text.slice(from, to) === file.text.slice(from, to)) return undefined
   return emptyScalar(spanFrom(builder, from, from), true)
 }
 

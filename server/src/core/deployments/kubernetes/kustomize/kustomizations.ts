@@ -36,6 +36,8 @@ export function isKustomization({ path }: SourceFile): boolean {
 
 /** No chain of folders is longer; one that leads back to itself ends here. */
 const deepest = 8
+/** Overlays of overlays multiply: from one root no more are followed. */
+const mostOverlays = 500
 
 /** The objects as Kustomize builds them, where it does, and all others as they are. */
 export function customized(
@@ -52,16 +54,19 @@ export function customized(
   if (all.length === 0) return objects
   const byFolder = new Map(all.map(one => [one.folder, one]))
   const used = new Set(all.flatMap(({ resources, patches }) => [...resources, ...patches.map(({ path }) => path)]))
-  const build = (one: Kustomization, depth: number): readonly KubernetesObject[] =>
+  const build = (one: Kustomization, depth: number, left: { overlays: number }): readonly KubernetesObject[] =>
     one.resources
       .flatMap(path => {
         const below = byFolder.get(path)
-        if (below) return depth < deepest ? build(below, depth + 1) : []
+        if (below) return depth < deepest && left.overlays-- > 0 ? build(below, depth + 1, left) : []
         return objects.filter(({ file }) => file.path === path)
       })
       .map(changesOf(one))
   const roots = all.filter(({ folder }) => !used.has(folder))
-  return [...objects.filter(({ file }) => !used.has(file.path)), ...roots.flatMap(one => build(one, 0))]
+  return [
+    ...objects.filter(({ file }) => !used.has(file.path)),
+    ...roots.flatMap(one => build(one, 0, { overlays: mostOverlays })),
+  ]
 }
 
 function patchPaths(file: SourceFile): readonly string[] {
@@ -92,7 +97,7 @@ function kustomizationOf(file: SourceFile, byPath: DeploymentSources['byPath']):
     file,
     folder,
     root,
-    resources: ['resources', 'bases', 'components'].flatMap(pathsOf),
+    resources: [...new Set(['resources', 'bases', 'components'].flatMap(pathsOf))],
     patches: [...pathsOf('patchesStrategicMerge').map(path => patchAt(path)), ...listed],
   }
 }
