@@ -111,3 +111,9 @@ test('a fix that throws while it is made costs itself, and is said once', async 
   expect(editor.errors.join()).toContain('the fixes of broken/fix')
   await editor.end()
 })
+
+test.each(['nodes', 'resilience'])('%s says that a reader of deployments failed', async command => {
+  const { complaint, status } = await runCommand([command], Object.entries(files))
+  expect(complaint).toContain('The reader of inventories failed')
+  expect(status).toBe(2)
+})

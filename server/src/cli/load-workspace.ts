@@ -5,6 +5,7 @@ import type { Declared } from '../core/model/declared/declared.ts'
 import { jsonForPrograms } from '../core/text/names-as-data.ts'
 import { baseName, folderOf, isInFolder, type SourceFile } from '../core/text/source-file.ts'
 import { declaredBy, isExcludedBy } from '../core/workspace/declared-file.ts'
+import { failedDeployments } from '../core/workspace/failed-rule.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { type Change, createWorkspace, type Workspace, type WorkspaceOptions } from '../core/workspace/workspace.ts'
 import { releaseOption } from './arguments.ts'
@@ -37,7 +38,7 @@ export interface LoadedWorkspace {
   readonly skipped: readonly Unopened[]
   /** Whether a path, relative to the root, is one of those that were named or lies below one. */
   isNamed(path: string): boolean
-  /** Something that was named could not be opened: said already, and the exit status is 2. */
+  /** Something that was named could not be opened or read: said already, and the exit status is 2. */
   readonly incomplete: boolean
   /** The snapshot after some files got another text. */
   withFiles(changed: readonly SourceFile[]): Snapshot
@@ -65,15 +66,19 @@ export function loadWorkspace(request: WorkspaceRequest, host: Host): LoadedWork
   }
   const workspace = request.since?.workspace ?? createWorkspace(options)
   workspace.apply({ ...changeSince(request.since, files), options })
+  const snapshot = workspace.snapshot()
+  // Most commands show no findings, and would speak of what is left as if it were all.
+  const failed = failedDeployments(snapshot.deployments)
+  for (const { message } of failed) host.complain(`foretell: ${message}\n`)
   return {
     workspace,
-    snapshot: workspace.snapshot(),
+    snapshot,
     root,
     options,
     files,
     skipped: [...read.skipped, ...read.unreadable],
     isNamed,
-    incomplete,
+    incomplete: incomplete || failed.length > 0,
     withFiles(changed) {
       workspace.apply({ set: changed })
       return workspace.snapshot()
