@@ -1,0 +1,36 @@
+/** The consistency level and keyspace that logins depend on, by version and setting. */
+import { expect, test } from 'vitest'
+import { findLogins } from '../../../server/src/core/model/keyspace/logins.ts'
+import { exampleCluster } from '../../../server/src/core/rules/example-cluster.ts'
+import { snapshotOf } from '../../check.ts'
+import { parseFixture } from '../../fixture.ts'
+
+function logins(version: string, settings: Record<string, string> = {}, schema = '') {
+  const node = { authenticator: 'PasswordAuthenticator', ...settings }
+  const files = exampleCluster('1x2', { 'dc1/db1': node, 'dc1/db2': node }, schema && `#- schema.cql\n${schema}\n`)
+  return findLogins(snapshotOf(parseFixture(`#- cassandra: ${version}\n${files}`)).clusters[0]!)
+}
+
+test('there are no logins without authentication', () => {
+  expect(logins('5.0', { authenticator: 'AllowAllAuthenticator' })).toBeUndefined()
+})
+
+test.each([
+  ['4.0', 'LOCAL_ONE'],
+  ['4.1', 'LOCAL_QUORUM'],
+  ['5.0', 'LOCAL_QUORUM'],
+])('Cassandra %s reads roles at %s', (version, level) => {
+  expect(logins(version)).toEqual({ level, isLevelAssumed: false, keyspace: undefined, defaultFactor: 1 })
+})
+
+test('auth_read_consistency_level and default_keyspace_rf are applied', () => {
+  expect(logins('5.0', { auth_read_consistency_level: 'ONE', default_keyspace_rf: '2' })).toMatchObject({
+    level: 'ONE',
+    defaultFactor: 2,
+  })
+})
+
+test('an ALTER KEYSPACE statement sets the replication of system_auth', () => {
+  const alter = "ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};"
+  expect(logins('5.0', {}, alter)?.keyspace?.name).toBe('system_auth')
+})
