@@ -59,7 +59,7 @@ const place = ({ x, y, width, height }: PlacedRack | PlacedSite) =>
 function siteBox(placed: PlacedSite, cell: CellSize, inside: MapLink | undefined, events: MapEvents): HTMLElement {
   const { site, racks } = placed
   const nodes = racks.reduce((sum, { rack }) => sum + rack.nodes.length, 0)
-  const name = site.name || 'datacenter unknown'
+  const name = site.name || 'unknown DC'
   const canBeLost = site.name !== '' && nodes > 0
   return element(
     'div',
@@ -160,7 +160,7 @@ function showLost(stage: HTMLElement, map: ClusterMap, lost: ReadonlySet<string>
     if (button.classList.contains('lost') === isGone && button.ariaPressed === String(isPressed)) continue
     button.classList.toggle('lost', isGone)
     button.ariaPressed = String(isPressed)
-    const how = isPressed ? ', lost' : ', lost with what it is in'
+    const how = isPressed ? ', down' : ', down with its rack or datacenter'
     button.setAttribute('aria-label', `${button.dataset.label}${isGone ? how : ''}`)
   }
   for (const link of map.links) showLostTunnels(stage, link, lost)
@@ -172,7 +172,7 @@ function showLostTunnels(stage: HTMLElement, link: MapLink, lost: ReadonlySet<st
     shown.classList.toggle('lost', gone > 0 && gone === link.count)
     shown.classList.toggle('partly', gone > 0 && gone < link.count)
     if (shown instanceof HTMLElement)
-      shown.setAttribute('aria-label', `${shown.dataset.label}${gone > 0 ? `, ${gone} lost` : ''}`)
+      shown.setAttribute('aria-label', `${shown.dataset.label}${gone > 0 ? `, ${gone} down` : ''}`)
   }
 }
 

@@ -13,7 +13,13 @@ export function element<K extends keyof HTMLElementTagNameMap>(
   return filled(document.createElement(name), attributes, children)
 }
 
-/** The same for SVG. */
+/** A text in which backticks mark commands, as children of an element. */
+export function withCode(text: string): readonly Child[] {
+  const parts = text.split('`')
+  return parts.length % 2 === 0 ? [text] : parts.map((part, index) => (index % 2 ? element('code', {}, part) : part))
+}
+
+/** Like `element`, for SVG. */
 export function drawing<K extends keyof SVGElementTagNameMap>(
   name: K,
   attributes: Attributes = {},

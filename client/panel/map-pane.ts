@@ -59,7 +59,7 @@ export function mapPane(choose: (lose: readonly string[]) => void): MapPane {
     tool('Fit', 'Fit: show the whole map', canvas.showAll),
     tool('+', 'Zoom in', () => canvas.zoomBy(1.4)),
   )
-  const label = 'Map: press what is lost, arrow keys move'
+  const label = 'Map: click to take something down; use the arrow keys to move'
   return {
     pane: element('section', { class: 'map', 'aria-label': label }, tools, canvas.view, tray),
     show(map, lose, numbers) {
@@ -99,7 +99,7 @@ function tunnelList(link: MapLink, { lost, search, toggle, close }: TrayState): 
         ? element(
             'button',
             { type: 'button', class: 'plain', 'data-id': 'all tunnels', onclick: () => toggle(ids) },
-            isAll ? 'Bring all back' : `Lose all ${link.count}`,
+            isAll ? 'Restore all' : `Take down all ${link.count}`,
           )
         : undefined,
       element('button', { type: 'button', class: 'plain', onclick: close }, 'Close'),
@@ -120,7 +120,7 @@ function tunnelList(link: MapLink, { lost, search, toggle, close }: TrayState): 
           name.replace('/', ' ⇄ '),
         ),
       ),
-      rest > 0 ? element('span', { class: 'quiet' }, `and ${rest} more: find them by a node's name`) : undefined,
+      rest > 0 ? element('span', { class: 'quiet' }, `and ${rest} more. Search for a node to find them.`) : undefined,
     ),
   ]
 }

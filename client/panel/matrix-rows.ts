@@ -1,8 +1,10 @@
 /**
- * Outcomes as rows of a matrix: keyspaces that fare alike share their rows, and clients with equal answers one of them,
- * so that thirty keyspaces fit on a screen.
+ * Outcomes as rows of a matrix, merged so that thirty keyspaces fit on a screen. Keyspaces share rows only if every
+ * explanation is the same for all of them. Client datacenters share a row if their results are equal.
  */
+import { levelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
 import type { ComparedOutcome as Outcome } from '../../server/src/core/features/reports/failure-report.ts'
+import { groupBy } from '../../server/src/core/text/groups.ts'
 
 export interface MatrixRow {
   readonly clients: readonly string[]
@@ -19,20 +21,7 @@ export interface MatrixRows {
   readonly groups: readonly MatrixGroup[]
 }
 
-const levelOrder = [
-  'ANY',
-  'ONE',
-  'LOCAL_ONE',
-  'TWO',
-  'THREE',
-  'LOCAL_QUORUM',
-  'QUORUM',
-  'EACH_QUORUM',
-  'ALL',
-  'LOCAL_SERIAL',
-  'SERIAL',
-]
-const rank = (column: string) => levelOrder.indexOf(column.split(',')[0]!)
+const rank = (column: string) => levelOrder.indexOf(column.split(',')[0] as Outcome['level'])
 
 export function columnOf({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
   return commitLevel === undefined ? level : `${level}, commit ${commitLevel}`
@@ -41,9 +30,11 @@ export function columnOf({ level, commitLevel }: Pick<Outcome, 'level' | 'commit
 export function matrixRows(outcomes: readonly Outcome[]): MatrixRows {
   const columns = [...new Set(outcomes.map(columnOf))].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
   const groups = new Map<string, { keyspaces: string[]; rows: readonly MatrixRow[] }>()
-  for (const [keyspace, own] of grouped(outcomes, outcome => outcome.keyspace)) {
+  for (const [keyspace, own] of groupBy(outcomes, outcome => outcome.keyspace)) {
     const rows = rowsOf(own, columns)
-    const key = JSON.stringify(rows.map(({ clients, cells }) => [clients, cells.map(looks)]))
+    const key = JSON.stringify(
+      rows.map(({ clients, cells }) => [clients, cells.map(looks), cells.map(cell => cell?.because)]),
+    )
     const there = groups.get(key)
     if (there) there.keyspaces.push(keyspace)
     else groups.set(key, { keyspaces: [keyspace], rows })
@@ -53,7 +44,7 @@ export function matrixRows(outcomes: readonly Outcome[]): MatrixRows {
 
 function rowsOf(outcomes: readonly Outcome[], columns: readonly string[]): readonly MatrixRow[] {
   const rows = new Map<string, { clients: string[]; cells: MatrixRow['cells'] }>()
-  for (const [client, own] of grouped(outcomes, outcome => outcome.clientDatacenter)) {
+  for (const [client, own] of groupBy(outcomes, outcome => outcome.clientDatacenter)) {
     const cells = columns.map(column => own.find(outcome => columnOf(outcome) === column))
     const key = JSON.stringify(cells.map(looks))
     const there = rows.get(key)
@@ -66,13 +57,3 @@ function rowsOf(outcomes: readonly Outcome[], columns: readonly string[]): reado
 /** What a cell shows: equal ones need no cell each. */
 const looks = (outcome: Outcome | undefined) =>
   outcome && [outcome.verdict, outcome.before, outcome.onBase, outcome.dependsOnCoordinator, outcome.ring]
-
-function grouped<T>(list: readonly T[], keyOf: (each: T) => string): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>()
-  for (const each of list) {
-    const there = groups.get(keyOf(each))
-    if (there) there.push(each)
-    else groups.set(keyOf(each), [each])
-  }
-  return groups
-}

@@ -24,6 +24,8 @@ export interface WhatIf {
   readonly lose: readonly string[]
   /** The only keyspace that is shown; all where it is missing. */
   readonly keyspace?: string
+  /** A replication that the user is trying instead of the one in the files. */
+  readonly replication?: string | undefined
   /** `asking`: the answer is the one before. */
   readonly phase: 'loading' | 'asking' | 'ready' | 'cancelled' | 'failed'
   readonly answer?: WhatIfAnswer
@@ -51,5 +53,6 @@ export type PageMessage =
       readonly cluster: string
       readonly lose: readonly string[]
       readonly keyspace?: string
+      readonly replication?: string
     }
   | { readonly kind: 'break'; readonly request: SmallestLossParams }

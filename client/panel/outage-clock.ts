@@ -2,7 +2,7 @@
 import type { OutageAdvice } from '../../server/src/core/features/reports/outage-advice.ts'
 import type { TimelineEntry } from '../../server/src/core/survival/loss-timeline.ts'
 import type { ForetoldNumber } from '../../server/src/core/survival/time/foretold-number.ts'
-import { element } from './element.ts'
+import { element, withCode } from './element.ts'
 
 /** Seconds at the ends of the slider; between them each step is a few percent more. */
 const [shortest, longest] = [10, 30 * 86_400]
@@ -34,7 +34,8 @@ export function outageClock(
     const delivery = wayBack?.(seconds)
     back.replaceChildren(...(delivery ? lanes(seconds, delivery) : []))
     const says = advice.filter(({ after }) => after <= seconds).at(-1)?.says ?? []
-    if (todo.textContent !== says.join('')) todo.replaceChildren(...says.map(text => element('li', {}, text)))
+    if (todo.textContent !== says.join('').replaceAll('`', ''))
+      todo.replaceChildren(...says.map(text => element('li', {}, ...withCode(text))))
   }
   const slider = element('input', {
     type: 'range',
@@ -42,7 +43,7 @@ export function outageClock(
     max: steps,
     value: chosen,
     'data-id': 'duration',
-    'aria-label': 'How long the loss lasts',
+    'aria-label': 'Duration of the outage',
     oninput: () => {
       chosen = Number(slider.value)
       show()
@@ -51,8 +52,8 @@ export function outageClock(
   show()
   return element(
     'section',
-    { class: 'clock', 'aria-label': 'While it lasts' },
-    element('h2', {}, 'If it lasts ', lasts),
+    { class: 'clock', 'aria-label': 'Timeline' },
+    element('h2', {}, 'If the outage lasts ', lasts),
     slider,
     ...(wayBack ? [back] : []),
     todo,
@@ -64,7 +65,7 @@ export function outageClock(
 function lanes(away: number, delivery: number): readonly HTMLElement[] {
   const percent = (seconds: number) => `${(100 * seconds) / (away + delivery)}%`
   const lane = (name: string, from: number, seconds: number, says: string) => [
-    element('span', { class: 'quiet' }, name),
+    element('span', { class: 'quiet' }, name === 'away' ? 'Outage' : 'Hint delivery'),
     element(
       'span',
       {},
@@ -74,7 +75,7 @@ function lanes(away: number, delivery: number): readonly HTMLElement[] {
   ]
   return [
     ...lane('away', 0, away, duration(away)),
-    ...lane('back', away, delivery, `hints take at least ${durationRoundedDown(delivery)}`),
+    ...lane('back', away, delivery, `at least ${durationRoundedDown(delivery)}`),
   ]
 }
 
@@ -86,7 +87,9 @@ function deliveryAfter(
   timeline: readonly TimelineEntry[],
   numbers: readonly ForetoldNumber[],
 ): ((seconds: number) => number) | undefined {
-  const hour = numbers.find(({ what, assuming }) => what === 'hintDelivery' && assuming.includes('a loss of 1 h'))
+  const hour = numbers.find(
+    ({ what, assuming }) => what === 'hintDelivery' && assuming.includes('The outage lasts 1 h.'),
+  )
   if (!hour) return undefined
   const ends = timeline
     .filter(({ event }) => event === 'hints-stop' || event === 'hints-full')

@@ -1,55 +1,85 @@
 /**
- * The matrix: for each keyspace and client datacenter, which levels still work. A grid with one tab stop; each cell is
- * read whole by a screen reader and is chosen by moving to it or pressing it.
+ * The availability matrix: the result of each consistency level, by keyspace and client datacenter. It is a grid with
+ * one tab stop. A screen reader reads each cell as a sentence, and moving to a cell or clicking it selects it.
  */
+import { isLikelyPartial } from '../../server/src/core/analysis/failure/outcome.ts'
 import type { ComparedOutcome as Outcome } from '../../server/src/core/features/reports/failure-report.ts'
+import { formatUnavailableShare } from '../../server/src/core/text/percent.ts'
 import { listFirst } from '../../server/src/core/text/words.ts'
 import { moveByArrows } from './arrow-keys.ts'
 import { element } from './element.ts'
-import { columnOf, type MatrixGroup, type MatrixRow, matrixRows } from './matrix-rows.ts'
+import { columnOf, type MatrixGroup, matrixRows } from './matrix-rows.ts'
 
-const signs: { readonly [V in Outcome['verdict']]: string } = { survives: '✓', partial: '◐', fails: '✗', unknown: '?' }
-const words: { readonly [V in Outcome['verdict']]: string } = {
-  survives: 'works',
-  partial: 'works for a part of the keys',
+const symbols: { readonly [V in Outcome['verdict']]: string } = {
+  survives: '✓',
+  partial: '◐',
+  fails: '✗',
+  unknown: '?',
+}
+const verbs: { readonly [V in Outcome['verdict']]: string } = {
+  survives: 'succeeds',
+  partial: 'partly fails',
   fails: 'fails',
-  unknown: 'may fail for a part of the keys',
+  unknown: 'may fail',
 }
 
-/** A cell, in words and as a question. */
 export interface ChosenCell {
   readonly outcome: Outcome
+  /** The result as a sentence, without its period. */
   readonly says: string
 }
 
-/** What is so with nothing lost, too, is no fault of the loss. */
+/** The result is the same with all nodes up, so the failure is not its cause. */
 export const isStanding = ({ verdict, before }: Outcome): boolean => verdict !== 'survives' && before === verdict
 
 export const cellKey = (outcome: Outcome): string =>
   [outcome.keyspace, outcome.operation, columnOf(outcome), outcome.clientDatacenter].join(' ')
 
-/** `choose` is called with the cell that is pointed at or focused; `chosen` is the key of the one from before. */
+const shownVerdict = (outcome: Outcome): Outcome['verdict'] => (isLikelyPartial(outcome) ? 'partial' : outcome.verdict)
+
+/** The cell that the user selected before, and the consistency levels to prefer if there is none. */
+export interface Preference {
+  readonly key: string | undefined
+  readonly levels: readonly string[]
+}
+
+/** The cell selected before, else a failing one at a preferred level, else any at such a level. */
+function selectCell(cells: readonly ChosenCell[], { key, levels }: Preference): ChosenCell | undefined {
+  const preferred = cells.filter(({ outcome }) => levels.includes(outcome.level))
+  return (
+    cells.find(({ outcome }) => cellKey(outcome) === key) ??
+    preferred.find(({ outcome }) => outcome.verdict !== 'survives' && !isStanding(outcome)) ??
+    preferred[0] ??
+    cells[0]
+  )
+}
+
 export function survivalMatrix(
   outcomes: readonly Outcome[],
-  chosen: string | undefined,
-  choose: (cell: ChosenCell) => void,
-): HTMLElement {
+  preference: Preference,
+  onSelect: (cell: ChosenCell) => void,
+): { readonly table: HTMLElement; readonly selected: ChosenCell | undefined } {
   const { columns, groups } = matrixRows(outcomes)
-  const cellOf = (group: MatrixGroup, row: MatrixRow, outcome: Outcome | undefined) =>
-    outcome
-      ? matrixCell({ outcome, says: sayCell(group, row, outcome) }, chosen, choose)
-      : element('td', { role: 'gridcell' })
+  const cells = new Map<Outcome | undefined, ChosenCell>()
+  for (const group of groups)
+    for (const outcome of group.rows.flatMap(row => row.cells))
+      if (outcome) cells.set(outcome, { outcome, says: describeCell(group, outcome) })
+  const selected = selectCell([...cells.values()], preference)
+  const cellOf = (outcome: Outcome | undefined) => {
+    const cell = cells.get(outcome)
+    return cell ? matrixCell(cell, cell === selected, onSelect) : element('td', { role: 'gridcell' })
+  }
   const table = element(
     'table',
-    { class: 'matrix', role: 'grid', 'aria-label': 'What still works; arrow keys move' },
+    { class: 'matrix', role: 'grid', 'aria-label': 'Availability; use the arrow keys to move' },
     element(
       'thead',
       {},
       element(
         'tr',
         {},
-        element('th', { scope: 'col' }, 'keyspace'),
-        element('th', { scope: 'col' }, 'client in'),
+        element('th', { scope: 'col' }, 'Keyspace'),
+        element('th', { scope: 'col' }, 'Clients in'),
         ...columns.map(column => element('th', { scope: 'col', class: 'level' }, element('span', {}, column))),
       ),
     ),
@@ -74,62 +104,58 @@ export function survivalMatrix(
                 )
               : undefined,
             element('th', { scope: 'row', class: 'client', title: row.clients.join(', ') }, listFirst(row.clients, 4)),
-            ...row.cells.map(outcome => cellOf(group, row, outcome)),
+            ...row.cells.map(cellOf),
           ),
         ),
       ),
     ),
   )
   moveByArrows(table, 'td[data-id]')
-  return table
+  return { table, selected }
 }
 
-function sayCell({ keyspaces }: MatrixGroup, { clients }: MatrixRow, outcome: Outcome): string {
-  const share = outcome.verdict === 'partial' || outcome.verdict === 'unknown' ? shareOf(outcome.ring) : ''
-  const served = share ? ` (${share} of the ring is served)` : ''
-  const standing = isStanding(outcome) ? ' with nothing lost, too' : ''
-  const depends = outcome.dependsOnCoordinator ? ', depending on the node that coordinates' : ''
-  const request = `${listFirst(keyspaces, 3)} at ${columnOf(outcome)} from ${listFirst(clients, 3)}`
-  const base = outcome.onBase ? `; without the edits it ${words[outcome.onBase]}` : ''
-  return `${request}: ${words[outcome.verdict]}${standing}${served}${depends}${base}`
+/** Names only the client datacenter that the cell's explanation is about, even if the row stands for several. */
+function describeCell({ keyspaces }: MatrixGroup, outcome: Outcome): string {
+  const verdict = shownVerdict(outcome)
+  const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
+  const request = `${columnOf(outcome)} on ${listFirst(keyspaces, 3)} from ${outcome.clientDatacenter}`
+  const result = verdict === 'survives' && outcome.dependsOnCoordinator ? 'fails on some coordinators' : verbs[verdict]
+  const standing = isStanding(outcome) ? ' even with all nodes up' : ''
+  const base = outcome.onBase ? `. Without your changes it ${verbs[outcome.onBase]}` : ''
+  return `${request} ${result}${standing}${share ? ` (${share} of the data is unavailable)` : ''}${base}`
 }
 
-function matrixCell(cell: ChosenCell, chosen: string | undefined, choose: (cell: ChosenCell) => void): HTMLElement {
+function matrixCell(cell: ChosenCell, isSelected: boolean, onSelect: (cell: ChosenCell) => void): HTMLElement {
   const { outcome, says } = cell
-  const key = cellKey(outcome)
-  const share = outcome.verdict === 'partial' || outcome.verdict === 'unknown' ? shareOf(outcome.ring) : ''
-  const tell = () => choose(cell)
-  return element(
+  const verdict = shownVerdict(outcome)
+  const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
+  const select = () => {
+    for (const other of made.closest('table')!.querySelectorAll('.chosen')) other.classList.remove('chosen')
+    made.classList.add('chosen')
+    onSelect(cell)
+  }
+  const made = element(
     'td',
     {
       role: 'gridcell',
-      class: `${outcome.verdict}${isStanding(outcome) && !outcome.onBase ? ' standing' : ''}${key === chosen ? ' chosen' : ''}`,
-      tabindex: key === chosen ? 0 : -1,
-      'data-id': key,
+      class: `${verdict}${isStanding(outcome) && !outcome.onBase ? ' standing' : ''}${isSelected ? ' chosen' : ''}`,
+      tabindex: isSelected ? 0 : -1,
+      'data-id': cellKey(outcome),
       title: says,
-      onclick: tell,
-      onfocus: tell,
+      onclick: select,
+      onfocus: select,
     },
     element('span', { class: 'spoken' }, says),
     element(
       'span',
       { 'aria-hidden': 'true' },
-      outcome.onBase && element('span', { class: 'on-base' }, `${signs[outcome.onBase]}→`),
-      signs[outcome.verdict] + (outcome.dependsOnCoordinator ? '*' : ''),
-      share ? element('small', {}, share) : undefined,
+      outcome.onBase && element('span', { class: 'on-base' }, `${symbols[outcome.onBase]}→`),
+      symbols[verdict] + (outcome.dependsOnCoordinator ? '*' : ''),
+      share ? element('small', {}, `${abbreviate(share)} unavailable`) : undefined,
     ),
   )
+  return made
 }
 
-/** `66.7 %`, `60–75 %`; never rounded up to everything or down to nothing. */
-function shareOf({ fraction, lower, upper, basis }: Outcome['ring']): string {
-  if (fraction === null) return ''
-  const percent = (share: number) => {
-    const rounded = Math.round(share * 1000) / 10
-    if (share < 1 && rounded === 100) return 99.9
-    return share > 0 && rounded === 0 ? 0.1 : rounded
-  }
-  return basis === 'exact' || lower === upper
-    ? `${percent(fraction)}\u00a0%`
-    : `${percent(lower)}–${percent(upper)}\u00a0%`
-}
+const abbreviate = (share: string): string =>
+  share.replace('about ', '~').replace('less than ', '<').replace(' ', '\u00a0')

@@ -1,14 +1,16 @@
 /**
- * The what-if page: press a node, rack, datacenter or tunnel to lose it; the sentence, the matrix and the clock beside
- * the map follow at once. Plain elements and the editor's colours, so that themes, high contrast, keyboard and screen
- * reader work.
+ * The what-if page. Clicking a node, rack, datacenter or tunnel takes it down, and the summary, the matrix and the
+ * timeline follow. It uses plain elements and the editor's colors, so that themes, high contrast, the keyboard and
+ * screen readers work.
  */
 import type { ClusterMap } from '../../server/src/core/features/reports/cluster-map.ts'
 import type { PageAnswer, PageAnswers } from '../../server/src/core/features/reports/page-answers.ts'
-import { answerPane, sentence } from './answer-pane.ts'
+import { answerPane } from './answer-pane.ts'
 import { element } from './element.ts'
 import { mapPane } from './map-pane.ts'
 import type { HostMessage, PageMessage, WhatIf, WhatIfAnswer } from './messages.ts'
+import { replicationField } from './replication-field.ts'
+import { summaryPane } from './summary-pane.ts'
 
 interface Host {
   postMessage(message: PageMessage): void
@@ -24,6 +26,7 @@ const host: Host =
     : { postMessage: () => undefined, setState: () => undefined }
 const page = document.querySelector('main')!
 const map = mapPane(lose => choose({ lose }))
+const replicationInput = replicationField(replication => choose({ replication }))
 const bar = element('header', {})
 const told = element('div', { class: 'told' })
 const answer = element('div', { class: 'answer' })
@@ -31,15 +34,15 @@ let clusters: readonly ClusterMap[] = []
 let now: WhatIf | undefined
 let answers: PageAnswers | undefined
 
-function choose(wanted: { cluster?: string; lose?: readonly string[]; keyspace?: string }): void {
+function choose(wanted: { cluster?: string; lose?: readonly string[]; keyspace?: string; replication?: string }): void {
   if (!now) return
   if (saved) {
     answerFromPage(wanted)
     return
   }
   const { cluster, lose } = { cluster: now.cluster, lose: now.lose, ...wanted }
-  const keyspace = wanted.keyspace ?? (wanted.cluster === undefined ? now.keyspace : undefined)
-  const next = { cluster, lose, ...(keyspace ? { keyspace } : {}) }
+  const { keyspace, replication } = wanted.cluster === undefined ? { ...now, ...wanted } : wanted
+  const next = { cluster, lose, ...(keyspace ? { keyspace } : {}), ...(replication ? { replication } : {}) }
   host.setState(next)
   host.postMessage({ kind: 'lose', ...next })
 }
@@ -57,7 +60,7 @@ function answerFromPage({ cluster = now!.cluster, lose = [] }: { cluster?: strin
         ...rest,
         ...(before ? { answer: before } : {}),
         phase: 'failed',
-        problem: `This page was not given an answer to ${pressed[0]}.`,
+        problem: `This report has no result for ${pressed[0]}. Run foretell simulate --lose ${pressed[0]} instead.`,
       }
   show()
 }
@@ -81,7 +84,7 @@ function show(): void {
   page.ariaBusy = String(now.phase === 'asking')
   bar.replaceChildren(...header(now, current))
   map.show(current, now.lose, String(now.answer?.lose) === String(now.lose) ? now.answer?.failure : undefined)
-  told.replaceChildren(...state(now), ...(now.answer ? [sentence(now.answer, now.savedOn !== undefined)] : []))
+  told.replaceChildren(...state(now), ...(now.answer ? [summaryPane(now.answer, now.savedOn !== undefined)] : []))
   answer.replaceChildren(
     ...answerPane(now, {
       breakIt: request => host.postMessage({ kind: 'break', request }),
@@ -99,7 +102,7 @@ function button(text: string, kind: Exclude<PageMessage['kind'], 'lose' | 'break
 }
 
 function header(
-  { cluster, lose, keyspace, answer: told, savedOn }: WhatIf,
+  { cluster, lose, keyspace, replication, answer: told, savedOn }: WhatIf,
   current: ClusterMap,
 ): readonly HTMLElement[] {
   const select = (name: string, options: readonly (readonly [string, string])[], pick: (value: string) => void) =>
@@ -122,18 +125,21 @@ function header(
     return [element('h1', {}, 'What if… ', title), element('span', { class: 'quiet' }, `saved on ${savedOn}`)]
   const keyspaces = [['', 'All keyspaces'], ...current.keyspaces.map(name => [name, name])] as const
   const back = () => choose({ lose: [] })
+  const sites = current.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)
+  replicationInput.show(replication ?? '', sites.map(({ name }) => `${name}:3`).join(',') || '3')
   return [
     element('h1', {}, 'What if… ', title),
     ...(current.keyspaces.length > 1
       ? [select('Keyspace', keyspaces as readonly (readonly [string, string])[], value => choose({ keyspace: value }))]
       : []),
+    replicationInput.form,
     element(
       'div',
       { class: 'actions' },
       element(
         'button',
         { type: 'button', class: 'plain', 'data-id': 'back', disabled: lose.length === 0, onclick: back },
-        'Bring everything back',
+        'Reset failures',
       ),
       button('Copy as Markdown', 'copy', !told),
       button('Save as HTML…', 'save', !told),
@@ -144,11 +150,10 @@ function header(
 
 /** What is to be said before there is a map. */
 function emptyState({ phase, problem }: WhatIf): readonly HTMLElement[] {
-  if (phase === 'loading' || phase === 'asking')
-    return [element('p', { class: 'busy' }, 'The files of the cluster are being read…')]
+  if (phase === 'loading' || phase === 'asking') return [element('p', { class: 'busy' }, 'Reading the cluster files…')]
   if (phase === 'failed') return [element('p', { class: 'problem' }, problem ?? ''), button('Try again', 'ask')]
   return [
-    element('h1', {}, 'No cluster is described here'),
+    element('h1', {}, 'No Cassandra cluster was found'),
     element(
       'p',
       {},
@@ -166,8 +171,8 @@ function state({ phase, problem }: WhatIf): readonly HTMLElement[] {
       element(
         'p',
         { class: 'stale', role: 'status' },
-        'Cancelled: this is the answer before. ',
-        button('Ask again', 'ask'),
+        'Canceled. These are the previous results. ',
+        button('Run again', 'ask'),
       ),
     ]
   if (phase === 'failed')

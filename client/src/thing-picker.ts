@@ -29,8 +29,8 @@ export async function pickThingsToLose(things: readonly LosableThingAnswer[]): P
   }
   const picked = await vscode.window.showQuickPick(items, {
     canPickMany: true,
-    title: 'Foretell: lose what?',
-    placeHolder: 'Pick one thing or several that fail together',
+    title: 'Foretell: Simulate Failure',
+    placeHolder: 'Select everything that is down at the same time',
     matchOnDescription: true,
   })
   return picked?.flatMap(item => item.id ?? [])

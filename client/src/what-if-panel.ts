@@ -14,6 +14,7 @@ export interface Scenario {
   readonly cluster?: string
   readonly lose: readonly string[]
   readonly keyspace?: string
+  readonly replication?: string
 }
 
 export interface WhatIfPanel extends vscode.Disposable {
@@ -152,18 +153,19 @@ async function ask(server: ServerLife, shown: Shown, filesChanged: boolean): Pro
     const { cluster } = map
     shown.wanted = { ...shown.wanted, cluster, lose: shown.wanted.lose.filter(isOn(map)) }
     tell('asking', filesChanged)
-    const { lose } = shown.wanted
-    const answer = await askSimulation(server.client, { lose, cluster }, mine.token)
+    const { lose, replication } = shown.wanted
+    const answer = await askSimulation(server.client, { lose, cluster, replication }, mine.token)
     if (shown.asked !== mine) return
     const failure = (answer.report as FailureReport | undefined)?.clusters[0]
-    if (failure) shown.answer = { lose, failure, advice: answer.advice ?? [], compared: answer.compared }
+    // The previous results must not stand in for those of a request that was rejected.
+    shown.answer = failure && { lose, failure, advice: answer.advice ?? [], compared: answer.compared }
     shown.text = answer.markdown
     tell(failure ? 'ready' : 'failed', false, answer.problem)
   } catch (error) {
     if (mine.token.isCancellationRequested) tell('cancelled')
     else {
       server.client.error('The what-if page could not be refreshed', error, false)
-      tell('failed', true, 'This could not be simulated; the log of Foretell says where it failed.')
+      tell('failed', true, 'The simulation failed. See the Foretell log for details.')
     }
   }
 }
@@ -176,6 +178,7 @@ function messageOf(shown: Shown, phase: WhatIf['phase'], withMap: boolean, probl
       cluster: wanted.cluster ?? '',
       lose: wanted.lose,
       ...(wanted.keyspace ? { keyspace: wanted.keyspace } : {}),
+      replication: wanted.replication,
       phase,
       ...(answer && answer.failure.cluster === wanted.cluster ? { answer } : {}),
       ...(smallest ? { smallest } : {}),

@@ -52,7 +52,7 @@ describe('status 2 and a reason for', () => {
     return answer.complaint
   }
   test('what nothing calculates', async () => {
-    expect(await complaint('hint', {})).toContain('"hints" is meant?')
+    expect(await complaint('hint', {})).toContain('Did you mean "hints"?')
     expect((await runCommand(['calculate'], nothing)).complaint).toContain(calculationNames.join(', '))
   })
   test('an input that no calculation has', async () => {

@@ -31,7 +31,7 @@ describe('--select and --ignore', () => {
   test('refuse what is no rule', async () => {
     expect(await check('--select', 'seeds/to-few')).toMatchObject({
       status: 2,
-      complaint: 'foretell: there is no rule "seeds/to-few": "seeds/too-few" is meant?\n',
+      complaint: 'foretell: Unknown rule "seeds/to-few". Did you mean "seeds/too-few"?\n',
     })
   })
 })

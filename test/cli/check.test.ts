@@ -33,7 +33,7 @@ describe('exit status', () => {
     [['check', '--config', 'nowhere.yaml'], 'nowhere.yaml: no such file or folder'],
     [['check', '--stdin'], '--stdin-filename'],
     [['check', '--stdin', '--stdin-filename', 'a.cql', '--fix'], '--fix'],
-    [['check', '--cluster', 'nobody'], 'there is no cluster "nobody"'],
+    [['check', '--cluster', 'nobody'], 'Unknown cluster "nobody"'],
     [['check', '--baseline', 'none.json'], 'none.json'],
     [['explain', 'seeds/to-few'], 'seeds/too-few'],
     [['schema', '2.0'], 'schema takes'],

@@ -49,22 +49,26 @@ test('JSON has facts as values, null, or why they are unknown', async () => {
   expect(output).not.toContain('Krokodil7')
 })
 
-test('paper has the nodes by datacenter, and what was left out', async () => {
+test('the text has a table of nodes, one per setting, and what was left out', async () => {
   const { output } = await nodes('--settings', 'commitlog_sync_period')
-  expect(output).toMatch(
-    /\n {2}dc1\n {4}db1 {2}rack r1, [\d.]+\n {6}commitlog_sync_period: 20s {2}dc1\/db1\/cassandra.yaml:\d+\n/,
-  )
-  expect(output).toContain('templates/cassandra.yaml.j2  ')
+  expect(output).toContain('  db1 (seed)  dc1         r1    10.20.1.11  dc1/db1/ (2 files)\n')
+  expect(output).toMatch(/Setting commitlog_sync_period\n.*\n {2}db1 +20s +dc1\/db1\/cassandra.yaml:\d+\n/)
+  expect(output).toContain('  shop      RF dc1: 1, dc2: 1  schema.cql:1\n')
+  expect(output).toContain('- templates/cassandra.yaml.j2: ')
+})
+
+test('--verbose lists every file of a node', async () => {
+  expect((await nodes('--verbose')).output).toContain('dc1/db1/cassandra-rackdc.properties')
 })
 
 test('a setting that no release has is refused', async () => {
   expect(await nodes('--settings', 'num_tokenz')).toMatchObject({
     status: 2,
-    complaint: 'foretell: there is no setting "num_tokenz": "num_tokens" is meant?\n',
+    complaint: 'foretell: Unknown setting "num_tokenz". Did you mean "num_tokens"?\n',
   })
 })
 
 test('files of WireGuard alone are no cluster, and are told', async () => {
   const { output } = await runCommand(['nodes'], [['gw1/wg0.conf', '[Interface]\nAddress = 10.0.0.1/24\n']])
-  expect(output).toBe('No node of a cluster was recognised here, only 1 file of WireGuard.\n')
+  expect(output).toBe('No Cassandra nodes were found, only 1 WireGuard file.\n')
 })

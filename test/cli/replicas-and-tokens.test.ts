@@ -78,10 +78,10 @@ describe('replicas', () => {
   test.each([
     [['--key', '1'], 'each --key needs its --type: there is 1 key and 0 types'],
     [['--key', '1', '--key', '2', '--type', 'int'], 'each --key needs its --type: there are 2 keys and 1 types'],
-    [['--key', '1', '--type', 'integer'], 'there is no type "integer"'],
+    [['--key', '1', '--type', 'integer'], 'Unknown type "integer"'],
     [['--key', 'x', '--type', 'int'], '"x"'],
-    [['--keyspace', 'twi'], 'there is no keyspace "twi": "two" is meant?'],
-    [['--cluster', 'x'], 'there is no cluster "x"'],
+    [['--keyspace', 'twi'], 'Unknown keyspace "twi". Did you mean "two"?'],
+    [['--cluster', 'x'], 'Unknown cluster "x"'],
     [['--format', 'markdown'], '--format takes pretty, json, not "markdown"'],
     [['dc1', 'dc1'], 'replicas takes one folder'],
   ])('%j is asked wrongly', async (words, reason) => {

@@ -35,7 +35,7 @@ test('it has the answers to every single loss, findings and promises', async () 
   const { check, promises } = dataIn(page, 'data')
   expect(check.summary.nodes).toBe(6)
   expect(promises.map(({ verdict }: { verdict: string }) => verdict)).toEqual(['kept', 'broken'])
-  expect(page).toContain('<strong>not kept</strong> <code>shop QUORUM from dc1 survives any 1 datacenter</code>')
+  expect(page).toContain('<strong>failed</strong> <code>shop QUORUM from dc1 survives any 1 datacenter</code>')
 })
 
 test('it asks nobody, and no script runs but the one that it names', async () => {
@@ -75,7 +75,7 @@ test('with a base it says what the edits do', async () => {
   const both = new Map([...inFolder('old'), ...inFolder('new')])
   both.set('new/dc1/db3/cassandra-rackdc.properties', 'dc=dc1\nrack=<img>\n')
   const page = (await runCommand(['report', '-o', 'page.html', '--base', 'old', 'new'], both)).files.get('page.html')!
-  expect(page).toContain('Change against old: db3 refuses to start with this edit.')
+  expect(page).toContain('Changes since old: db3 refuses to start with this edit.')
   expect(page).not.toContain('<img')
   expect(dataIn(page, 'data').diff.changes).toMatchObject([{ key: 'rack', takesEffect: 'refused' }])
 })

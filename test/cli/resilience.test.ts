@@ -29,7 +29,7 @@ describe('resilience', () => {
     const report = await json(unknownTokens, 'resilience', '--level', 'LOCAL_QUORUM', '--operation', 'read')
     expect(report.version).toBe(1)
     const [cluster] = report.clusters
-    expect(Object.keys(cluster)).toEqual(['cluster', 'rows', 'restartBatches'])
+    expect(Object.keys(cluster)).toEqual(['cluster', 'rows', 'workloads', 'restartBatches', 'assuming'])
     expect(cluster.rows).toHaveLength(2)
     const [row] = cluster.rows
     expect(Object.keys(row)).toEqual([
@@ -72,7 +72,7 @@ describe('resilience', () => {
   })
   test('pretty stays within 80 columns', async () => {
     const { output } = await runCommand(['resilience'], unknownTokens)
-    expect(output).toContain('1      1  all  2 nodes    LOCAL_QUORUM LOCAL_SERIAL from dc1')
+    expect(output).toContain('  LOCAL_QUORUM       1      1      ok              2 nodes that share a range\n')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
 })
@@ -104,7 +104,7 @@ describe('for a person', () => {
     const { clusters } = await json(new Map(healthyCluster(1, 3)), 'resilience')
     expect(clusters[0].restartBatches).toEqual([['db1'], ['db2'], ['db3']])
     const { output } = await runCommand(['resilience'], healthyCluster(1, 3))
-    expect(output).toContain('Restart one node at a time: no keyspace is described here')
+    expect(output).toContain('Restart one node at a time, because the real replication')
   })
   test('nor where a single node is too much for everything', async () => {
     const fragile = new Map([...healthyCluster(1, 3), ['schema.cql', statement('shop', [2])] as const])
@@ -138,10 +138,10 @@ describe('replicas', () => {
   })
   test.each([
     [['--key', '1'], 'needs its --type'],
-    [['--key', '1', '--type', 'integer'], 'there is no type'],
+    [['--key', '1', '--type', 'integer'], 'Unknown type'],
     [['--key', 'one', '--type', 'int'], 'is no int'],
-    [['--keyspace', 'shops'], '"shop" is meant'],
-    [['--cluster', 'nobody'], 'there is no cluster'],
+    [['--keyspace', 'shops'], 'Did you mean "shop"?'],
+    [['--cluster', 'nobody'], 'Unknown cluster'],
   ])('2 for %j', async (words, reason) => {
     const answer = await runCommand(['replicas', ...words], knownTokens)
     expect(answer).toMatchObject({ status: 2, output: '' })

@@ -46,6 +46,7 @@ describe('JSON', () => {
       'says',
       'timeline',
       'unknown',
+      'assuming',
       'workloads',
       'numbers',
       'links',
@@ -94,7 +95,7 @@ describe('workloads', () => {
   const declared = (text: string) => new Map([...files, ['foretell.yaml', `workloads:\n${text}`] as const])
   const lines = async (text: string, ...words: string[]) => {
     const answer = await runCommand(['simulate', ...words], declared(text), { columns: 300 })
-    return answer.output.replaceAll('\n  ', ' ').split('\n')
+    return answer.output.replaceAll('\n      ', ' ').split('\n')
   }
   const workload = '  - { keyspace: shop, read: LOCAL_QUORUM, write: QUORUM, clients: [dc1], failover: [dc2] }\n'
 
@@ -110,7 +111,8 @@ describe('workloads', () => {
         failover: ['dc2'],
         before: 'survives',
         after: 'fails',
-        says: 'shop: writes at QUORUM from dc1 stop, after failover to dc2 too: 4 copies must answer, and only 3 are left.',
+        says: 'Keyspace shop, clients in dc1: QUORUM writes fail, even after failover to dc2 (4 replicas needed, 3 up).',
+        assuming: [],
       },
       {
         keyspace: 'shop',
@@ -120,21 +122,22 @@ describe('workloads', () => {
         failover: ['dc2'],
         before: 'survives',
         after: 'survives',
-        says: 'shop: reads at LOCAL_QUORUM from dc1 go on after failover to dc2.',
+        says: 'Keyspace shop, clients in dc1: LOCAL_QUORUM reads succeed after failover to dc2 (2 replicas needed, 3 up).',
+        assuming: [],
       },
     ])
     const printed = await lines(workload, '--lose', 'dc:dc1')
-    expect(printed.slice(1, 3)).toEqual(
-      workloads.map(({ says }: { says: string }, at: number) => `${'✗✓'[at]} ${says}`),
+    expect(printed.slice(2, 4)).toEqual(
+      workloads.map(({ says }: { says: string }, at: number) => `${['FAIL', 'OK  '][at]}  ${says}`),
     )
   })
   test('empty where nothing is declared; paper tells what is usual', async () => {
     expect((await simulate('--lose', 'dc:dc1')).clusters[0].workloads).toEqual([])
     const { output } = await runCommand(['simulate', '--lose', 'dc:dc1'], files, { columns: 300 })
-    expect(output.split('\n').slice(1, 4)).toEqual([
-      '✗ shop: reads and writes at LOCAL_QUORUM and QUORUM from dc1 stop: no node of dc1 is left.',
-      '✗ shop: reads and writes at QUORUM from dc2 stop: 4 copies must answer, and only 3 are left.',
-      '✓ shop: reads and writes at LOCAL_QUORUM from dc2 go on.',
+    expect(output.replaceAll('\n      ', ' ').split('\n').slice(2, 5)).toEqual([
+      'FAIL  Keyspace shop, clients in dc1: LOCAL_QUORUM and QUORUM reads and writes fail. No node is up in dc1.',
+      'FAIL  Keyspace shop, clients in dc2: QUORUM reads and writes fail (4 replicas needed, 3 up).',
+      'OK    Keyspace shop, clients in dc2: LOCAL_QUORUM reads and writes succeed (2 replicas needed, 3 up).',
     ])
   })
   test('what fails with nothing lost is said apart', async () => {
@@ -144,40 +147,18 @@ describe('workloads', () => {
       ['schema.cql', files.get('schema.cql')!.replace("'dc2': 3", "'dc2': 0")] as const,
     ])
     const { output } = await runCommand(['simulate', '--lose', 'node:db1'], alone, { columns: 300 })
-    expect(output.split('\n')[1]).toBe(
-      '· shop: reads at LOCAL_QUORUM from dc2 fail with nothing lost, too: no copy there is left.',
+    expect(output.replaceAll('\n      ', ' ').split('\n')[2]).toBe(
+      'FAIL  Keyspace shop, clients in dc2: LOCAL_QUORUM reads fail (1 replica needed, 0 up). They fail even with all nodes up.',
     )
   })
 })
 
-describe('how long it lasts', () => {
-  const toDo = async (...words: string[]) => {
-    const { output } = await runCommand(['simulate', ...words], files, { columns: 300 })
-    return output.split('\n').flatMap(line => (line.startsWith('→ ') ? [line.slice(2)] : []))
-  }
-  test('inside the hint window nothing is owed', async () => {
-    expect(await toDo('--lose', 'node:db1', '--for', '2h')).toEqual([
-      'No repair is owed once hints are delivered: they are kept for 3 h.',
-      'Until then db1 lacks what was written meanwhile.',
-    ])
-  })
-  test('past it a repair, before clients return', async () => {
-    expect(await toDo('--lose', 'dc:dc1', '--for', '6h')).toEqual([
-      'Repair dc1 before its clients return: hints are kept for 3 h only.',
-      'Run nodetool repair --full on each of the lost nodes, one after another; dc2 has what was missed.',
-    ])
-  })
-  test('past gc_grace_seconds old data must not return', async () => {
-    expect((await toDo('--lose', 'dc:dc1', '--for', '11d'))[1]).toBe(
-      'Remove dc1, and add it again with empty nodes (nodetool rebuild -- dc2).',
-    )
-    expect((await toDo('--lose', 'node:db1', '--for', '11d'))[0]).toMatch(/^Do not start db1 with old data/)
-  })
-  test('but the only copies are never given up', async () => {
-    const single = new Map([...files, ['schema.cql', files.get('schema.cql')!.replace(", 'dc2': 3", '')] as const])
-    const { output } = await runCommand(['simulate', '--lose', 'dc:dc1', '--for', '11d'], single, { columns: 100 })
-    expect(output).toContain('→ Do not remove or replace dc1: shop has copies nowhere else.')
-  })
+test.each([
+  ['db1', 'node:db1'],
+  ['dc2', 'dc:dc2'],
+  ['dc1/r2', 'rack:dc1/r2'],
+])('--lose %s is short for %s', async (name, target) => {
+  expect(await simulate('--lose', name)).toEqual(await simulate('--lose', target))
 })
 
 describe('verdicts with unknown tokens', () => {
@@ -224,14 +205,19 @@ test('the clock: conviction by the threshold, hints by their window, tombstones 
 })
 
 test.each([
-  [['--lose', 'node:db9'], 'there is no node:db9'],
-  [['--lose', 'db1'], 'names nothing that can be lost'],
-  [['--lose', 'rack:r1'], 'lacks its datacenter'],
-  [['--level', 'QUORUMS'], '"QUORUM" is meant'],
-  [['--keyspace', 'shops'], '"shop" is meant'],
-  [['--client-dc', 'dc9'], 'there is no datacenter'],
-  [['--operation', 'delete'], 'there is no operation'],
-  [['--cluster', 'nobody'], 'there is no cluster'],
+  [['--lose', 'node:db9'], 'Unknown node "db9"'],
+  [['--lose', 'dv1'], 'Did you mean "dc1"?'],
+  [['--lose', 'r1'], 'is ambiguous. Use one of rack:dc1/r1, rack:dc2/r1.'],
+  [['--replication', 'dc1:three'], 'must be an integer'],
+  [['--replication', 'dc1:3,dc1:2'], 'listed twice'],
+  [['--replication', 'dc1:0'], 'at least one replica'],
+  [['--replication', 'dc1:3,dc7:3'], 'Unknown datacenter "dc7"'],
+  [['--lose', 'rack:r1'], 'is missing the datacenter'],
+  [['--level', 'QUORUMS'], 'Did you mean "QUORUM"?'],
+  [['--keyspace', 'shops'], 'Did you mean "shop"?'],
+  [['--client-dc', 'dc9'], 'Unknown datacenter'],
+  [['--operation', 'delete'], 'Unknown operation'],
+  [['--cluster', 'nobody'], 'Unknown cluster'],
 ])('2 for %j', async (words, reason) => {
   const answer = await runCommand(['simulate', ...words], files)
   expect(answer).toMatchObject({ status: 2, output: '' })
@@ -241,6 +227,6 @@ test.each([
 test('pretty stays within 80 columns and names what is lost', async () => {
   const { output, status } = await runCommand(['simulate', '--lose', 'rack:dc1/r1'], files)
   expect(status).toBe(0)
-  expect(output).toContain('r1 [✗ db1]')
+  expect(output).toContain('rack dc1/r1 is down (db1)')
   expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
 })

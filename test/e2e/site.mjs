@@ -142,7 +142,7 @@ await step('foretell report: a press is answered without anybody to ask, and not
     .getByRole('button', { name: /^node db1,/ })
     .first()
     .click()
-  await page.locator('.sentence', { hasText: 'Without db1' }).waitFor()
+  await page.locator('.sentence', { hasText: 'Down: node db1' }).waitFor()
   await page.screenshot({ path: join(pictures, 'report.png'), fullPage: true })
   const found = await mistakes()
   if (found.length > 0) throw new Error(found.join('\n'))

@@ -27,7 +27,7 @@ test('names are those of datacenters, nodes and keyspaces', () => {
   expect(hover('ams3:')).toBe(
     'Node **ams3** (amsterdam/r3)\n\nCluster **shop** · Cassandra 5.0 · 16 tokens · GossipingPropertyFileSnitch',
   )
-  expect(hover('orders WITH')).toContain('**amsterdam** 3 copies on 3 nodes in 3 racks')
+  expect(hover('orders WITH')).toContain('**amsterdam** RF 3 on 3 nodes in 3 racks')
 })
 
 test('a seed leads to its service, and renames it', () => {
@@ -38,15 +38,15 @@ test('a seed leads to its service, and renames it', () => {
 
 test('each service and keyspace has its lenses', () => {
   expect(codeLensesOf(snapshot, path).map(({ span, title }) => `${textAt(span)}: ${title}`)).toEqual([
-    'ams1: Simulate losing ams1…',
-    'amsterdam: Simulate losing datacenter amsterdam…',
-    'ams2: Simulate losing ams2…',
-    'ams3: Simulate losing ams3…',
-    'fra1: Simulate losing fra1…',
-    'frankfurt: Simulate losing datacenter frankfurt…',
-    'fra2: Simulate losing fra2…',
-    'fra3: Simulate losing fra3…',
-    'orders: LOCAL_QUORUM survives any 1 node, 1 rack, 1 other datacenter',
+    'ams1: Simulate outage of ams1…',
+    'amsterdam: Simulate outage of datacenter amsterdam…',
+    'ams2: Simulate outage of ams2…',
+    'ams3: Simulate outage of ams3…',
+    'fra1: Simulate outage of fra1…',
+    'frankfurt: Simulate outage of datacenter frankfurt…',
+    'fra2: Simulate outage of fra2…',
+    'fra3: Simulate outage of fra3…',
+    'orders: LOCAL_QUORUM tolerates one node, rack or remote datacenter down',
     'orders: Simulate failure…',
   ])
 })

@@ -83,11 +83,11 @@ test('a group of hosts is a datacenter, where it is one', () => {
   )
   expect(hover(inventory(hosts.replace('[cassandra:', '[cass$0andra:')))).toContain('5 nodes of cluster **shop**')
   expect(lenses(inventory(hosts), 'hosts')).toEqual([
-    'east: Simulate losing datacenter East…',
-    'e[1:3]: 3 nodes: simulate losing one…',
-    'west: Simulate losing datacenter West…',
-    'w1: Simulate losing w1…',
-    'w2: Simulate losing w2…',
+    'east: Simulate outage of datacenter East…',
+    'e[1:3]: Simulate outage of one of these 3 nodes…',
+    'west: Simulate outage of datacenter West…',
+    'w1: Simulate outage of w1…',
+    'w2: Simulate outage of w2…',
   ])
 })
 

@@ -48,8 +48,8 @@ test.each([
   ['#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\nprefer$0_local=true', ['Only the word true counts']],
   ['#- dc1/db1/cassandra-rackdc.properties\ndc=d$0c1\nrack=r1', ['Datacenter **dc1** of cluster **prod**: 3 nodes']],
   ['#- dc1/db1/cassandra-topology.properties\ndef$0ault=dc1:r1', ['no line of their own']],
-  [`${schema}CONSISTENCY LOCAL_Q$0UORUM`, ['**shop**: 2 of 3 for clients in dc1, dc2: 1 may be down']],
-  [`${schema}CONSISTENCY EACH_Q$0UORUM`, ['2 of 3 in dc1 and 2 of 3 in dc2: 1 may be down in each']],
+  [`${schema}CONSISTENCY LOCAL_Q$0UORUM`, ['**shop**: needs 2 of 3 for clients in dc1, dc2 (1 spare)']],
+  [`${schema}CONSISTENCY EACH_Q$0UORUM`, ['2 of 3 in dc1 and 2 of 3 in dc2 (1 spare)']],
   [
     schema.replace("'dc1': 3", "'dc1': $03"),
     ['**3 copies** of each row in **dc1**, on 3 nodes in 3 racks', 'is 2: 1 may be down'],

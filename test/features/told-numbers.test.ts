@@ -5,7 +5,8 @@
 import { describe, expect, test } from 'vitest'
 import { codeLensesOf } from '../../server/src/core/features/code-lens.ts'
 import { hoverAt } from '../../server/src/core/features/hover.ts'
-import { failureMarkdown } from '../../server/src/core/features/reports/failure-markdown.ts'
+import { renderMarkdown } from '../../server/src/core/features/reports/document.ts'
+import { buildFailureDocument } from '../../server/src/core/features/reports/failure-document.ts'
 import { failureReport } from '../../server/src/core/features/reports/failure-report.ts'
 import { snapshotOf } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -74,7 +75,10 @@ async function faces(text: string): Promise<ReadonlyMap<string, string>> {
     for (const forSeconds of [undefined, 7200, 50_000]) {
       const asked = { lose: [lose], ...(forSeconds === undefined ? {} : { forSeconds }) }
       const { report, pages } = failureReport(snapshot, asked)
-      found.set(`${lose} for ${forSeconds}`, failureMarkdown(report!, pages!, [lose]))
+      found.set(
+        `${lose} for ${forSeconds}`,
+        renderMarkdown(buildFailureDocument({ report: report!, pages: pages! }, false)),
+      )
     }
   found.set('check', (await runCommand(['check', '--format', 'concise'], files)).output)
   found.set(
@@ -88,7 +92,7 @@ const amount =
   /(?:(at least|about|exactly) )?(?<![\w.])(\d+(?:\.\d+)?) (ms|s|min|h|d|bytes|KiB|MiB|GiB|kB|MB|GB|TB|%)(?:\/s)?(?!\w)/g
 /** As foretell.yaml, a setting, a default of the release or the length of the asked loss says it. */
 const written = new Set(
-  '83 ms,777 GB,59 min,58 min,9 d,2 h,7 MB,333 bytes,2 s,10 s,3 h,10 d,1 h,13.9 h,18.4 s,27.6 s,36.8 s,25 MB,1 MiB,24 MiB,64 MiB'.split(
+  '83 ms,777 GB,59 min,58 min,9 d,2 h,7 MB,333 bytes,2 s,10 s,3 h,10 d,1 h,13.9 h,18 s,18.4 s,27.6 s,25 MB,1 MiB,24 MiB,64 MiB'.split(
     ',',
   ),
 )
@@ -117,6 +121,6 @@ describe('with everything declared', async () => {
 
 test('without a mean write size nothing is said of hints', async () => {
   const all = await faces(declared(', writesPerSecond: 4000'))
-  for (const [name, text] of all) expect(text, name).not.toMatch(/hints of (?:each|an) hour|of hints wait/i)
-  expect(all.get('simulate')).toContain('how long hints take: foretell.yaml does not say meanWriteSize of shop')
+  for (const [name, text] of all) expect(text, name).not.toMatch(/hint delivery (?:takes|after)|of hints are stored/i)
+  expect(all.get('simulate')).toContain('How long hints take: foretell.yaml does not state meanWriteSize of shop')
 })

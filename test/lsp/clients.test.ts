@@ -187,7 +187,7 @@ describe('commands of the server, for clients without ours', () => {
     for (const given of ['no/such', { rule: 'seeds/too-few' }, undefined])
       expect((await command(it, 'explainRule', given))!.problem).toBe('Foretell has no such rule.')
     expect(await command(it, 'showClusterMap')).toBeNull()
-    expect((await command(it, 'simulate', 'rack r1'))!.markdown, 'nothing is lost').toContain('with nothing lost')
+    expect((await command(it, 'simulate', 'rack r1'))!.markdown, 'nothing is lost').toContain('all nodes are up')
   })
   test('show their page as a document, or as a message where the editor opens none', async () => {
     const kept: string[] = []
@@ -198,7 +198,7 @@ describe('commands of the server, for clients without ours', () => {
     const window = { showDocument: { support: true } }
     const it = await talk(twoDatacenters(), { initializationOptions: {}, capabilities: { window }, host: { keepPage } })
     await command(it, 'showKeyspace', { keyspace: 'shop' })
-    expect(kept).toEqual([expect.stringMatching(/^# What shop survives/)])
+    expect(kept).toEqual([expect.stringMatching(/^# Keyspace shop/)])
     expect(it.asked.at(-1)).toEqual({
       method: 'window/showDocument',
       params: { uri: 'file:///pages/showKeyspace.md', takeFocus: true },

@@ -43,7 +43,7 @@ describe('two datacenters', () => {
       '        file cassandra-rackdc.properties',
       '    rack r2 · 1 node',
     ])
-    expect(lines.at(-1)).toBe('  keyspace shop · LOCAL_QUORUM survives any 1 node, 1 rack, 1 other datacenter')
+    expect(lines.at(-1)).toBe('  keyspace shop · LOCAL_QUORUM tolerates one node, rack or remote datacenter down')
     expect(lines.filter(line => line.startsWith('  datacenter'))).toHaveLength(2)
   })
   test('each say where they stand, and what losing them is called', async () => {

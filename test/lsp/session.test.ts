@@ -158,7 +158,7 @@ describe('answers', () => {
       position: positionOf(text, 'shop', 1),
     })
     expect(hover?.contents.value).toContain('| LOCAL_QUORUM | 2 of 3 | 1 |')
-    expect(hover?.contents.value).toContain('**dc1** 3 copies on 3 nodes in 3 racks')
+    expect(hover?.contents.value).toContain('**dc1** RF 3 on 3 nodes in 3 racks')
   })
 
   test('a setting says what it is for and what the other nodes have, and what is missing is offered', async () => {
@@ -195,14 +195,14 @@ describe('answers', () => {
         )
       ).map(({ command }) => `${command.title} ${JSON.stringify(command.arguments?.[0] ?? null)}`)
     expect(await lensesOf('schema.cql')).toEqual([
-      'LOCAL_QUORUM survives any 1 node, 1 rack, 1 other datacenter {"keyspace":"shop","cluster":"prod"}',
+      'LOCAL_QUORUM tolerates one node, rack or remote datacenter down {"keyspace":"shop","cluster":"prod"}',
       'Simulate failure… {"keyspace":"shop","cluster":"prod"}',
     ])
     expect(await lensesOf('dc1/db12/cassandra-rackdc.properties')).toContain(
-      'Simulate losing rack r2… {"lose":["rack:dc1/r2"],"cluster":"prod"}',
+      'Simulate outage of rack r2… {"lose":["rack:dc1/r2"],"cluster":"prod"}',
     )
     expect(await lensesOf('dc1/db12/cassandra.yaml')).toContain(
-      'Simulate losing db12… {"lose":["node:db12"],"cluster":"prod"}',
+      'Simulate outage of db12… {"lose":["node:db12"],"cluster":"prod"}',
     )
   })
 
@@ -321,8 +321,8 @@ describe('answers', () => {
     for (const node of ['db11', 'db12', 'db13', 'db21', 'db22', 'db23'])
       expect(batches.filter(line => line.includes(node))).toHaveLength(1)
     const page = await it.request<{ markdown: string }>('foretell/simulate', { lose: [], keyspace: 'shop' })
-    expect(page.markdown).toContain('What breaks it first')
-    expect(page.markdown).toMatch(/LOCAL_QUORUM.*\| 1 \| 1 \| all \|/)
+    expect(page.markdown).toContain('Failures tolerated in the worst case')
+    expect(page.markdown).toMatch(/LOCAL_QUORUM.*\| 1 \| 1 \| ok \|/)
   })
 
   test('things of the workspace are found by their letters', async () => {

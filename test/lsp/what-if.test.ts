@@ -33,10 +33,10 @@ test('the smallest loss is one that breaks the request, or says why there is non
       clientDatacenter: 'dc1',
     })
   const { sets, says } = await ask('LOCAL_QUORUM')
-  expect(says).toMatch(/^Losing 2 nodes/)
+  expect(says).toMatch(/^It takes 2 nodes/)
   const lose = sets[0]!.map(name => `node:${name}`)
   const answer = await it.request<SimulateAnswer>('foretell/simulate', { lose, cluster: 'prod' })
-  expect(answer.markdown).toMatch(/LOCAL_QUORUM from dc1 stop/)
+  expect(answer.markdown).toMatch(/FAIL.*clients in dc1: .*LOCAL_QUORUM reads and writes/)
   expect((await ask('SIX')).sets).toEqual([])
 })
 
@@ -44,8 +44,8 @@ test('advice changes with the length of a loss', async () => {
   it = await converse(twoDatacenters())
   const { advice } = await it.request<SimulateAnswer>('foretell/simulate', { lose: ['node:db11'], cluster: 'prod' })
   expect(advice!.map(({ after, says }) => [after, says[0]])).toEqual([
-    [0, 'No repair is owed once hints are delivered: they are kept for 3 h.'],
-    [10800, expect.stringMatching(/^Repair db11/)],
+    [0, expect.stringContaining('no repair is needed')],
+    [10800, expect.stringContaining('Run `nodetool repair --full` on db11')],
     [864000, expect.stringContaining('db11')],
   ])
 })

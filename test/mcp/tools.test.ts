@@ -40,9 +40,9 @@ describe('on a sample', () => {
 
   const questions: Readonly<Record<string, readonly [given: Record<string, unknown>, answer: RegExp]>> = {
     check: [{ select: ['consistency'] }, /\d+ files, .*6 nodes, 1 cluster/],
-    nodes: [{ settings: ['num_tokens'] }, /num_tokens: \d+/],
+    nodes: [{ settings: ['num_tokens'] }, /Setting num_tokens/],
     simulate: [{ lose: ['dc:us-east'], for: '6h' }, /us-east/],
-    resilience: [{ level: 'LOCAL_QUORUM' }, /may be lost/],
+    resilience: [{ level: 'LOCAL_QUORUM' }, /failures tolerated/],
     explain: [{ rule: 'seeds/too-few' }, /seeds\/too-few/],
   }
   test.each(Object.entries(questions))('%s answers as the command line does', async (name, [given, answer]) => {

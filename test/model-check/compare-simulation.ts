@@ -43,11 +43,20 @@ export function compareSimulation(
           ? differsExactly(outcome, truths[0]!)
           : (contradicted(outcome, truths) ?? measuresBytes(outcome, cluster))
         if (wrong) found.push({ kind: `simulate ${operation}: ${wrong.kind}`, detail: `${about}: ${wrong.detail}` })
+        if (contradictsItself(outcome))
+          found.push({
+            kind: `simulate ${operation}: reason contradicts verdict`,
+            detail: `${about}: ${shown(outcome)}`,
+          })
         const needs = requirementDiffers(outcome, { cluster, models }, { keyspace, request, losses })
         if (needs) found.push({ kind: `simulate ${operation}: required`, detail: `${about}: ${needs}` })
       }
   return found
 }
+
+/** A request that fails must be short of something, and one that succeeds must not. */
+const contradictsItself = ({ verdict, required }: ToldOutcome) =>
+  verdict !== 'unknown' && required.some(({ needed, alive }) => alive < needed) === (verdict === 'survives')
 
 /** Transactions on transient replicas are refused, so that there is nothing to foretell. */
 const isOutside = (keyspace: DescribedKeyspace, { operation, level }: Request) =>

@@ -39,7 +39,7 @@ describe('a joining datacenter', () => {
     const found = verdicts(joining, [], 'read')
     expect(found.get('LOCAL_QUORUM from dc2')).toEqual({
       verdict: 'fails',
-      because: 'dc2 is joining: its copies answer, and hold nothing until nodetool rebuild has ended',
+      because: 'dc2 is joining, so its replicas respond but have no data until nodetool rebuild has finished',
     })
     // The nearest copies answer, and they are empty.
     expect(found.get('ONE from dc2')?.verdict).toBe('fails')
@@ -53,7 +53,7 @@ describe('a joining datacenter', () => {
     expect(found.get('ONE from dc1')).toEqual({
       verdict: 'unknown',
       because:
-        'only reads at LOCAL_ levels are sure to stay in dc1; dc2 is joining and holds no data until nodetool rebuild has ended',
+        'only reads at LOCAL_ levels are certain to stay in dc1; dc2 is joining and has no data until nodetool rebuild has finished',
     })
     expect(verdicts(joining, ['dc:dc2'], 'read').get('ONE from dc1')?.verdict).toBe('survives')
     const promise = joining.replace('shop survives datacenter dc1', 'shop read ONE from dc1 survives any 1 node')
@@ -65,7 +65,7 @@ describe('a joining datacenter', () => {
   test('is no failover', () => {
     const lost = verdicts(joining, ['dc:dc1'], 'read').get('LOCAL_QUORUM from dc1')!
     expect(lost.because).toBe(
-      'no node of dc1 is left to coordinate; with clients moved, from dc2 it would fail, too; dc2 is joining and holds no data until nodetool rebuild has ended',
+      'no node is up in dc1 to coordinate; after a failover to dc2 it would also fail; dc2 is joining and has no data until nodetool rebuild has finished',
     )
     expect(findingsOf('assertions/failed', joining)).toHaveLength(1)
     expect(findingsOf('assertions/failed', joining.replace('state: joining', 'role: operational'))).toEqual([])
@@ -95,5 +95,5 @@ test('a new node of a datacenter with data is neither counted nor asked', () => 
   expect(row!.smallestFatal.nodes).toMatchObject({ size: 1 })
   const { outcomes } = failureReport(snapshot, { lose: [], level: 'LOCAL_QUORUM', operation: 'read' }).report!
     .clusters[0]!
-  expect(outcomes[0]!.assuming).toContain('db3 is new and holds nothing yet')
+  expect(outcomes[0]!.assuming).toContain('db3 is new and has no data yet.')
 })

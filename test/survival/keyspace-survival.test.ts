@@ -141,7 +141,7 @@ test('a lens says the worst of all datacenters in one line', () => {
       ],
       factors: [3, 3],
     }),
-  ).toBe('LOCAL_QUORUM survives any 1 node, 1 rack, 1 other datacenter')
+  ).toBe('LOCAL_QUORUM tolerates one node, rack or remote datacenter down')
   expect(
     line({
       datacenters: [
@@ -150,9 +150,9 @@ test('a lens says the worst of all datacenters in one line', () => {
       ],
       factors: [3, 3],
     }),
-  ).toBe('LOCAL_QUORUM survives any 1 node, 1 other datacenter')
-  expect(line({ datacenters: [[1, 1, 1]], factors: [2] })).toBe('LOCAL_QUORUM does not survive the loss of one node')
-  expect(line({ datacenters: [[1], [1, 1]], factors: [3, 2] })).toBe('LOCAL_QUORUM can never be met in dc0')
+  ).toBe('LOCAL_QUORUM tolerates one node or remote datacenter down')
+  expect(line({ datacenters: [[1, 1, 1]], factors: [2] })).toBe('LOCAL_QUORUM fails with one node down')
+  expect(line({ datacenters: [[1], [1, 1]], factors: [3, 2] })).toBe('LOCAL_QUORUM fails in dc0 even with all nodes up')
 })
 
 test('the table knows the gateways between datacenters', () => {
@@ -178,7 +178,7 @@ test('the table knows the gateways between datacenters', () => {
     }),
   })
   const table = keyspaceMarkdown(workspace.snapshot().keyspaces[0]!)
-  expect(table).toContain('without 1 gateway')
+  expect(table).toContain('Gateway down')
   const row = (level: string) => table.split('\n').find(line => line.startsWith(`| ${level} `))
   // Three of four copies must answer, and a gateway less leaves two on each side.
   expect(row('QUORUM')).toMatch(/✗ \*\*fails\*\* \|$/)

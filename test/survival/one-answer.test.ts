@@ -66,7 +66,7 @@ function answers(text: string, foretell: string, level: string, unit: Unit): Rec
     hover: shown[unit] === 'survives',
     promise: findingsOf('assertions/failed', whole).length === 0,
     ...(level === 'LOCAL_QUORUM'
-      ? { lens: lens!.includes(`any 1 ${unit}`) ? !lens!.includes(`not any 1 ${unit}`) : unit !== 'node' }
+      ? { lens: unit === 'node' ? lens!.includes('tolerates one node') : !lens!.includes(`fails with one ${unit}`) }
       : {}),
   }
 }
@@ -92,8 +92,8 @@ test.each<[string, string, string, string, Unit, boolean]>([
 
 test('the lens of a mesh with a hole promises no node', () => {
   const lens = (text: string) => survivalInOneLine(snapshotOf(parseFixture(text + one)).keyspaces[0]!)
-  expect(lens(exampleMesh(3, {}, true))).toContain('survives any 1 node')
-  expect(lens(hole)).toBe('LOCAL_QUORUM does not survive the loss of one node')
+  expect(lens(exampleMesh(3, {}, true))).toContain('tolerates one node')
+  expect(lens(hole)).toBe('LOCAL_QUORUM fails with one node down')
 })
 
 test('a tunnel that carries nothing between nodes may go', () => {

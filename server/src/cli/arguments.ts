@@ -2,6 +2,7 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { parseRelease, type Release } from '../core/catalog/release.ts'
 import { newestVersions, releaseLines } from '../core/catalog/releases/release-lines.ts'
+import type { ScenarioRequest } from '../core/features/reports/select-scenarios.ts'
 import { nearestName } from '../core/text/nearest-name.ts'
 import { UsageError } from './usage.ts'
 
@@ -13,6 +14,25 @@ export const workspaceOptions = {
   config: { type: 'string' },
   cluster: { type: 'string' },
 } as const satisfies OptionTable
+
+/** Options that `simulate` and `resilience` share. */
+export const scenarioOptions = {
+  ...workspaceOptions,
+  keyspace: { type: 'string' },
+  level: { type: 'string' },
+  operation: { type: 'string' },
+  'client-dc': { type: 'string' },
+  replication: { type: 'string' },
+  verbose: { type: 'boolean' },
+  format: { type: 'string' },
+} as const satisfies OptionTable
+
+export function scenarioRequest(
+  values: Omit<ScenarioRequest, 'clientDatacenter'> & { readonly 'client-dc'?: string | undefined },
+): ScenarioRequest {
+  const { cluster, keyspace, level, operation, replication } = values
+  return { cluster, keyspace, level, operation, replication, clientDatacenter: values['client-dc'] }
+}
 
 /** parseArgs, with its complaints as usage errors in words of our own. */
 export function readArguments<const T extends OptionTable>(

@@ -62,7 +62,7 @@ export async function report(words: readonly string[], host: Host): Promise<numb
   })
   const failed = host.writeFile('', values.output, page)
   if (failed) throw new UsageError(`${values.output}: ${failed.why}`)
-  host.complain(`${values.output} is written: ${count(Math.round(page.length / 1024), 'kilobyte')}.\n`)
+  host.complain(`Wrote ${values.output} (${Math.round(page.length / 1024)} kB).\n`)
   return incomplete || compared?.incomplete ? 2 : 0
 }
 
@@ -70,13 +70,14 @@ function findingsSection({ summary, findings }: CheckReport, day: string): strin
   const judged = [count(summary.files, 'file'), count(summary.nodes, 'node'), count(summary.clusters, 'cluster')]
   const worstFirst = [...findings].sort((a, b) => thresholds.indexOf(a.severity) - thresholds.indexOf(b.severity))
   const items = worstFirst.map(({ rule, severity, message, file, range, docs, places = [] }) => {
-    const where = `${file}:${range.start.line}${places.length > 0 ? ` and ${count(places.length, 'more place')}` : ''}`
+    const others = places.length > 0 ? ` and ${count(places.length, 'more location')}` : ''
+    const where = `${file}:${range.start.line}${others}`
     return `<li class="${severity}"><p><strong>${severity}</strong> <code>${htmlWords(where)}</code></p><p>${htmlWords(message)}</p><p><a href="${docs}">${rule}</a></p></li>`
   })
   return [
     '<section aria-labelledby="findings" class="findings">',
-    `<h2 id="findings">${items.length === 0 ? 'Nothing is wrong' : count(items.length, 'finding')}</h2>`,
-    `<p class="quiet">${judged.join(', ')}, judged on ${day}</p>`,
+    `<h2 id="findings">${items.length === 0 ? 'No findings' : count(items.length, 'finding')}</h2>`,
+    `<p class="quiet">${judged.join(', ')}, checked on ${day}</p>`,
     items.length > 0 ? `<ol>${items.join('')}</ol>` : '',
     '</section>',
   ].join('')
@@ -97,21 +98,21 @@ function changesSection({ base, report, shownPath }: ReturnType<typeof comparedW
   )
   return [
     '<section aria-labelledby="changes" class="findings">',
-    `<h2 id="changes">Change against ${htmlWords(base)}: ${htmlWords(verdictOf(report))}</h2>`,
+    `<h2 id="changes">Changes since ${htmlWords(base)}: ${htmlWords(verdictOf(report))}</h2>`,
     ...groups,
     part(
       'Procedures',
       report.procedures.map(({ title, why, isOutOfOrder }) => item(isOutOfOrder ? 'warning' : '', `${title}. ${why}`)),
     ),
     part(
-      'What may be lost',
+      'Failure tolerance',
       toleranceLines(report.resilience).map(line => item(line.isLoss ? 'warning' : 'kept', toleranceText(line))),
     ),
     '</section>',
   ].join('')
 }
 
-const said = { kept: 'kept', broken: 'not kept', unknown: 'cannot be told' }
+const said = { kept: 'passed', broken: 'failed', unknown: 'unknown' }
 
 function promisesSection(promises: readonly PromiseLine[]): string {
   if (promises.length === 0) return ''
@@ -119,7 +120,7 @@ function promisesSection(promises: readonly PromiseLine[]): string {
     const why = because === undefined ? '' : `<p>${htmlWords(because)}</p>`
     return `<li class="${verdict}"><p><strong>${said[verdict]}</strong> <code>${htmlWords(promise)}</code></p>${why}</li>`
   })
-  return `<section aria-labelledby="promises" class="findings"><h2 id="promises">Promises</h2><ol>${items.join('')}</ol></section>`
+  return `<section aria-labelledby="promises" class="findings"><h2 id="promises">Assertions</h2><ol>${items.join('')}</ol></section>`
 }
 
 interface Page {

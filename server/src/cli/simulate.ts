@@ -1,51 +1,41 @@
-/** `foretell simulate`: what a loss breaks, as JSON for programs, Markdown for a review, or a page for a person. */
+/** `foretell simulate`: which requests succeed and fail while nodes, racks, datacenters or tunnels are down. */
 
-import { failureMarkdown } from '../core/features/reports/failure-markdown.ts'
+import { renderMarkdown } from '../core/features/reports/document.ts'
+import { buildFailureDocument } from '../core/features/reports/failure-document.ts'
 import { failureReport } from '../core/features/reports/failure-report.ts'
-import { durationOption, oneOf, readArguments, workspaceOptions } from './arguments.ts'
+import { durationOption, oneOf, readArguments, scenarioOptions, scenarioRequest } from './arguments.ts'
 import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
-import { printFailure } from './print-failure.ts'
+import { layoutFor } from './paint.ts'
+import { printDocument } from './print-document.ts'
 import { UsageError } from './usage.ts'
 
 export async function simulate(words: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
+    ...scenarioOptions,
     lose: { type: 'string', multiple: true },
     for: { type: 'string' },
-    'client-dc': { type: 'string' },
-    keyspace: { type: 'string' },
-    level: { type: 'string' },
-    operation: { type: 'string' },
-    format: { type: 'string' },
   })
   const format = oneOf('--format', values.format, ['pretty', 'json', 'markdown'], 'pretty')
   const forSeconds = durationOption('--for', values.for)
   if (values.operation === 'truncate')
     throw new UsageError('--operation takes read, write, lwt, counter, batch, scan, not "truncate"')
-  // `--lose node:db1 rack:dc1/r1`: words of that form after the option are losses, too.
-  const lossWord = /^(?:node|rack|dc|tunnel|gateway):/
-  const further = values.lose ? positionals.filter(word => lossWord.test(word)) : []
-  const lose = [...(values.lose ?? []), ...further]
-  const paths = positionals.filter(word => !further.includes(word))
+  // In `--lose node:db1 rack:dc1/r1`, an argument with a prefix is another target rather than a path.
+  const targetPrefix = /^(?:node|rack|dc|tunnel|gateway):/
+  const moreTargets = values.lose ? positionals.filter(word => targetPrefix.test(word)) : []
+  const lose = [...(values.lose ?? []), ...moreTargets]
+  const paths = positionals.filter(word => !moreTargets.includes(word))
   if (paths.length > 1) throw new UsageError('simulate takes one folder')
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const answer = failureReport(snapshot, {
-    lose,
-    ...(forSeconds === undefined ? {} : { forSeconds }),
-    ...(values['client-dc'] === undefined ? {} : { clientDatacenter: values['client-dc'] }),
-    ...(values.keyspace === undefined ? {} : { keyspace: values.keyspace }),
-    ...(values.level === undefined ? {} : { level: values.level }),
-    ...(values.operation === undefined ? {} : { operation: values.operation }),
-    ...(values.cluster === undefined ? {} : { cluster: values.cluster }),
-  })
-  const { report, pages, problem } = answer
-  if (problem !== undefined) throw new UsageError(problem)
-  if (format === 'json') host.write(`${jsonWithShownPaths(report, path => host.shownPath(root, path))}\n`)
-  else if (format === 'markdown') host.write(failureMarkdown(report, pages, lose))
-  else host.write(printFailure({ report, pages, asked: lose }, snapshot, host.terminal))
+  const answer = failureReport(snapshot, { ...scenarioRequest(values), lose, forSeconds })
+  if (answer.problem !== undefined) throw new UsageError(answer.problem)
+  if (format === 'json') host.write(`${jsonWithShownPaths(answer.report, path => host.shownPath(root, path))}\n`)
+  else {
+    const document = buildFailureDocument(answer, values.verbose === true)
+    host.write(format === 'markdown' ? renderMarkdown(document) : printDocument(document, layoutFor(host.terminal)))
+  }
   return incomplete ? 2 : 0
 }

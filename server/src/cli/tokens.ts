@@ -1,7 +1,8 @@
 /** `foretell tokens`: plans a ring. */
-import { percent } from '../core/features/reports/failure-table.ts'
+
 import { type TokenPlan, tokenPlan } from '../core/features/reports/token-plan.ts'
 import { jsonForPrograms } from '../core/text/names-as-data.ts'
+import { formatPercent } from '../core/text/percent.ts'
 import { oneOf, readArguments, wholeOption } from './arguments.ts'
 import type { Host } from './host.ts'
 import { labelled, paintFor } from './paint.ts'
@@ -39,7 +40,7 @@ function pretty(plan: TokenPlan, host: Host): string {
   const paint = paintFor(colours)
   const lines: string[] = []
   for (const { node, rack, tokens, share, refused } of plan.nodes) {
-    const held = share === null ? '' : `  holds ${percent(share)} of the ring`
+    const held = share === null ? '' : `  holds ${formatPercent(share)} of the ring`
     lines.push(`${paint.bold(node)} ${paint.faint(`${plan.datacenter}/${rack}`)}${held}`)
     if (refused === undefined) lines.push(...labelled('', tokens.join(', '), { width, labels: 0, paint: paint.faint }))
     else lines.push(...labelled('refused', refused, { width, labels: 9, paint: paint.red }))

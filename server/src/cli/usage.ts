@@ -32,8 +32,14 @@ const workspaceOptions = `  --cassandra LINE[.PATCH]   judge for this release: $
   --config FILE              this foretell.yaml instead of the one found
   --cluster NAME             only this cluster`
 
-const lossOptions = `  --lose THING               node:NAME  rack:DC/RACK  dc:NAME  tunnel:A/B
-                             gateway:NAME; repeat it for more`
+const scenarioOptions = `  --replication REPLICATION  try this replication instead of the schema's:
+                             dc1:3,dc2:2  or  3  or  SimpleStrategy:3
+  --keyspace NAME            only this keyspace
+  --level LEVEL              only this consistency level
+  --operation OPERATION      read, write, lwt, counter, batch, scan
+  --client-dc DC             only clients in this datacenter
+  --verbose                  show all consistency levels, keyspaces and clients
+  --format FORMAT            pretty (default), json, markdown`
 
 const pages: Readonly<Record<Command, string>> = {
   check: `foretell check [PATH…]
@@ -72,11 +78,12 @@ Examples:
   foretell check --select security,wireguard --format concise`,
   nodes: `foretell nodes [PATH]
 
-Says what was recognised: clusters, datacenters, nodes and the files of each,
-and what was left out and why.
+Lists the clusters, nodes and keyspaces that were found, and the files that were
+left out, with the reason.
 
-  --settings KEY,…           also these settings of each node, and where each
-                             value comes from; nested ones dotted
+  --settings KEY,…           also show these settings of each node, and where
+                             each value is set; use dots for nested settings
+  --verbose                  list every file of every node
   --format FORMAT            pretty (default), json
 ${workspaceOptions}
 
@@ -84,28 +91,30 @@ Example:
   foretell nodes --settings num_tokens,server_encryption_options.enabled`,
   simulate: `foretell simulate [PATH]
 
-Foretells what still works once something is lost.
+Shows which reads, writes and logins succeed during an outage, and what to do
+afterwards. Without a schema, it assumes a keyspace with RF 3 per datacenter.
 
-${lossOptions}
-  --for DURATION             how long it stays lost: 90s, 30m, 6h, 10d
-  --client-dc DC             only clients of this datacenter
-  --keyspace NAME            only this keyspace
-  --level LEVEL              only this consistency level
-  --operation OPERATION      read, write, lwt, counter, batch, scan
-  --format FORMAT            pretty (default), json, markdown
+  --lose TARGET              what is down: node:NAME  rack:DC/RACK  dc:NAME
+                             tunnel:A/B  gateway:NAME, or just a unique name;
+                             repeat the option for several
+  --for DURATION             how long the outage lasts: 90s, 30m, 6h, 10d
+${scenarioOptions}
 ${workspaceOptions}
 
 Examples:
-  foretell simulate --lose dc:east
-  foretell simulate --lose rack:east/r1 --lose tunnel:db1/db4 --for 4h`,
+  foretell simulate --lose db1
+  foretell simulate --lose rack:east/r1 --lose tunnel:db1/db4 --for 4h
+  foretell simulate --lose dc:east --replication east:3,west:2`,
   resilience: `foretell resilience [PATH]
 
-Says for each keyspace, level and client datacenter which smallest losses break
-it, what is tolerated, and which nodes may be restarted together.
+Shows how many node, rack and datacenter failures each keyspace tolerates at
+each consistency level, and which nodes can be restarted together.
 
-  --keyspace, --level, --operation, --client-dc   as for simulate
-  --format FORMAT            pretty (default), json
-${workspaceOptions}`,
+${scenarioOptions}
+${workspaceOptions}
+
+Example:
+  foretell resilience --keyspace shop --replication east:3,west:3`,
   replicas: `foretell replicas [PATH]
 
 Says which nodes hold what.

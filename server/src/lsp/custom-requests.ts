@@ -48,6 +48,8 @@ export interface SimulateParams {
   readonly cluster?: string
   /** Shows this keyspace only. */
   readonly keyspace?: string
+  /** A replication to try, as `foretell simulate --replication` takes it. */
+  readonly replication?: string | undefined
 }
 
 /** Either a report or, in `problem`, why there is none, in an operator's words. */
@@ -68,7 +70,7 @@ export interface ClusterMapsAnswer {
 }
 
 /** One request of clients: a cell of the matrix. */
-export interface SmallestLossParams {
+export interface SmallestLossParams extends Pick<SimulateParams, 'replication'> {
   readonly cluster: string
   readonly keyspace: string
   readonly operation: string

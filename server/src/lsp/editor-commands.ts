@@ -10,12 +10,11 @@ import {
   ShowMessageNotification,
 } from 'vscode-languageserver'
 import { ruleNamed, rulePage } from '../core/features/pages/rule-page.ts'
-import { restartPlanMarkdown } from '../core/features/reports/resilience-markdown.ts'
 import { withoutPause } from '../core/text/in-slices.ts'
 import type { Answering } from './answering.ts'
 import { fromSimulateParams } from './from-lsp.ts'
 import { currentSnapshot, type Session } from './session.ts'
-import { simulate } from './simulate-answer.ts'
+import { restartPlanMarkdown, simulate } from './simulate-answer.ts'
 
 /** What an editor gets back, whether it can show something or not. */
 interface PageAnswer {

@@ -36,11 +36,12 @@ export function fromInitializationOptions(value: unknown): InitializationOptions
 
 export function fromSimulateParams(value: unknown): SimulateParams {
   if (!isRecord(value)) return { lose: [] }
-  const { lose, cluster, keyspace } = value
+  const { lose, cluster, keyspace, replication } = value
   return {
     lose: Array.isArray(lose) ? lose.filter(item => typeof item === 'string') : [],
     ...(typeof cluster === 'string' ? { cluster } : {}),
     ...(typeof keyspace === 'string' ? { keyspace } : {}),
+    ...(typeof replication === 'string' ? { replication } : {}),
   }
 }
 
@@ -52,6 +53,7 @@ export function fromSmallestLossParams(value: unknown): SmallestLossParams {
     operation: text('operation'),
     level: text('level'),
     clientDatacenter: text('clientDatacenter'),
+    replication: textMember(value, 'replication'),
   }
 }
 

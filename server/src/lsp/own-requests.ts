@@ -2,7 +2,6 @@
 import type { CancellationToken, Connection, ExecuteCommandParams } from 'vscode-languageserver'
 import { ruleNamed, rulePage, ruleTitles } from '../core/features/pages/rule-page.ts'
 import { clusterMaps } from '../core/features/reports/cluster-map.ts'
-import { restartPlanMarkdown } from '../core/features/reports/resilience-markdown.ts'
 import { smallestLossOf } from '../core/features/reports/smallest-loss.ts'
 import type { Answering } from './answering.ts'
 import { clusterTree } from './cluster-tree-answer.ts'
@@ -40,7 +39,7 @@ import {
 import { migrate, noMigration } from './migrate-answer.ts'
 import { answerPlan, noPlan } from './plan-answer.ts'
 import { currentSnapshot } from './session.ts'
-import { losableThings, simulate } from './simulate-answer.ts'
+import { losableThings, restartPlanMarkdown, simulate } from './simulate-answer.ts'
 import { uriUnderRoots } from './uri-paths.ts'
 
 const noSimulation: SimulateAnswer = { problem: 'The simulation failed; see the log of Foretell.', markdown: '' }

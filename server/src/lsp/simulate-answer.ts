@@ -1,13 +1,17 @@
 /** Answers to the requests about failures: what can be lost, what a loss does, how the workspace stands. */
 
-import { failureMarkdown } from '../core/features/reports/failure-markdown.ts'
+import { renderMarkdown } from '../core/features/reports/document.ts'
+import { buildFailureDocument } from '../core/features/reports/failure-document.ts'
 import { failureBesideBase } from '../core/features/reports/failure-on-base.ts'
 import { failureInSlices } from '../core/features/reports/failure-report.ts'
 import { keyspaceMarkdown } from '../core/features/reports/keyspace-hover.ts'
 import { losableThingsOf } from '../core/features/reports/losable-things.ts'
 import { outageAdvice } from '../core/features/reports/outage-advice.ts'
-import { resilienceMarkdown } from '../core/features/reports/resilience-markdown.ts'
+import { buildRestartDocument, buildTables } from '../core/features/reports/resilience-document.ts'
+import { resilienceReport } from '../core/features/reports/resilience-report.ts'
+import type { Keyspace } from '../core/model/keyspace/keyspace.ts'
 import type { Slices } from '../core/text/in-slices.ts'
+import { markdownWords } from '../core/text/names-as-data.ts'
 import { configurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { LosableThingAnswer, SimulateAnswer, SimulateParams, Status } from './custom-requests.ts'
 import type { Session } from './session.ts'
@@ -16,35 +20,41 @@ export function losableThings(snapshot: Snapshot): LosableThingAnswer[] {
   return losableThingsOf(snapshot).map(({ span: _, ...thing }) => thing)
 }
 
-/** A page for people and the stable JSON. With nothing lost, a keyspace's page alone. */
+/** A page for people and the stable JSON. For a keyspace without a failure, the page of that keyspace. */
 export function* simulate(snapshot: Snapshot, params: SimulateParams, base?: Session['base']): Slices<SimulateAnswer> {
-  const { lose, cluster, keyspace } = params
-  if (lose.length === 0 && keyspace !== undefined) {
-    const found = snapshot.keyspaces.find(
-      each => each.name === keyspace && (cluster === undefined || each.cluster?.name === cluster),
-    )
-    if (found) {
-      const breaks = found.cluster ? resilienceMarkdown(snapshot, found.name, found.cluster.name) : ''
-      return {
-        markdown: [`# What ${found.name} survives`, keyspaceMarkdown(found), breaks].filter(Boolean).join('\n\n'),
-      }
-    }
-  }
+  const { lose, cluster, keyspace, replication } = params
+  const found =
+    lose.length === 0 &&
+    replication === undefined &&
+    snapshot.keyspaces.find(each => each.name === keyspace && (cluster === undefined || each.cluster?.name === cluster))
+  if (found) return { markdown: keyspacePage(snapshot, found) }
   const answer = yield* failureInSlices(snapshot, params)
   if (answer.problem !== undefined) return { problem: answer.problem, markdown: '' }
-  const markdown = failureMarkdown(answer.report, answer.pages, lose)
-  const { report } = answer
-  if (cluster === undefined) return { markdown, report }
-  const advice = outageAdvice(snapshot, cluster, lose)
+  const markdown = renderMarkdown(buildFailureDocument(answer, false))
+  const { report, pages } = answer
   const [own] = report.clusters
-  if (!base || !own) return { markdown, report, advice }
+  if (cluster === undefined || !own) return { markdown, report }
+  const advice = outageAdvice(pages[0]!)
+  if (!base) return { markdown, report, advice }
   const { failure, says } = yield* failureBesideBase(
     { name: base.name, snapshot: base.workspace.snapshot() },
     snapshot,
     own,
-    lose,
+    params,
   )
   return { markdown, report: { ...report, clusters: [failure] }, advice, compared: says }
+}
+
+function keyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
+  const request = { keyspace: keyspace.name, cluster: keyspace.cluster?.name }
+  const [page] = (keyspace.cluster && resilienceReport(snapshot, request).pages) || []
+  const title = { kind: 'title', text: 'Failures tolerated in the worst case' } as const
+  const tables = page && page.rows.length > 0 ? renderMarkdown([title, ...buildTables(page, true)]) : ''
+  return [`# Keyspace ${markdownWords(keyspace.name)}`, keyspaceMarkdown(keyspace), tables].filter(Boolean).join('\n\n')
+}
+
+export function restartPlanMarkdown({ clusters }: Snapshot): string {
+  return `# Rolling restart\n\n${renderMarkdown(buildRestartDocument(clusters))}`
 }
 
 export function statusOf(snapshot: Snapshot): Status {

@@ -21,6 +21,7 @@ const path = text('A folder below the root, relative to it. Without it everythin
 const format = z.optional(
   z.enum(['text', 'json']).check(z.describe('text: as people read it, and shorter (default). json: for a program.')),
 )
+const verbose = z.optional(z.boolean().check(z.describe('Leave nothing out of the text.')))
 const ofWorkspace = {
   cassandra: text(
     `Judge for this release instead of the recognised one: ${releaseLines.join(', ')}, or a patch level.`,
@@ -32,6 +33,8 @@ const ofRequests = {
   level: text('Only this consistency level, such as LOCAL_QUORUM.'),
   operation: z.optional(z.enum(['read', 'write', 'lwt', 'counter', 'batch', 'scan'])),
   clientDatacenter: text('Only clients of this datacenter.'),
+  replication: text("A replication to try instead of the schema's: dc1:3,dc2:2 or 3 or SimpleStrategy:3."),
+  verbose,
 }
 
 /** Option → key of the input. A value stands in the same word, so that it can never be taken for an option. */
@@ -42,6 +45,7 @@ const optionNames: readonly (readonly [option: string, key: string])[] = [
   ['--level', 'level'],
   ['--operation', 'operation'],
   ['--client-dc', 'clientDatacenter'],
+  ['--replication', 'replication'],
   ['--for', 'for'],
   ['--lose', 'lose'],
   ['--select', 'select'],
@@ -59,7 +63,8 @@ function wordsOf(command: string, given: Readonly<Record<string, unknown>>): rea
     return words.map(word => `${option}=${word}`)
   })
   const format = given.format === 'json' ? 'json' : 'pretty'
-  return [command, `--format=${format}`, ...options, '--', ...listOf(given.paths), ...listOf(given.path)]
+  const flags = given.verbose === true ? ['--verbose'] : []
+  return [command, `--format=${format}`, ...flags, ...options, '--', ...listOf(given.paths), ...listOf(given.path)]
 }
 
 function listOf(value: unknown): readonly string[] {
@@ -90,6 +95,7 @@ export const tools: readonly Tool[] = [
     input: {
       path,
       settings: texts('Settings of cassandra.yaml to show for every node; nested ones dotted.'),
+      verbose,
       ...ofWorkspace,
       format,
     },
@@ -97,15 +103,17 @@ export const tools: readonly Tool[] = [
   },
   {
     name: 'simulate',
-    title: 'Foretell a failure',
+    title: 'Simulate a failure',
     description:
-      'Says which reads and writes still work, from where and why, when nodes, racks, datacenters, tunnels or gateways are lost. Ask it before a restart, a removal or a failover.',
+      'Shows which reads, writes and logins succeed while nodes, racks, datacenters, tunnels or gateways are down, and what to do afterwards. Call it before a restart, a removal or a failover.',
     input: {
       path,
       lose: z
         .array(z.string())
-        .check(z.describe('What is lost: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME.')),
-      for: text('How long it stays lost: 90s, 30m, 6h, 10d.'),
+        .check(
+          z.describe('What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME, or a unique name.'),
+        ),
+      for: text('How long the outage lasts: 90s, 30m, 6h, 10d.'),
       ...ofRequests,
       ...ofWorkspace,
       format,

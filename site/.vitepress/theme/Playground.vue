@@ -19,7 +19,7 @@ interface Answer {
   sample: string
   check: { findings: Finding[]; summary: { files: number; nodes: number; clusters: number } }
   losable: string[]
-  lost: { cluster: string; says: { kind: string; says: string }[] }[]
+  lost: { cluster: string; says: { kind: string; status: string; says: string }[] }[]
 }
 
 const samples = shallowRef<{ name: string; files: File[] }[]>([])
@@ -161,7 +161,7 @@ onUnmounted(() => worker?.terminate())
       <template v-if="answer">
         <div v-for="{ cluster, says } in answer.lost" :key="cluster" class="lost">
           <h2>{{ cluster }} without {{ lose.replace(/^\w+:/, '') }}</h2>
-          <p v-for="line in says" :key="line.says" :class="line.kind">{{ line.says }}</p>
+          <p v-for="line in says" :key="line.says" :class="line.kind"><b>{{ line.status }}</b> {{ line.says }}</p>
         </div>
         <h2>{{ answer.check.findings.length === 0 ? 'Nothing is wrong' : count(answer.check.findings.length, 'finding') }}</h2>
         <p class="quiet">{{ count(answer.check.summary.files, 'file') }}, {{ count(answer.check.summary.nodes, 'node') }}, {{ count(answer.check.summary.clusters, 'cluster') }}</p>

@@ -156,10 +156,10 @@ describe('simulation', () => {
       verdict: 'fails',
       required: [{ datacenter: 'dc1', needed: 2, alive: 1 }],
       because:
-        'LOCAL_QUORUM needs 2 live replicas in dc1, but ranges on db1, db2 and db3 keep only 1: db1 and db2 are lost',
+        'LOCAL_QUORUM needs 2 live replicas in dc1, but ranges on db1, db2 and db3 have only 1, because db1 and db2 are down',
     })
     expect(ask(cluster, [{ kind: 'datacenter', name: 'dc1' }], 'LOCAL_QUORUM').because).toBe(
-      'no node of dc1 is left to coordinate; with clients moved, from dc2 it would survive',
+      'no node is up in dc1 to coordinate; after a failover to dc2 it would succeed',
     )
   })
 
@@ -188,7 +188,7 @@ describe('simulation', () => {
     expect(ask(lost, [tunnel], 'EACH_QUORUM')).toMatchObject({
       verdict: 'fails',
       because:
-        'EACH_QUORUM needs 2 live replicas in dc2, but ranges on db4, db5 and db6 keep none: db4, db5 and db6 cannot be reached from db1',
+        'EACH_QUORUM needs 2 live replicas in dc2, but ranges on db4, db5 and db6 have none, because db4, db5 and db6 cannot be reached from db1',
     })
     expect(ask(lost, [{ kind: 'gateway', name: 'gw1' }], 'QUORUM').verdict).toBe('fails')
     // Without tokens, too, what is lost is named.
@@ -198,8 +198,8 @@ describe('simulation', () => {
       release: '5.0',
       network,
     }
-    expect(ask(blind, [tunnel], 'EACH_QUORUM').because).toMatch(/no range keeps any with the tunnel gw1\/gw2 lost$/)
-    expect(ask(blind, [tunnel], 'LOCAL_QUORUM').because).toMatch(/keeps 3 or more with the tunnel gw1\/gw2 lost$/)
+    expect(ask(blind, [tunnel], 'EACH_QUORUM').because).toMatch(/no range has any with tunnel gw1\/gw2 down$/)
+    expect(ask(blind, [tunnel], 'LOCAL_QUORUM').because).toMatch(/has at least 3 with tunnel gw1\/gw2 down$/)
     const both: LossUnit[] = [
       { kind: 'gateway', name: 'gw1' },
       { kind: 'node', name: 'db2' },
@@ -227,7 +227,7 @@ describe('simulation', () => {
     }
     const outcome = ask({ ...cluster, network }, [], 'EACH_QUORUM')
     expect(outcome).toMatchObject({ verdict: 'survives', dependsOnCoordinator: true })
-    expect(outcome.because).toContain('db1 can serve it, db2 cannot for it does not reach db4, db5 and db6')
+    expect(outcome.because).toContain('db1 succeeds, but db2 fails because it cannot reach db4, db5 and db6')
   })
 
   it('counts as many full copies of a transient factor as there are nodes for', () => {
@@ -260,7 +260,9 @@ describe('simulation', () => {
         { full: true, alive: 0 },
       ],
     })
-    expect(known.because).toBe('ONE needs 1 live full replica, but ranges on db1 and db2 keep none: db1 is lost')
+    expect(known.because).toBe(
+      'ONE needs 1 live full replica, but ranges on db1 and db2 have none, because db1 is down',
+    )
   })
 
   it('gives no share of a ring whose width nobody knows', () => {
@@ -294,7 +296,7 @@ describe('simulation', () => {
       'write ALL fails',
       'write EACH_QUORUM fails',
     ])
-    expect(none[0]!.because).toBe('ALL needs 1 live replica, but no copy is placed anywhere')
+    expect(none[0]!.because).toBe('ALL needs 1 live replica, but the keyspace has no replicas')
   })
 
   it('says that a write is passed on by one node of another datacenter', () => {
@@ -314,7 +316,7 @@ describe('simulation', () => {
     })
     const assuming = outcomes.filter(each => each.assuming.length > 0)
     expect(assuming.map(({ operation, level }) => `${operation} ${level}`)).toEqual(['write ALL'])
-    expect(assuming[0]!.assuming[0]).toContain('passed on in dc2 by the replica that reaches most others')
+    expect(assuming[0]!.assuming[0]).toContain('forwarded in dc2 by the replica that reaches the most others')
   })
 
   it('judges a counter by the replicas of the clients, one of which writes it first', () => {
@@ -376,7 +378,7 @@ describe('simulation', () => {
       clientDatacenters: ['dc1'],
     }).outcomes
     expect(write!.because).toBe(
-      'EACH_QUORUM needs 2 live replicas in dc2, but ranges on db4, db5 and db6 keep only 1: db4, db5 and db6 do not all reach each other to pass the write on',
+      'EACH_QUORUM needs 2 live replicas in dc2, but ranges on db4, db5 and db6 have only 1, because db4, db5 and db6 cannot all reach each other to forward the write',
     )
   })
 
@@ -390,7 +392,7 @@ describe('simulation', () => {
         { seed, levels: ['LOCAL_QUORUM'] },
       )
     expect(run(7)).toEqual(run(7))
-    expect(run(7).outcomes[0]!.ring.fraction).not.toBe(run(8).outcomes[0]!.ring.fraction)
-    expect(run(7).unknown[0]!.why).toContain('the tokens of db1, db2, db3, db4, db5 and db6 are not known')
+    expect(run(7).outcomes[0]!.ring.lower).not.toBe(run(8).outcomes[0]!.ring.lower)
+    expect(run(7).unknown[0]!.why).toContain('the tokens of db1, db2, db3, db4, db5 and db6 are unknown')
   })
 })

@@ -93,10 +93,10 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   })
 
   await step('the map by mouse: a press brings a node back and loses another, and the matrix follows', async () => {
-    await whatIf.getByRole('button', { name: 'Bring everything back' }).click()
+    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
     await whatIf.locator('.sentence.whole').waitFor()
     await whatIf.getByRole('button', { name: /^node ams1/ }).click()
-    await whatIf.locator('.sentence', { hasText: 'Without ams1' }).waitFor()
+    await whatIf.locator('.sentence', { hasText: 'Down: node ams1' }).waitFor()
     await picture('what-if')
   })
 
@@ -105,7 +105,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await page.keyboard.press('ArrowRight')
     await whatIf.locator('button:focus', { hasText: 'ams2' }).waitFor()
     await page.keyboard.press('Space')
-    await whatIf.locator('.sentence', { hasText: 'Without ams1, ams2' }).waitFor()
+    await whatIf.locator('.sentence', { hasText: 'Down: node ams1, node ams2' }).waitFor()
     // The answer is drawn anew, yet the keyboard stays where it was.
     await whatIf.locator('button[aria-pressed="true"]:focus', { hasText: 'ams2' }).waitFor()
     await whatIf.locator('td[title^="shop at QUORUM from amsterdam"]').focus()
@@ -114,10 +114,10 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   })
 
   await step('Break it for me shows the smallest loss, and the next one', async () => {
-    await whatIf.getByRole('button', { name: 'Bring everything back' }).click()
+    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
     await whatIf.locator('.sentence.whole').waitFor()
     await whatIf.locator('td[title^="shop at LOCAL_QUORUM from amsterdam"]').click()
-    await whatIf.getByRole('button', { name: 'Break it for me' }).click()
+    await whatIf.getByRole('button', { name: 'Show the smallest failure that breaks it' }).click()
     await whatIf.locator('.break', { hasText: '1 of' }).waitFor()
     await whatIf.getByRole('button', { name: 'Next' }).click()
     await whatIf.locator('.break', { hasText: '2 of' }).waitFor()

@@ -43,7 +43,7 @@ test('a link names the requests that wait for it, and how long at least', () => 
   const link = 'network: { links: [{ between: [dc1, dc2], round$0Trip: 80ms }] }'
   const workload = (serial: string) => `workloads: [{ keyspace: shop, serial: ${serial}, clients: [dc1] }]`
   expect(hover(`${link}\n${workload('SERIAL')}`)).toContain(
-    '- conditional updates of shop at SERIAL from dc1: at least 320 ms',
+    '- lightweight transactions of shop at SERIAL from dc1: at least 320 ms',
   )
   expect(hover(`${link}\n${workload('LOCAL_SERIAL')}`)).toContain('No declared request waits for the way')
 })

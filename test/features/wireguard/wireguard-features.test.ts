@@ -115,8 +115,8 @@ describe('in the text', () => {
     expect(
       codeLensesOf(snapshot, path).map(({ title, command }) => `${title} ${JSON.stringify(command?.arguments[0])}`),
     ).toEqual([
-      'Simulate losing db1… {"lose":["node:db1"],"cluster":"prod"}',
-      'Simulate losing this tunnel… {"lose":["tunnel:db1/db2"],"cluster":"prod"}',
+      'Simulate outage of db1… {"lose":["node:db1"],"cluster":"prod"}',
+      'Simulate outage of this tunnel… {"lose":["tunnel:db1/db2"],"cluster":"prod"}',
     ])
   })
   test('the outline names hosts, and no secret', () => {

@@ -78,7 +78,7 @@ describe('a mesh of nodes', () => {
       ),
     )
     expect(way('db1', 'db3')).toBe('underlay')
-    expect(network.assuming.join()).toContain('belongs to no file here')
+    expect(network.assuming.join()).toContain('is not in these files')
   })
 
   test('addresses outside every tunnel network go over the underlay', () => {
@@ -142,8 +142,8 @@ describe('peers without private keys', () => {
 describe('a proven fault cuts a node off', () => {
   const drop = 'iptables -A INPUT -i %i -p tcp --dport 7000 -j DROP'
   test.each([
-    ['wg refuses its file', { peers: { 2: { PersistentKeepalive: '25s' } } }, 'refused'],
-    ['ip refuses its file', { interface: { MTU: '12' } }, 'refused'],
+    ['wg refuses its file', { peers: { 2: { PersistentKeepalive: '25s' } } }, 'rejected'],
+    ['ip refuses its file', { interface: { MTU: '12' } }, 'rejected'],
     ['a hook drops the storage port', { interface: { PostUp: drop } }, 'storage port'],
     ['it cannot bind its address', { interface: { Address: '10.20.1.99/24' } }, 'listen address'],
   ])('%s', (_, change, words) => {

@@ -41,9 +41,9 @@ describe('hints of a lost datacenter', () => {
   test('take longer back than in', () => {
     const { times, failure } = failureOf({ workload: writes }, twoHours)
     expect(times).toEqual([
-      'By then about 2.3 GB of hints wait on each node of dc1.',
-      'Once dc2 is back, delivery takes at least 2 h: hinted_handoff_throttle is divided by the 5 other nodes.',
-      expect.stringContaining('What helps: nodetool sethintedhandoffthrottlekb 5120 on each node of dc1'),
+      'By the end of the outage, about 2.3 GB of hints are stored on each node in dc1.',
+      'Once datacenter dc2 is back, hint delivery takes at least 2 h, because hinted_handoff_throttle is divided by the 5 other nodes.',
+      expect.stringContaining('run `nodetool sethintedhandoffthrottlekb 5120` on each node in dc1'),
     ])
     expect(failure.numbers.map(({ what, unit, relation }) => [what, unit, relation])).toEqual([
       ['hintsStored', 'B', 'about'],
@@ -56,14 +56,14 @@ describe('hints of a lost datacenter', () => {
   test('of an unknown time are told by the hour', () => {
     const { times } = failureOf({ workload: writes }, { lose: ['dc:dc2'] })
     expect(times).toEqual([
-      'Hints of each hour without dc2 take at least 61 min to deliver: hinted_handoff_throttle is divided by the 5 other nodes.',
+      'For each hour that datacenter dc2 is down, hint delivery takes at least 61 min, because hinted_handoff_throttle is divided by the 5 other nodes.',
     ])
   })
 
   test('that are full are a repair owed, and the time is named', () => {
     const { toDo, failure } = failureOf({ workload: writes, ...inFirst('max_hints_size_per_host: 100MiB') }, twoHours)
-    expect(toDo[0]).toBe(
-      'Repair dc2 before its clients return: hints are full after about 16 min (max_hints_size_per_host).',
+    expect(toDo[0]).toContain(
+      'Hint storage is full after about 16 min (max_hints_size_per_host), so this outage needs a repair.',
     )
     expect(failure.timeline.map(({ event }) => event)).toContain('hints-full')
     expect(failure.numbers.map(({ what }) => what)).toContain('repairOwed')
@@ -74,8 +74,8 @@ describe('hints of a lost datacenter', () => {
       { workload: writes, ...inFirst('hinted_handoff_enabled: false', ['db2']) },
       twoHours,
     )
-    expect(toDo[0]).toBe(
-      'Repair dc2 before its clients return: some writes have no hints, for hinted_handoff_enabled is false on db2.',
+    expect(toDo[0]).toContain(
+      'Some writes get no hints (hinted_handoff_enabled is false on db2), so this outage needs a repair.',
     )
     expect(failure.timeline[0]).toMatchObject({ after: 0, event: 'hints-stop' })
   })
@@ -83,7 +83,7 @@ describe('hints of a lost datacenter', () => {
   test('that nobody keeps have no times', () => {
     const { times, toDo } = failureOf({ workload: writes, ...inFirst('hinted_handoff_enabled: false') }, twoHours)
     expect(times).toEqual([])
-    expect(toDo[0]).toContain('no hints are stored, for hinted_handoff_enabled is false on every node')
+    expect(toDo[0]).toContain('No hints are stored (hinted_handoff_enabled is false on every node)')
   })
 })
 
@@ -97,7 +97,7 @@ describe('what is not declared', () => {
     expect(times).toEqual([])
     expect(failure.unknown).toContainEqual({
       fact: 'how long hints take',
-      why: 'foretell.yaml does not say meanWriteSize of shop',
+      why: 'foretell.yaml does not state meanWriteSize of shop',
     })
   })
 })
@@ -106,15 +106,15 @@ test('a second loss is not hinted while old hints wait', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
   const { times } = failureOf({ workload }, twoHours)
   expect(times).toContain(
-    'A second loss would not be hinted from about 3 h to at least 12 h after the first (hint_window_persistent_enabled): repair after it.',
+    'A second outage that starts between about 3 h and at least 12 h after the first gets no hints (hint_window_persistent_enabled). Run a repair after such an outage.',
   )
   const asBefore = inFirst('hint_window_persistent_enabled: false')
-  expect(failureOf({ workload, ...asBefore }, twoHours).times.join()).not.toContain('second loss')
+  expect(failureOf({ workload, ...asBefore }, twoHours).times.join()).not.toContain('second outage')
 })
 
 test('the copies that are left answer more reads', () => {
   expect(failureOf({}, { lose: ['node:db2'] }).times).toEqual([
-    'db1 and db3 answer about 50 % more reads of shop at LOCAL_QUORUM on average.',
+    'Expect about 50 % more LOCAL_QUORUM reads of keyspace shop on db1 and db3, on average.',
   ])
   // Where reads stop, nobody answers more.
   expect(failureOf({}, { lose: ['node:db2', 'node:db3'] }).times).toEqual([])
@@ -136,7 +136,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${s
 `
   const { pages, report } = failureReport(snapshotOf(parseFixture(text)), { lose: ['dc:dc2'] })
   expect(pages![0]!.times).toEqual([
-    'Reads and writes of shop at QUORUM from dc1 take at least 240 ms, at least 90 ms before: the copies that were nearer are gone.',
+    'Reads and writes of keyspace shop at QUORUM from dc1 will take at least 240 ms (before: at least 90 ms), because the nearer replicas are down.',
   ])
   expect(report!.clusters[0]!.numbers).toContainEqual(
     expect.objectContaining({ what: 'latencyFloor', value: 240, unit: 'ms', relation: 'atLeast' }),
@@ -146,7 +146,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${s
 test('a number comes with what gives it again', () => {
   // 2 × 780 MB ÷ (1 MiB/s ÷ 5) are 7,400 s.
   expect(failureOf({ workload: writes }, twoHours).failure.numbers[1]).toMatchObject({
-    title: 'Delivery of the hints of 2 h',
+    title: 'Hint delivery after an outage of 2 h',
     told: 'at least 2 h',
     formula: '⌈lost nodes ÷ threads⌉ × hints for each ÷ (throttle ÷ other nodes)',
     inputs: { 'lost nodes': '3', threads: '2', 'hints for each': '780 MB', throttle: '1 MiB/s', 'other nodes': '5' },

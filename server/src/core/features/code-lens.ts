@@ -12,7 +12,6 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { type DeclaringPlace, declaringPlacesOf } from './declared/declaring-places.ts'
 import type { CodeLens, EditorCommand } from './editor-types.ts'
 import { survivalInOneLine, timesInOneLine } from './reports/keyspace-hover.ts'
-import { counted } from './reports/losable-things.ts'
 import { wireguardLensesOf } from './wireguard/annotations.ts'
 
 /** In the order of their places. */
@@ -41,7 +40,7 @@ function keyspaceLenses(keyspace: Keyspace): readonly CodeLens[] {
       span,
       // It takes a while in a big cluster: editors that can ask once the lens is on the screen.
       get title() {
-        return survivalInOneLine(keyspace) ?? 'What it survives…'
+        return survivalInOneLine(keyspace) ?? 'Show failure tolerance…'
       },
       command: { name: 'foretell.showKeyspace', arguments: [{ keyspace: name, cluster: cluster.name }] },
     })
@@ -72,7 +71,7 @@ function declaredLenses(cluster: Cluster, path: string): readonly CodeLens[] {
   const losing = (span: Span, name: string): readonly CodeLens[] => {
     if (cluster.datacenters.length < 2 || seen.has(name)) return []
     seen.add(name)
-    return [{ span, title: `Simulate losing datacenter ${name}…`, command: lose(cluster, `dc:${name}`) }]
+    return [{ span, title: `Simulate outage of datacenter ${name}…`, command: lose(cluster, `dc:${name}`) }]
   }
   const lenses = declaringPlacesOf(cluster)
     .filter(({ span }) => span.file.path === path)
@@ -96,10 +95,11 @@ function nodesLens(cluster: Cluster, { span, nodes, datacenter, isGroup }: Decla
   const [first, ...others] = nodes
   if (isGroup) {
     if (datacenter || nodes.length === cluster.nodes.length) return []
-    const title = `${counted(nodes.length, 'node')}: simulate losing ${others.length === 0 ? 'it' : 'them'}…`
+    const title = `Simulate outage of ${others.length === 0 ? first.name : `these ${nodes.length} nodes`}…`
     return [{ span, title, command: lose(cluster, ...nodes.map(({ name }) => `node:${name}`)) }]
   }
-  const title = others.length === 0 ? `Simulate losing ${first.name}…` : `${nodes.length} nodes: simulate losing one…`
+  const title =
+    others.length === 0 ? `Simulate outage of ${first.name}…` : `Simulate outage of one of these ${nodes.length} nodes…`
   return [{ span, title, command: lose(cluster, `node:${first.name}`) }]
 }
 
@@ -115,7 +115,7 @@ function nodeLenses(
   const lenses = kind === 'rackdc' ? placeLenses(cluster, node, path) : []
   const span = kind === 'rackdc' ? lenses[0]?.span : nodeSpanIn(node, path)
   if (!span) return []
-  const simulate = { span, title: `Simulate losing ${node.name}…`, command: lose(cluster, `node:${node.name}`) }
+  const simulate = { span, title: `Simulate outage of ${node.name}…`, command: lose(cluster, `node:${node.name}`) }
   return [...lenses, simulate, ...(kind === 'cassandra-yaml' ? seedLenses(cluster, node, span) : [])]
 }
 
@@ -136,7 +136,7 @@ function keyspaceCount(cluster: Cluster, datacenter: string, span: Span): readon
   )
   if (kept.length === 0) return []
   const places = kept.map(({ nameSpan }) => writtenAt(nameSpan))
-  return [{ span, title: `Replicas of ${count(kept.length, 'keyspace')}`, places }]
+  return [{ span, title: `Holds replicas of ${count(kept.length, 'keyspace')}`, places }]
 }
 
 /** On the names of a rackdc file: its datacenter and its rack, where there are others. */
@@ -151,7 +151,7 @@ function placeLenses(cluster: Cluster, node: Node, path: string): readonly CodeL
   if (datacenterSpan && cluster.datacenters.length > 1)
     lenses.push({
       span: datacenterSpan,
-      title: `Simulate losing datacenter ${datacenterName}…`,
+      title: `Simulate outage of datacenter ${datacenterName}…`,
       command: lose(cluster, `dc:${datacenterName}`),
     })
   if (datacenterSpan) lenses.push(...keyspaceCount(cluster, here.name, datacenterSpan))
@@ -159,7 +159,7 @@ function placeLenses(cluster: Cluster, node: Node, path: string): readonly CodeL
   if (rackSpan && here.racks.length > 1)
     lenses.push({
       span: rackSpan,
-      title: `Simulate losing rack ${rackName}…`,
+      title: `Simulate outage of rack ${rackName}…`,
       command: lose(cluster, `rack:${datacenterName}/${rackName}`),
     })
   return lenses

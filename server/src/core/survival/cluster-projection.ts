@@ -59,12 +59,17 @@ export interface ClusterProjection extends AnalysedCluster {
  */
 const usualTokenCount = 16
 
-const nodesWithPlace = ({ nodes }: Cluster) => nodes.filter(node => node.location.datacenter.kind === 'known')
+/** The datacenter of each node that has one, in the order of the cluster's nodes. In a scenario it may be assumed. */
+function placeNodes({ nodes, datacenters }: Cluster): ReadonlyMap<Node, string> {
+  const names = new Map(datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)))
+  return new Map(nodes.flatMap(node => (names.has(node) ? [[node, names.get(node)!] as const] : [])))
+}
 
 const analysedCluster: (cluster: Cluster) => AnalysedCluster = memoOfData(cluster => {
-  const nodes = nodesWithPlace(cluster)
+  const datacenterOf = placeNodes(cluster)
+  const nodes = [...datacenterOf.keys()]
   const joining = joiningNodes(cluster)
-  const shape = clusterShape(nodes.map(node => ringNodeOf(node, joining.nodes.has(node))))
+  const shape = clusterShape(nodes.map(node => ringNodeOf(node, datacenterOf.get(node)!, joining.nodes.has(node))))
   const mesh = networkOf(cluster, nodes)
   const network = mesh && { ...mesh.network, assuming: mesh.notes.map(sayNetworkNote) }
   return {
@@ -82,7 +87,7 @@ const analysedCluster: (cluster: Cluster) => AnalysedCluster = memoOfData(cluste
 
 /** A cluster's facts for the analysis; the same object for the same cluster. */
 export const projectCluster: (cluster: Cluster) => ClusterProjection = memo(cluster => {
-  const nodes = nodesWithPlace(cluster)
+  const nodes = [...placeNodes(cluster).keys()]
   const { keyspaces, unread } = viewsOfKeyspaces(cluster)
   const joining = joiningNodes(cluster)
   return {
@@ -119,14 +124,14 @@ function viewOfRing(
 /** What the files should tell of nodes, and do not. */
 function missingFacts(cluster: Cluster, nodes: readonly Node[]): readonly MissingFact[] {
   const isUnknown = (fact: Fact<unknown>) => fact.kind !== 'known'
-  const elsewhere = { fact: 'other nodes', why: 'a seed, peer or topology entry names a host that is no node here' }
+  const elsewhere = { fact: 'other nodes', why: 'a seed list names a host that is not among these nodes' }
   return [
     ...cluster.nodes
       .filter(({ location }) => isUnknown(location.datacenter))
       .map(node => missing(`datacenter of ${node.name}`, node.location.datacenter, node)),
     ...(cluster.mayHaveNodesElsewhere ? [elsewhere] : []),
     ...nodes
-      .filter(({ location }) => isUnknown(location.rack))
+      .filter(({ location }) => isUnknown(location.rack) && !isUnknown(location.datacenter))
       .map(node => missing(`rack of ${node.name}`, node.location.rack, node)),
     // Asked for by foretell.yaml, and yet not known: the simulator says of the others that theirs are missing.
     ...nodes
@@ -144,12 +149,12 @@ function assumptionsOf(
   const countless = nodes.filter(({ tokens, tokenCount }) => tokens.kind !== 'known' && tokenCount.kind !== 'known')
   const isSimple = keyspaces.some(({ replication }) => replication.kind === 'simple')
   return [
-    rackless.length > 0 && say`${rackless} [stands in a rack|stand in one rack] without a name`,
-    countless.length > 0 && say`${countless} [has|have] ${String(usualTokenCount)} tokens`,
-    joining.nodes.size > 0 && say`${[...joining.nodes]} [is|are] new and [holds|hold] nothing yet`,
+    rackless.length > 0 && say`The rack of ${rackless} is unknown, so [it is|they are] treated as a single rack.`,
+    countless.length > 0 && say`${countless} [has|have] ${String(usualTokenCount)} tokens.`,
+    joining.nodes.size > 0 && say`${[...joining.nodes]} [is|are] new and [has|have] no data yet.`,
     joining.datacenters.size > 0 &&
       isSimple &&
-      say`copies of SimpleStrategy in ${[...joining.datacenters]} hold their data already`,
+      say`SimpleStrategy replicas in ${[...joining.datacenters]} already have their data.`,
   ].filter(text => text !== false)
 }
 
@@ -169,10 +174,10 @@ function viewsOfKeyspaces(cluster: Cluster): {
   return { keyspaces, unread }
 }
 
-function ringNodeOf(node: Node, isNew: boolean): RingNode {
+function ringNodeOf(node: Node, datacenter: string, isNew: boolean): RingNode {
   const place = {
     name: node.name,
-    datacenter: knownValue(node.location.datacenter)!,
+    datacenter,
     rack: knownValue(node.location.rack) ?? '',
   }
   if (isNew) return { ...place, tokenCount: 0, tokens: [], coordinates: false }
@@ -214,14 +219,14 @@ export function replicationView(keyspace: Keyspace): Replication | string {
 }
 
 function whyUnknown(fact: Fact<unknown>): string {
-  return fact.kind === 'unknown' ? fact.why : 'no replication factor is written'
+  return fact.kind === 'unknown' ? fact.why : 'no replication factor is set'
 }
 
 function missing(fact: string, answer: Fact<unknown>, node: Node): MissingFact {
   const file = node.files[0]?.path
   return {
     fact,
-    why: answer.kind === 'unknown' ? answer.why : 'no file says it',
+    why: answer.kind === 'unknown' ? answer.why : 'no file states it',
     ...(file === undefined ? {} : { file }),
   }
 }

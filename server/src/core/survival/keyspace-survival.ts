@@ -15,6 +15,8 @@ import { type ConsistencyLevel, clausesOf, isLocal, quorumOf } from '../analysis
 import { factorIn, type PlacedReplication, totalFactor } from '../analysis/ring/cluster-shape.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
+import { levelsInUse } from '../model/keyspace/workload.ts'
+import { say } from '../text/say.ts'
 import { projectCluster, replicationView } from './cluster-projection.ts'
 import { joiningNodes } from './joining-nodes.ts'
 
@@ -73,10 +75,12 @@ function placedReplicationOf(
 ): PlacedReplication | { readonly kind: 'cannot tell'; readonly why: string } {
   const replication = replicationView(keyspace)
   if (typeof replication === 'string') return { kind: 'cannot tell', why: replication }
-  if (replication.kind === 'local')
-    return { kind: 'cannot tell', why: 'LocalStrategy keeps data on each node alone; nothing is replicated' }
+  if (replication.kind === 'local') return { kind: 'cannot tell', why: 'LocalStrategy does not replicate data' }
   if (replication.kind === 'unrecognised')
-    return { kind: 'cannot tell', why: `how ${replication.name} places replicas is not known` }
+    return {
+      kind: 'cannot tell',
+      why: replication.name === '' ? 'no file states its replication' : `strategy ${replication.name} is not supported`,
+    }
   return replication
 }
 
@@ -93,7 +97,12 @@ export function keyspaceSurvival(
     places,
     electorateAlone: cluster !== undefined && projectCluster(cluster).view.paxos === 'v2',
   }
-  const numbers = shownLevels.flatMap(level => numbersOf(asked, level))
+  // The table is about reads, and there are none at ANY.
+  const levels = new Set([
+    ...levelsInUse(keyspace).filter(level => level !== 'ANY' && !shownLevels.includes(level)),
+    ...shownLevels,
+  ])
+  const numbers = [...levels].flatMap(level => numbersOf(asked, level))
   return {
     replication,
     datacenters: places.map(({ name, factor, nodes, racks }) => ({ name, factor, nodes, racks })),
@@ -108,12 +117,13 @@ export function keyspaceSurvival(
 
 /** Why the nodes here may not be all, in an operator's words. */
 function missingNodes(cluster: Cluster | undefined): readonly string[] {
-  if (!cluster || cluster.datacenters.length === 0)
-    return ['no node of its cluster is described here, so racks and numbers of nodes are left out']
+  if (!cluster || cluster.datacenters.length === 0) return ['no nodes of its cluster were found']
   return [
-    ...(cluster.mayHaveNodesElsewhere ? ['the cluster may have nodes that are not described here'] : []),
+    ...(cluster.mayHaveNodesElsewhere ? ['the cluster may have nodes that are not in these files'] : []),
     ...(cluster.templates.length > 0 ? ['templates stand for an unknown number of nodes'] : []),
-    ...cluster.nodesWithoutDatacenter.map(node => `the datacenter of ${node.name} is not known`),
+    ...(cluster.nodesWithoutDatacenter.length > 0
+      ? [say`the datacenter of ${cluster.nodesWithoutDatacenter} is unknown`]
+      : []),
   ]
 }
 
@@ -211,7 +221,8 @@ function withLosses(
   cluster: Cluster,
   keyspace: KeyspaceView,
 ): readonly LevelSurvival[] {
-  const rows = resilienceRows(projectCluster(cluster).view, [keyspace], { operations: ['read'], levels: shownLevels })
+  const levels = numbers.map(({ level }) => level)
+  const rows = resilienceRows(projectCluster(cluster).view, [keyspace], { operations: ['read'], levels })
   return numbers.map(row => {
     const asked = rows.filter(
       ({ level, clientDatacenter }) =>

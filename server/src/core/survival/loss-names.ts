@@ -4,6 +4,7 @@
  */
 import { hostNames, type Loss, type LossUnit, lossOf, tunnelName, tunnelsOf } from '../analysis/network/reachability.ts'
 import { nearestName } from '../text/nearest-name.ts'
+import { listFirst } from '../text/words.ts'
 import type { ClusterProjection } from './cluster-projection.ts'
 
 const kinds = ['node', 'rack', 'dc', 'tunnel', 'gateway'] as const
@@ -19,22 +20,52 @@ export interface NamedLoss {
   readonly idleTunnels: readonly string[]
 }
 
-/** A word that is no loss of any kind, with the reason; undefined when it is one. */
-export function malformedLoss(word: string): string | undefined {
-  const colon = word.indexOf(':')
-  const kind = word.slice(0, colon)
-  if (colon < 0 || !(kinds as readonly string[]).includes(kind))
-    return `"${word}" names nothing that can be lost: write node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B or gateway:NAME`
-  if (kind === 'rack' && !word.includes('/')) return `"${word}" lacks its datacenter: rack:DC/RACK`
-  if (kind === 'tunnel' && !word.includes('/')) return `"${word}" lacks its other end: tunnel:A/B`
-  return undefined
+const hasKind = (word: string): boolean => kinds.some(kind => word.startsWith(`${kind}:`))
+
+/**
+ * Spells out a bare name such as `db1` or `east`, and checks that the target exists. `known` are the `losableWords` of
+ * all clusters. A tunnel is left to `readLoss`, because its ends may be written in either order.
+ */
+export function resolveTarget(word: string, known: () => readonly string[]): string | { readonly problem: string } {
+  if (word.startsWith('rack:') && !word.includes('/'))
+    return { problem: `"${word}" is missing the datacenter. Use rack:DC/RACK.` }
+  if (word.startsWith('tunnel:') && !word.includes('/'))
+    return { problem: `"${word}" is missing the other end of the tunnel. Use tunnel:A/B.` }
+  if (hasKind(word)) return word
+  const all = new Set(known())
+  const matches = [...all].filter(
+    target => targetName(target) === word || (target.startsWith('rack:') && target.endsWith(`/${word}`)),
+  )
+  // Every node is also a host that can fail as a gateway, with the same effect.
+  const distinct = matches.filter(target => target !== `gateway:${word}` || !all.has(`node:${word}`))
+  if (distinct.length === 1) return distinct[0]!
+  if (distinct.length > 1) return { problem: `"${word}" is ambiguous. Use one of ${listFirst(distinct, 10)}.` }
+  const nearest = nearestName(word, [...all].map(targetName))
+  const help =
+    nearest === undefined
+      ? 'Use a name, or node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B or gateway:NAME.'
+      : `Did you mean "${nearest}"?`
+  return { problem: `Unknown node, rack or datacenter "${word}". ${help}` }
 }
+
+const targetName = (target: string): string => target.slice(target.indexOf(':') + 1)
+
+const kindNouns: { readonly [K in Kind]: string } = {
+  node: 'node',
+  rack: 'rack',
+  dc: 'datacenter',
+  tunnel: 'tunnel',
+  gateway: 'gateway',
+}
+
+const kindOf = (target: string): Kind => target.slice(0, target.indexOf(':')) as Kind
 
 /** Everything of a cluster that can be lost, by the word that names it. */
 export function losableWords({ shape, network }: ClusterProjection): string[] {
   const words = new Set<string>()
   for (const name of shape.datacenters) words.add(`dc:${name}`)
-  for (const rack of shape.racks) words.add(`rack:${shape.datacenters[rack.datacenter]}/${rack.name}`)
+  for (const rack of shape.racks)
+    if (rack.name !== '') words.add(`rack:${shape.datacenters[rack.datacenter]}/${rack.name}`)
   for (const node of shape.nodes) words.add(`node:${node.name}`)
   for (const host of hostNames(shape, network)) words.add(`gateway:${host}`)
   if (network) for (const key of tunnelsOf(network)) words.add(`tunnel:${tunnelName(network.hosts, key)}`)
@@ -71,10 +102,8 @@ export function readLoss(
 }
 
 function unitOf(word: string, { shape, network }: ClusterProjection): LossUnit | undefined {
-  const colon = word.indexOf(':')
-  const kind = word.slice(0, colon) as Kind
-  const name = word.slice(colon + 1)
-  switch (kind) {
+  const name = targetName(word)
+  switch (kindOf(word)) {
     case 'node':
       return { kind: 'node', name }
     case 'gateway':
@@ -100,13 +129,12 @@ function splits(text: string): [string, string][] {
   return found
 }
 
-/** `there is no node db9; node:db1 is meant?` */
-export function unknownLossText(word: string, known: readonly string[]): string {
-  const kind = word.slice(0, word.indexOf(':') + 1)
-  const alike = known.filter(each => each.startsWith(kind))
-  const nearest = nearestName(word, alike)
-  if (nearest !== undefined) return `there is no ${word}: ${nearest} is meant?`
-  if (alike.length === 0)
-    return `there is no ${word}: ${kind === 'tunnel:' ? 'no tunnel is known' : `nothing is called ${kind}…`}`
-  return `there is no ${word}: there ${alike.length === 1 ? 'is' : 'are'} ${alike.slice(0, 10).join(', ')}${alike.length > 10 ? ' …' : ''}`
+/** `Unknown node "db9". Did you mean "db1"?` */
+export function describeUnknownTarget(target: string, known: readonly string[]): string {
+  const noun = kindNouns[kindOf(target)]
+  const names = known.filter(each => kindOf(each) === kindOf(target)).map(targetName)
+  const nearest = nearestName(targetName(target), names)
+  const start = `Unknown ${noun} "${targetName(target)}".`
+  if (nearest !== undefined) return `${start} Did you mean "${nearest}"?`
+  return names.length === 0 ? `${start} No ${noun} was found.` : `${start} Known ${noun}s: ${listFirst(names, 10)}.`
 }

@@ -3,8 +3,7 @@
  * takes them, and what each moment means for an operator.
  */
 
-import { freshConvictionSeconds } from '../analysis/failure/failure-detection.ts'
-import { type LostKind, type LostThings, lostThings } from '../analysis/failure/lost-things.ts'
+import { type LostThings, lostThings } from '../analysis/failure/lost-things.ts'
 import {
   type Moment,
   type TimelineEvent,
@@ -20,7 +19,7 @@ import { jvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../model/node/setting.ts'
 import { knownValue } from '../text/fact.ts'
-import { say, sentences } from '../text/say.ts'
+import { say } from '../text/say.ts'
 import { list } from '../text/words.ts'
 import { type ClusterProjection, projectCluster } from './cluster-projection.ts'
 import { hintForecast } from './time/hint-forecast.ts'
@@ -57,7 +56,7 @@ export function lossTimeline(
     event: moment.event,
     text: sayMoment(moment, clock, things),
   }))
-  return [...entries, ...momentsOfHints({ cluster, loss, clock }, things, until)]
+  return [...entries, ...momentsOfHints({ cluster, loss, clock }, until)]
     .map(entry => ({ ...entry, after: Math.round(entry.after * 10) / 10 }))
     .sort((a, b) => a.after - b.after)
 }
@@ -69,18 +68,14 @@ interface ClockedLoss {
 }
 
 /** What only some coordinators do, and what declared writes foretell: when hints are full, and when delivered. */
-function momentsOfHints(
-  { cluster, loss, clock }: ClockedLoss,
-  { names }: LostThings,
-  until: number | undefined,
-): readonly TimelineEntry[] {
+function momentsOfHints({ cluster, loss, clock }: ClockedLoss, until: number | undefined): readonly TimelineEntry[] {
   if (!clock.hintsEnabled) return []
   const entries: TimelineEntry[] = []
   if (clock.whyNoHints !== undefined)
     entries.push({
       after: 0,
       event: 'hints-stop',
-      text: `some writes have no hints, for ${clock.whyNoHints}: a repair of ${list(names)} is owed`,
+      text: `Some writes get no hints, because ${clock.whyNoHints}`,
     })
   const forecast = hintForecast(cluster, loss, until ?? clock.maxHintWindow)
   if (!forecast || 'missing' in forecast) return entries
@@ -89,13 +84,13 @@ function momentsOfHints(
     entries.push({
       after: capReachedSeconds,
       event: 'hints-full',
-      text: `max_hints_size_per_host is reached: hints are dropped, and a repair of ${list(names)} is owed`,
+      text: 'Coordinators drop new hints (max_hints_size_per_host). From here on a repair is needed',
     })
   if (until !== undefined && rate !== undefined)
     entries.push({
       after: until + deliverySeconds,
       event: 'hints-delivered',
-      text: 'all hints are delivered, at the earliest',
+      text: 'All hints are delivered',
     })
   return entries
 }
@@ -156,50 +151,27 @@ function hintsRefused(coordinators: readonly Node[], datacenters: ReadonlySet<st
   const some = coordinators.filter((_, at) => disabled[at]!.length > 0)
   const where = some.length < coordinators.length && say` on ${some}`
   return {
-    why: say`hinted_handoff_disabled_datacenters${where} names ${names}`,
+    why: say`hinted_handoff_disabled_datacenters${where} lists ${names}`,
     isEverywhere: disabled.every(own => [...datacenters].every(name => own.includes(name))),
   }
 }
 
-/** How each kind of loss is spoken of. */
-const pronouns: { readonly [K in LostKind]: 'it' | 'them' } = { node: 'it', nodes: 'them', datacenter: 'it', way: 'it' }
-
 function sayMoment(moment: Moment, clock: LossClock, { kind, names }: LostThings): string {
-  const lost = list(names)
   const tables = moment.tables.length > 0 ? ` of ${list(moment.tables)}` : ''
   switch (moment.event) {
-    case 'convicted':
-      return sayConviction(clock.phiConvictThreshold, kind)
-    case 'hints-stop': {
-      const repair = kind === 'way' ? 'both sides owe each other a repair' : `a repair of ${lost} is owed`
-      return clock.hintsEnabled
-        ? `coordinators stop storing hints: from here on ${repair}`
-        : `no hints are stored, for ${clock.whyNoHints}: ${repair} from the first write on`
+    case 'convicted': {
+      const who = kind === 'way' ? 'Both sides mark each other' : `Other nodes mark ${list(names)}`
+      return `${who} down (phi_convict_threshold: ${clock.phiConvictThreshold}). Until then, requests can time out`
     }
+    case 'hints-stop':
+      return clock.hintsEnabled
+        ? 'Coordinators stop storing hints (max_hint_window). From here on a repair is needed'
+        : `No hints are stored, because ${clock.whyNoHints}. A repair is needed`
     case 'hints-expire':
       return moment.after === 0
-        ? say`${moment.tables} [has|have] gc_grace_seconds 0: hints expire at once, and only a repair helps`
-        : `the first hints expire${tables && ` (gc_grace_seconds${tables})`}: only a repair brings back what they held`
+        ? say`Hints for ${moment.tables} expire at once (gc_grace_seconds: 0). A repair is needed`
+        : `The first hints expire${tables && ` (gc_grace_seconds${tables})`}`
     case 'tombstones-expire':
-      return sentences(
-        `gc_grace_seconds${tables} is over:`,
-        `deleted rows may come back with ${lost}, ${insteadOfReturning[kind]}`,
-      )
+      return `gc_grace_seconds${tables} ends. Finish the repair before this, or deleted data can come back`
   }
-}
-
-function sayConviction(threshold: number, kind: LostKind): string {
-  const fresh = freshConvictionSeconds(threshold).toFixed(1)
-  return sentences(
-    kind === 'way' ? 'both sides mark each other down' : `the others mark ${pronouns[kind]} down`,
-    `(phi_convict_threshold ${threshold}; up to ${fresh} s just after a start);`,
-    'until then requests that wait for an answer time out',
-  )
-}
-
-const insteadOfReturning: { readonly [K in LostKind]: string } = {
-  node: 'replace it instead of starting it again',
-  nodes: 'replace them instead of starting them again',
-  datacenter: 'remove it and add it again with empty nodes',
-  way: 'rebuild one side from the other',
 }

@@ -1,12 +1,14 @@
-/** The one sentence of an outcome that says why, with the names of nodes. */
+/** The `because` of an outcome: one sentence, without a final period, that explains the verdict and names the nodes. */
 
 import type { ClusterView } from '../analysis/failure/cluster-view.ts'
 import type { LossOutcome, LossReason, Verdict } from '../analysis/failure/outcome.ts'
 import { hostNames, type Loss, tunnelName } from '../analysis/network/reachability.ts'
 import type { CoordinatorClass, Judgement, Requirement } from '../analysis/requests/verdict-of-ranges.ts'
 import { byCodeUnit } from '../analysis/ring/cluster-shape.ts'
+import { formatPercent, formatUnavailableShare } from '../text/percent.ts'
 import { say } from '../text/say.ts'
 import { list } from '../text/words.ts'
+import { findTightestRequirement } from './tightest-requirement.ts'
 
 /** What was lost, where. */
 export interface LossInCluster {
@@ -19,11 +21,11 @@ type Explained = Pick<LossOutcome, 'level' | 'clientDatacenter' | 'verdict' | 'r
 export function becauseOf(outcome: Explained, lost: LossInCluster): string {
   const { empty, verdict, required, reason } = outcome
   if (empty.length === 0 || verdict === 'survives') return reasonText(outcome, lost)
-  const filled = 'until nodetool rebuild has ended'
-  const { datacenter, joining } = tightestOf(required)
+  const filled = 'until nodetool rebuild has finished'
+  const { datacenter, joining } = findTightestRequirement(required)
   if (reason.kind !== 'no coordinator' && joining)
-    return `${datacenter} is joining: its copies answer, and hold nothing ${filled}`
-  return say`${reasonText(outcome, lost)}; ${empty} [is|are] joining and [holds|hold] no data ${filled}`
+    return `${datacenter} is joining, so its replicas respond but have no data ${filled}`
+  return say`${reasonText(outcome, lost)}; ${empty} [is|are] joining and [has|have] no data ${filled}`
 }
 
 function reasonText({ reason, level, clientDatacenter, verdict }: Explained, lost: LossInCluster): string {
@@ -35,9 +37,9 @@ function reasonText({ reason, level, clientDatacenter, verdict }: Explained, los
     case 'expected':
       return expectedText(reason, verdict, lost)
     case 'empty copies possible':
-      return `only reads at LOCAL_ levels are sure to stay in ${clientDatacenter}`
+      return `only reads at LOCAL_ levels are certain to stay in ${clientDatacenter}`
     case 'empty copies anywhere':
-      return 'SimpleStrategy puts copies anywhere, so some keys are read where nothing is yet'
+      return 'SimpleStrategy ignores datacenters, so some keys are read from replicas that are still empty'
     case 'no coordinator':
       return failoverText(clientDatacenter, reason.elsewhere)
   }
@@ -48,17 +50,17 @@ function failoverText(
   datacenter: string,
   elsewhere: readonly { readonly datacenter: string; readonly verdict: Verdict }[],
 ): string {
-  const start = `no node of ${datacenter} is left to coordinate`
-  if (elsewhere.length === 0) return `${start}, nor of any other datacenter`
+  const start = `no node is up in ${datacenter} to coordinate`
+  if (elsewhere.length === 0) return `${start}, or in any other datacenter`
   const others = elsewhere.map(each => `${each.datacenter} it ${failoverVerb[each.verdict]}`)
-  return `${start}; with clients moved, from ${others.join(', from ')}`
+  return `${start}; after a failover to ${others.join(', to ')}`
 }
 
 const failoverVerb: { readonly [V in Verdict]: string } = {
-  survives: 'would survive',
-  partial: 'would be served in part',
-  fails: 'would fail, too',
-  unknown: 'cannot be told',
+  survives: 'would succeed',
+  partial: 'would fail for part of the data',
+  fails: 'would also fail',
+  unknown: 'may fail',
 }
 
 const manyNames = 6
@@ -80,9 +82,9 @@ function judgedText(judgement: Judgement, lost: JudgedInCluster): string {
   const missed = differ.state.members
     .filter(node => differ.can.reaches[node] === 1 && differ.cannot.reaches[node] !== 1)
     .map(node => shape.nodes[node]!.name)
-  const why = missed.length > 0 ? ` for it does not reach ${named(missed)}` : ''
+  const why = missed.length > 0 ? ` because it cannot reach ${named(missed)}` : ''
   const [can, cannot] = [nameOf(differ.can), nameOf(differ.cannot)]
-  return `${main}; it depends on the coordinator: ${can} can serve it, ${cannot} cannot${why}`
+  return `${main}; it depends on the coordinator: ${can} succeeds, but ${cannot} fails${why}`
 }
 
 function worstText({ worst, verdict }: Judgement, lost: JudgedInCluster): string {
@@ -91,9 +93,9 @@ function worstText({ worst, verdict }: Judgement, lost: JudgedInCluster): string
   if (check.kind === 'batchlog') return batchlogText(required[0]!, verdict, lost.datacenter)
   if (check.kind === 'every node')
     return everyNodeText(shape.nodes.flatMap(({ name }, node) => (group.reaches[node] === 1 ? [] : [name])))
-  const tight = tightestOf(required)
+  const tight = findTightestRequirement(required)
   const needs = needsText(check.level, tight)
-  if (tight.needed === 0) return `${needs}: a hint is enough`
+  if (tight.needed === 0) return `${needs}, because a stored hint is enough`
   const scope = tight.datacenter === null ? undefined : shape.datacenters.indexOf(tight.datacenter)
   const members = (state?.members ?? []).filter(
     node =>
@@ -111,12 +113,12 @@ function worstText({ worst, verdict }: Judgement, lost: JudgedInCluster): string
   })
   const all = named(names(members))
   if (tight.alive < tight.needed) {
-    if (!gone) return `${needs}, more than the ${members.length} that ${all} make`
-    return `${needs}, but ranges on ${all} keep ${tight.alive === 0 ? 'none' : `only ${tight.alive}`}: ${gone}`
+    if (!gone) return `${needs}, but ranges on ${all} have only ${members.length}`
+    return `${needs}, but ranges on ${all} have ${tight.alive === 0 ? 'none' : `only ${tight.alive}`}, because ${gone}`
   }
   return gone
-    ? `${needs} and every range keeps ${tight.alive} or more, although of ${all} ${gone}`
-    : `${needs} and every range keeps ${tight.alive}, such as ${all}`
+    ? `${needs} and every range has at least ${tight.alive}, although ${gone}`
+    : `${needs} and every range has ${tight.alive}, such as ${all}`
 }
 
 /** Replicas that the coordinators reach, and that do not reach another one of their datacenter. */
@@ -128,7 +130,7 @@ function nodesApart(members: readonly number[], { reaches, passesOn }: Coordinat
 }
 
 function noCopyText(datacenter: string | null): string {
-  return datacenter === null ? 'no copy is placed anywhere' : `no copy is placed in ${datacenter}`
+  return datacenter === null ? 'the keyspace has no replicas' : `some ranges have no replica in ${datacenter}`
 }
 
 interface GoneNodes {
@@ -141,17 +143,12 @@ interface GoneNodes {
 
 function goneText({ lost, cut, parted, from }: GoneNodes): string {
   const parts = [
-    lost.length > 0 && say`${named(lost)} ${lost.length === 1 ? 'is' : 'are'} lost`,
+    lost.length > 0 && say`${named(lost)} ${lost.length === 1 ? 'is' : 'are'} down`,
     cut.length > 0 && `${named(cut)} cannot be reached from ${from}`,
     parted.length > 0 &&
-      `${named(parted)} do not ${parted.length > 2 ? 'all ' : ''}reach each other to pass the write on`,
+      `${named(parted)} cannot ${parted.length > 2 ? 'all ' : ''}reach each other to forward the write`,
   ]
   return parts.filter(Boolean).join(' and ')
-}
-
-/** The requirement that is missed most, or nearest to it. */
-function tightestOf(required: readonly Requirement[]): Requirement {
-  return required.reduce((a, b) => (b.alive - b.needed < a.alive - a.needed ? b : a))
 }
 
 /** `LOCAL_QUORUM needs 2 live replicas in dc1`. */
@@ -161,13 +158,13 @@ function needsText(level: string, { needed, datacenter, full }: Requirement): st
 }
 
 function batchlogText({ needed, alive }: Requirement, verdict: Verdict, datacenter: string): string {
-  if (verdict === 'survives') return `the batchlog of a logged batch has ${alive} live nodes in ${datacenter} to go to`
-  return say`a logged batch needs ${needed} live nodes in ${datacenter} for its batchlog, and ${alive} [is|are] left`
+  if (verdict === 'survives') return `${datacenter} has ${alive} live nodes to store the batchlog of a logged batch`
+  return say`a logged batch needs ${needed} live nodes in ${datacenter} for its batchlog, but only ${alive} [is|are] up`
 }
 
 function everyNodeText(missing: readonly string[]): string {
-  if (missing.length === 0) return 'TRUNCATE asks every node, and all are alive'
-  return `TRUNCATE asks every node, and ${named(missing)} ${missing.length === 1 ? 'is' : 'are'} missing`
+  if (missing.length === 0) return 'TRUNCATE needs every node, and all are up'
+  return `TRUNCATE needs every node, but ${named(missing)} cannot be reached`
 }
 
 // Whatever the tokens are
@@ -179,7 +176,7 @@ function boundsText(
   const main = boundText(reason, lost)
   if (!reason.differ) return main
   const [can, cannot] = reason.differ.map(node => lost.cluster.shape.nodes[node]!.name)
-  return `${main}; it depends on the coordinator: ${can} can serve every range, ${cannot} cannot for some tokens`
+  return `${main}; it depends on the coordinator: ${can} succeeds for every range, but ${cannot} may fail for some`
 }
 
 function boundText(
@@ -188,46 +185,39 @@ function boundText(
 ): string {
   if (check.kind === 'batchlog') return batchlogText(required[0]!, verdict, lost.datacenter)
   if (check.kind === 'every node')
-    return verdict === 'survives' ? everyNodeText([]) : `TRUNCATE asks every node ${lostText(lost)}`
-  const tight = tightestOf(required)
+    return verdict === 'survives' ? everyNodeText([]) : `TRUNCATE needs every node and fails ${lostText(lost)}`
+  const tight = findTightestRequirement(required)
   const needs = needsText(check.level, tight)
-  if (tight.needed === 0) return `${needs}: a hint is enough`
-  if (verdict === 'survives')
-    return `${needs} and whatever the tokens are, every range keeps ${tight.alive} or more ${lostText(lost)}`
+  if (tight.needed === 0) return `${needs}, because a stored hint is enough`
+  if (verdict === 'survives') return `${needs} and every range has at least ${tight.alive} ${lostText(lost)}`
   const best = most[required.indexOf(tight)] ?? tight
-  const keeps = best.alive === 0 ? 'no range keeps any' : `no range keeps more than ${best.alive}`
-  return `${needs}, but whatever the tokens are, ${keeps} ${lostText(lost)}`
+  return `${needs}, but no range has ${best.alive === 0 ? 'any' : `more than ${best.alive}`} ${lostText(lost)}`
 }
 
-/** `with db1 and the gateway gw1 lost`. */
+/** `with db1 and gateway gw1 down`. */
 function lostText({ cluster: { shape, network }, loss }: LossInCluster): string {
   const names = hostNames(shape, network)
   const sorted = (texts: readonly string[]) => [...texts].sort(byCodeUnit)
   const hosts = [...loss.hosts].filter(host => names[host] !== undefined)
   const lost = [
     ...sorted(hosts.filter(host => host < shape.nodes.length).map(host => names[host]!)),
-    ...sorted(hosts.filter(host => host >= shape.nodes.length).map(host => `the gateway ${names[host]}`)),
-    ...sorted(network ? [...loss.tunnels].map(key => `the tunnel ${tunnelName(names, key)}`) : []),
+    ...sorted(hosts.filter(host => host >= shape.nodes.length).map(host => `gateway ${names[host]}`)),
+    ...sorted(network ? [...loss.tunnels].map(key => `tunnel ${tunnelName(names, key)}`) : []),
   ]
-  return lost.length === 0 ? 'with nothing lost' : `with ${named(lost)} lost`
+  return lost.length === 0 ? 'with all nodes up' : `with ${named(lost)} down`
 }
 
-// By drawn rings
+// By sampled rings
 
 function expectedText(
-  { rings, ring }: Extract<LossReason, { kind: 'expected' }>,
+  { ring }: Extract<LossReason, { kind: 'expected' }>,
   verdict: Verdict,
   lost: LossInCluster,
 ): string {
-  const start = `it depends on tokens that are not known: ${lostText(lost)}`
-  const drawn = `${rings} rings drawn at random`
-  if (ring.fraction === null)
-    return `${start}, ${verdict === 'partial' ? 'a part of the data' : 'all of the data or a part of it'} stays served`
-  if (ring.upper === 0) return `${start}, it is not served in nearly all of ${drawn}`
-  if (ring.lower === 1) return `${start}, it stays served in nearly all of ${drawn}`
-  return `${start}, between ${percent(ring.lower)} and ${percent(ring.upper)} of the ring stays served in ${drawn}`
-}
-
-function percent(share: number): string {
-  return `${Math.round(share * 1000) / 10} %`
+  const share = formatUnavailableShare(ring)
+  if (share === undefined)
+    return `${lostText(lost)}, part of the data ${verdict === 'partial' ? 'is' : 'may be'} unavailable`
+  const [min, max] = [formatPercent(1 - ring.upper), formatPercent(1 - ring.lower)]
+  const spread = min === max ? '' : ` (${min} to ${max} in most rings)`
+  return `${lostText(lost)}, ${share} of the data is unavailable; this is an average over unknown tokens${spread}`
 }

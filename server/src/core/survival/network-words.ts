@@ -6,26 +6,26 @@ import { say } from '../text/say.ts'
 export function sayNetworkNote({ kind, names }: NetworkNote): string {
   switch (kind) {
     case 'foreign-peers':
-      return say`${names} [has|have] a peer that belongs to no file here: it is taken to carry what its AllowedIPs say`
+      return say`${names} [has|have] a peer that is not in these files. It is assumed to route its AllowedIPs.`
     case 'unread-peers':
-      return say`not every peer or route of ${names} can be read: what [it|they] may carry counts as reachable`
+      return say`Some peers or routes of ${names} cannot be read. Addresses behind them count as reachable.`
     case 'no-files':
-      return say`${names} [has|have] no WireGuard files and [counts|count] as reachable`
+      return say`${names} [has|have] no WireGuard files and [counts|count] as reachable.`
     case 'several-gateways':
-      return say`several gateways lead to ${names}: [it counts|they count] as reachable`
+      return say`Several gateways lead to ${names}, so [it counts|they count] as reachable.`
     case 'beside-tunnels':
-      return say`${names} [is|are] reached beside the tunnels where no tunnel leads there`
+      return say`${names} [is|are] reached outside WireGuard where no tunnel leads there.`
     case 'likely-peers':
-      return say`the peers of ${names} are told by address, endpoint or comment: the private keys are not in the files`
+      return say`Without private keys, the WireGuard peers of ${names} were matched by address, endpoint or comment.`
     case 'refused-files':
-      return say`${names} [has|have] no tunnel: the WireGuard file is refused`
+      return say`${names} [has|have] no tunnel, because the WireGuard file is rejected.`
     case 'blocked-ports':
-      return say`${names} [is|are] cut off: a hook drops the storage port`
+      return say`${names} [is|are] unreachable, because a WireGuard hook blocks the storage port.`
     case 'shared-addresses':
-      return say`${names} [is|are] down: another node has the same address`
+      return say`${names} [is|are] down, because another node has the same address.`
     case 'unbound-addresses':
-      return say`${names} [is|are] down: the listen address is not on the node`
+      return say`${names} [is|are] down, because the listen address is not on the host.`
     case 'unheard-addresses':
-      return say`${names} [is|are] cut off: Cassandra does not listen on the broadcast address`
+      return say`${names} [is|are] unreachable, because Cassandra does not listen on the broadcast address.`
   }
 }

@@ -4,9 +4,9 @@ import type { Operation } from '../analysis/requests/consistency-level.ts'
 export const operationNouns: { readonly [O in Operation]: string } = {
   read: 'reads',
   write: 'writes',
-  lwt: 'conditional updates',
-  counter: 'counter updates',
+  lwt: 'lightweight transactions',
+  counter: 'counter writes',
   batch: 'logged batches',
-  scan: 'scans',
+  scan: 'range scans',
   truncate: 'truncations',
 }

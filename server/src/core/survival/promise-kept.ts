@@ -90,7 +90,7 @@ function repairSpared(
 
 function whyRepairIsOwed(clock: ReturnType<typeof clockOf>, forSeconds: number): string | undefined {
   if (clock.whyNoHints !== undefined)
-    return `${clock.hintsEnabled ? 'some writes have no hints' : 'no hints are stored'}, for ${clock.whyNoHints}`
+    return `${clock.hintsEnabled ? 'some writes have no hints' : 'no hints are stored'}, because ${clock.whyNoHints}`
   if (clock.maxHintWindow < forSeconds) return `hints are stored for ${durationText(clock.maxHintWindow)} only`
   const expired = clock.tables?.find(({ gcGraceSeconds }) => gcGraceSeconds < forSeconds)
   return (

@@ -71,7 +71,7 @@ export function* simulationInSlices(
       ? [
           {
             fact: `placement of ${name}`,
-            why: `the strategy ${replication.name} is not one whose placement is known`,
+            why: `the strategy ${replication.name} is not supported`,
           },
         ]
       : [],
@@ -88,9 +88,9 @@ export function* simulationInSlices(
 }
 
 function sayPassedOn(datacenter: string, client: string): string {
-  const what = datacenter === client ? 'counters' : 'writes from elsewhere'
-  const passedOn = `${what} are passed on in ${datacenter} by the replica that reaches most others`
-  return `${passedOn}: not all nodes there reach each other, and Cassandra may choose another one`
+  const what = datacenter === client ? 'Counter writes' : 'Writes from other datacenters'
+  const forwarded = `${what} are forwarded in ${datacenter} by the replica that reaches the most others.`
+  return `${forwarded} Not all nodes there reach each other, and Cassandra may pick a worse one.`
 }
 
 /** One request after a loss, where what is not known does not decide; undefined where it does. */
@@ -112,7 +112,7 @@ export function outcomeForSure(
 
 const unknownWidth: UnknownFact = {
   fact: 'width of the ring',
-  why: 'the partitioner is not Murmur3Partitioner or RandomPartitioner, so shares of the data cannot be told',
+  why: 'the partitioner is not Murmur3Partitioner or RandomPartitioner, so percentages of the data cannot be computed',
 }
 
 function missingTokens({ shape }: ClusterView): readonly UnknownFact[] {
@@ -121,10 +121,7 @@ function missingTokens({ shape }: ClusterView): readonly UnknownFact[] {
   return [
     {
       fact: 'tokens',
-      why: [
-        `the tokens of ${list(names, 6)} are not known:`,
-        'initial_token, a token file or the output of nodetool ring would tell',
-      ].join(' '),
+      why: `the tokens of ${list(names, 6)} are unknown; add nodetool ring output for exact results`,
     },
   ]
 }

@@ -1,30 +1,42 @@
-/** The simulation of a loss in slices, so that others are answered meanwhile. */
+/**
+ * Simulates a failure in a scenario. It yields between slices, so that a server can answer other requests meanwhile.
+ */
+import type { KeyspaceView } from '../analysis/failure/cluster-view.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import type { Loss } from '../analysis/network/reachability.ts'
+import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import type { Slices } from '../text/in-slices.ts'
-import type { ClusterProjection } from './cluster-projection.ts'
+import { allowForUnplacedNodes } from './assumed-datacenter.ts'
+import { projectCluster } from './cluster-projection.ts'
 import { type PlacedAs, placedAsOf } from './placed-alike.ts'
-import { type Simulation, simulationInSlices } from './simulated-loss.ts'
+import type { Scenario } from './scenario.ts'
+import { type Outcome, type Simulation, simulationInSlices, type UnknownFact } from './simulated-loss.ts'
 
 export interface SimulationByPlacement extends Simulation {
-  /** There are outcomes of the first keyspace of each placement only. */
+  /** Keyspaces with the same replication share the outcomes of the first of them. */
   readonly placedAs: PlacedAs
 }
 
-/** As `simulateLoss`, placement by placement. */
 export function* simulateInSlices(
-  { view, keyspaces }: ClusterProjection,
+  { cluster, hasUnplacedNodes }: Scenario,
   loss: Loss,
   filter: SimulationFilter,
+  keyspaces: readonly KeyspaceView[] = projectCluster(cluster).keyspaces,
 ): Slices<SimulationByPlacement> {
+  const { view } = projectCluster(cluster)
   const chosen = keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
   const placedAs = placedAsOf(chosen)
-  const simulations: Simulation[] = []
+  const outcomes: Outcome[] = []
+  const unknown = new Map<string, UnknownFact>()
   for (const keyspace of chosen) {
-    // What is not known is told of each.
-    if (placedAs.get(keyspace.name) === keyspace.name || keyspace.replication.kind === 'unrecognised')
-      simulations.push(yield* simulationInSlices(view, [keyspace], loss, filter))
+    // An unsupported strategy is reported for every keyspace that uses it.
+    if (placedAs.get(keyspace.name) !== keyspace.name && keyspace.replication.kind !== 'unrecognised') continue
+    const simulation = yield* simulationInSlices(view, [keyspace], loss, filter)
+    for (const fact of simulation.unknown) unknown.set(fact.fact, fact)
+    for (const outcome of simulation.outcomes)
+      if (!hasUnplacedNodes) outcomes.push(outcome)
+      else if (outcome.clientDatacenter !== unknownDatacenter)
+        outcomes.push(allowForUnplacedNodes(outcome, keyspace.replication, view.shape, loss))
   }
-  const unknown = new Map(simulations.flatMap(each => each.unknown).map(each => [each.fact, each]))
-  return { outcomes: simulations.flatMap(each => each.outcomes), unknown: [...unknown.values()], placedAs }
+  return { outcomes, unknown: [...unknown.values()], placedAs }
 }

@@ -5,3 +5,10 @@ export function addTo<K, V>(groups: Map<K, V[]>, key: K, one: V): void {
   if (there) there.push(one)
   else groups.set(key, [one])
 }
+
+/** Groups keep the order of their first members. */
+export function groupBy<K, V>(items: Iterable<V>, keyOf: (item: V) => K): ReadonlyMap<K, readonly V[]> {
+  const groups = new Map<K, V[]>()
+  for (const item of items) addTo(groups, keyOf(item), item)
+  return groups
+}

@@ -17,6 +17,10 @@ export function listFirst(names: readonly string[], shown: number): string {
   return names.length > shown ? `${first} and ${names.length - shown} more` : first
 }
 
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}
+
 /** `1 node`, `3 nodes`. */
 export function count(number: number, noun: string, plural = `${noun}s`): string {
   return `${number} ${number === 1 ? noun : plural}`

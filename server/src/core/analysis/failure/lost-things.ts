@@ -1,14 +1,14 @@
 /** What a loss took, in as few names as say it: a datacenter or a rack stands for all its nodes. */
 
 import { hostNames, type Loss, type Network, tunnelName } from '../network/reachability.ts'
-import { byCodeUnit, type ClusterShape } from '../ring/cluster-shape.ts'
+import { byCodeUnit, type ClusterShape, unknownDatacenter } from '../ring/cluster-shape.ts'
 
 /** What was lost decides how it comes back: `way` is a tunnel or a host without Cassandra, both ends of which live. */
 export type LostKind = 'node' | 'nodes' | 'datacenter' | 'way'
 
 export interface LostThings {
   readonly kind: LostKind
-  /** `us-east`, `rack us-east/r1`, `db1`, `gateway gw1`, `tunnel db1/db2`; wholly lost datacenters first. */
+  /** `datacenter us-east`, `rack us-east/r1`, `db1`, `gateway gw1`, `tunnel db1/db2`; wholly lost datacenters first. */
   readonly names: readonly string[]
   readonly datacenters: readonly string[]
 }
@@ -25,12 +25,13 @@ export function lostThings(shape: ClusterShape, network: Network | undefined, lo
     list.push(name)
   }
   shape.datacenters.forEach((name, at) => {
-    if (isWhollyLost(shape, loss, name)) {
+    if (name !== unknownDatacenter && isWhollyLost(shape, loss, name)) {
       for (const node of shape.nodesOfDatacenter[at]!) named.add(node)
       datacenters.push(name)
     }
   })
   shape.racks.forEach((rack, at) => {
+    if (rack.name === '') return
     const members = shape.nodes.flatMap((_, node) => (shape.rackOf[node] === at ? [node] : []))
     cover(members, racks, `rack ${shape.datacenters[rack.datacenter]}/${rack.name}`)
   })
@@ -45,7 +46,9 @@ export function lostThings(shape: ClusterShape, network: Network | undefined, lo
   for (const key of loss.tunnels) ways.push(`tunnel ${tunnelName(names, key)}`)
   return {
     kind: kindOf(datacenters.length, racks.length * 2 + nodes.length),
-    names: [datacenters, racks, nodes, ways].flatMap(list => [...list].sort(byCodeUnit)),
+    names: [datacenters.map(name => `datacenter ${name}`), racks, nodes, ways].flatMap(list =>
+      [...list].sort(byCodeUnit),
+    ),
     datacenters,
   }
 }

@@ -13,9 +13,11 @@ export interface RingShare {
   readonly upper: number
 }
 
-/** Of an unknown outcome: whether tokens that are not known decide, and nothing else. */
-export function isDrawn({ basis }: RingShare): boolean {
-  return basis !== 'bounds'
+/**
+ * Whether some data is unavailable in a typical ring, rather than only with unlucky tokens or for an unknown reason.
+ */
+export function isLikelyPartial({ verdict, ring }: Pick<LossOutcome, 'verdict' | 'ring'>): boolean {
+  return verdict === 'partial' || (verdict === 'unknown' && ring.basis === 'expected' && ring.lower < ring.fraction!)
 }
 
 export interface LossOutcome {

@@ -20,9 +20,11 @@ import { type ClusterShape, type PlacedReplication, replicationKey } from '../ri
 import { drawnRings } from '../ring/drawn-rings.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 import { type AskedRequest, hasEmptyCopiesAnywhere, type ReadOfCopies } from './asked-request.ts'
+import { canonicalizeFailure } from './canonical-failure.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { coordinatorsAfter } from './coordinators-after-loss.ts'
 import { type DrawnRanges, gatherDrawn, judgeDrawn, type RingJudgement } from './drawn-judgements.ts'
+import { computeExpectedAvailability } from './expected-availability.ts'
 import type { LossOutcome, RingShare } from './outcome.ts'
 import { boundsOf } from './token-free-bounds.ts'
 
@@ -136,11 +138,14 @@ function judgeOfCounted(cluster: ClusterView, seed: number): RequestJudge {
       const hasShare = ring.shares !== undefined || judgement.verdict !== 'partial'
       return judged(judgement, hasShare ? sureShare(judgement.fraction, 'exact') : unknownShare)
     }
-  const judgeUnplaced: RequestJudge = (groups, request) => {
-    const certain = judgedForSure(cluster, judgeUnplaced, groups, request)
+  const hasNoTokens = shape.nodes.every(({ tokens }) => !tokens?.length)
+  const judgeUnplaced: RequestJudge = (actualGroups, request) => {
+    const certain = judgedForSure(cluster, judgeUnplaced, actualGroups, request)
     if (certain) return certain
-    const condensed = condensedRings(cluster, seed, groups, request)
+    const condensed = condensedRings(cluster, seed, actualGroups, request)
     if (condensed) return expected(condensed, cluster.partitioner !== 'other')
+    const isSymmetric = hasNoTokens && actualGroups.length === 1 && !actualGroups[0]!.passesOn
+    const groups = isSymmetric ? [canonicalizeFailure(shape, actualGroups[0]!)] : actualGroups
     const views = viewsFor(request, groups)
     const key = `${replicationKey(request.copies)} ${statesOf.viewsKey(views)}`
     let rings = drawn.get(key)
@@ -153,7 +158,8 @@ function judgeOfCounted(cluster: ClusterView, seed: number): RequestJudge {
       rings = gatherDrawn(shape, states, views)
       drawn.set(key, rings)
     }
-    return expected(judgeDrawn(shape, rings, groups, request), cluster.partitioner !== 'other')
+    const mean = isSymmetric ? computeExpectedAvailability(shape, groups[0]!, request) : undefined
+    return expected(judgeDrawn(shape, rings, groups, request), cluster.partitioner !== 'other', mean)
   }
   return judgeUnplaced
 }
@@ -248,10 +254,10 @@ function judged(judgement: Judgement, ring: RingShare): Judged {
   }
 }
 
-/** What many drawn rings say: the mean, and the middle 90 %. */
-function expected(judgements: readonly RingJudgement[], hasWidth: boolean): Judged {
+/** The mean and the middle 90 % of the sampled rings. A computed mean replaces the sampled one. */
+function expected(judgements: readonly RingJudgement[], hasWidth: boolean, computedMean?: number): Judged {
   const fractions = judgements.map(({ fraction }) => fraction).sort((a, b) => a - b)
-  const mean = fractions.reduce((sum, each) => sum + each, 0) / fractions.length
+  const mean = computedMean ?? fractions.reduce((sum, each) => sum + each, 0) / fractions.length
   const cut = Math.floor(fractions.length / 20)
   const share: RingShare = {
     fraction: mean,

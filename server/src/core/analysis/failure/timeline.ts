@@ -28,8 +28,8 @@ export const usualHintWindow = 3 * 3600
 export const usualGcGrace = 864_000
 
 /**
- * The events of a loss, by time; only those up to `until` when it is given. Tables without any grace lose their hints at
- * once and are an event of their own: they do not hide when the others' grace ends.
+ * The events of a loss, by time; only those up to `until` when it is given. Tables without any grace lose their hints
+ * at once and are an event of their own: they do not hide when the others' grace ends.
  */
 export function timelineOf(settings: TimelineSettings, until = Number.POSITIVE_INFINITY): readonly Moment[] {
   const { phiConvictThreshold = 8, maxHintWindow = usualHintWindow, hintsEnabled = true, tables = [] } = settings
@@ -52,7 +52,7 @@ export function timelineOf(settings: TimelineSettings, until = Number.POSITIVE_I
 /** `18.4 s`, `27 min`, `3 h`, `10 d`. */
 export function durationText(seconds: number): string {
   if (seconds < 120) return `${Number.isInteger(seconds) ? seconds : seconds.toFixed(1)} s`
-  if (seconds < 7200) return `${Math.round(seconds / 60)} min`
+  if (seconds < 7200 && seconds !== 3600) return `${Math.round(seconds / 60)} min`
   if (seconds < 172_800) return `${Math.round(seconds / 360) / 10} h`
   return `${Math.round(seconds / 8640) / 10} d`
 }

@@ -29,6 +29,8 @@ export interface Requirement {
   readonly full?: true
   /** The datacenter is joining: its copies hold nothing yet. */
   readonly joining?: true
+  /** The numbers count nodes that can store the batchlog of a logged batch, not replicas. */
+  readonly batchlog?: true
 }
 
 /** What is asked, and what the server tests for it. */
@@ -90,7 +92,7 @@ export function judge(
     differ,
     // Of many drawn rings one alone is asked for it.
     get worst() {
-      worst ??= tightest(shape, states, groups, checks)
+      worst ??= findWorstRange(shape, states, groups, request)
       return worst
     },
   }
@@ -168,21 +170,29 @@ function emptyView(group: CoordinatorClass): CoordinatorView {
 /** With live replicas beyond what is needed: negative where the check fails. */
 type Slackened = WorstRange & { readonly slack: number }
 
-/** The least slack of the best coordinator in the worst range. */
-function tightest(
+/**
+ * The range with the least slack, as seen by the node that decides the verdict: the best coordinator, the best leader
+ * of a counter write, or the one coordinator that has to serve a whole scan.
+ */
+function findWorstRange(
   shape: ClusterShape,
   states: readonly RangeState[],
   groups: readonly CoordinatorClass[],
-  checks: readonly Check[],
+  { operation, checks }: JudgedRequest,
 ): WorstRange {
   const ranges = states.length > 0 ? states : [undefined]
-  return ranges
-    .map(state =>
-      groups
-        .map(group => tightestCheck(shape, state, group, checks))
-        .reduce((best, each) => (each.slack > best.slack ? each : best)),
-    )
-    .reduce((worst, each) => (each.slack < worst.slack ? each : worst))
+  const best = (all: readonly Slackened[]) => all.reduce((a, b) => (b.slack > a.slack ? b : a))
+  const worst = (all: readonly Slackened[]) => all.reduce((a, b) => (b.slack < a.slack ? b : a))
+  if (operation === 'scan')
+    return best(groups.map(group => worst(ranges.map(state => tightestCheck(shape, state, group, checks)))))
+  return worst(
+    ranges.map(state => {
+      const holdsReplica = ({ coordinators }: CoordinatorClass) =>
+        state?.members.some(node => coordinators.includes(node))
+      const leaders = operation === 'counter' ? groups.filter(holdsReplica) : []
+      return best((leaders.length > 0 ? leaders : groups).map(group => tightestCheck(shape, state, group, checks)))
+    }),
+  )
 }
 
 /** The first check that fails, else the one with the least slack. */
@@ -213,7 +223,7 @@ export function requiredBy(
 ): readonly Requirement[] {
   switch (check.kind) {
     case 'batchlog':
-      return [{ datacenter, needed: Math.min(2, view.localNodes), alive: view.localAlive }]
+      return [{ datacenter, needed: Math.min(2, view.localNodes), alive: view.localAlive, batchlog: true }]
     case 'every node': {
       const alive = group.reaches.reduce((sum, yes) => sum + yes, 0)
       return [{ datacenter: null, needed: group.reaches.length, alive }]

@@ -16,6 +16,9 @@
  * - how long and how much: `requestTime`, `hintBacklog`, `streamingTime`, `readLoad`, `cycleSeconds`
  */
 
+/** The placeholder datacenter of nodes that no file places. */
+export const unknownDatacenter = '(unknown)'
+
 export interface RingNode {
   /** Unique within the cluster: answers name it. */
   readonly name: string
@@ -123,6 +126,22 @@ export function clusterShape(nodes: readonly RingNode[]): ClusterShape {
     nodesOfDatacenter,
     nameRank,
   }
+}
+
+/**
+ * Groups of racks that are in one datacenter and whose nodes have the same token counts. Each rack is the list of its
+ * token owners, ordered by token count.
+ */
+export function interchangeableRacks(shape: ClusterShape): readonly (readonly (readonly number[])[])[] {
+  const tokenCount = (node: number) => shape.nodes[node]!.tokenCount
+  const groups = new Map<string, (readonly number[])[]>()
+  for (const [rack, owners] of shape.ownersOfRack.entries()) {
+    const sorted = owners.toSorted((a, b) => tokenCount(a) - tokenCount(b))
+    const key = `${shape.racks[rack]!.datacenter} ${sorted.map(tokenCount)}`
+    if (!groups.has(key)) groups.set(key, [])
+    groups.get(key)!.push(sorted)
+  }
+  return [...groups.values()]
 }
 
 export function byCodeUnit(a: string, b: string): number {

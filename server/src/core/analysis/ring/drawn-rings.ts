@@ -2,7 +2,7 @@
  * Rings drawn from a seed for nodes whose tokens are not known, as their release would give them out. The same seed
  * draws the same rings.
  */
-import type { ClusterShape, RingNode } from './cluster-shape.ts'
+import { type ClusterShape, interchangeableRacks, type RingNode } from './cluster-shape.ts'
 import { allocateTokens } from './token-allocation.ts'
 import { type ClaimedTokens, type Halves, halvesOf, ringOf, type TokenRing } from './token-ring.ts'
 
@@ -56,14 +56,15 @@ export function drawnRings(
 }
 
 /**
- * Rings as nodes allocate them that join in an order of their own. A few orders of racks are allocated in full; nodes
- * of a rack, of which any may have come first, then change places. Nodes that the server would refuse draw their tokens
- * at random.
+ * Rings from the replication-aware allocator, for an unknown join order. A few orders are allocated in full. Any node
+ * of a rack, and any of several equal racks, may have joined first, so their tokens are then shuffled. Nodes for which
+ * the allocator would fail get random tokens.
  */
 function allocatedRings(shape: ClusterShape, localReplicationFactor: number, next: () => bigint): () => ClaimedTokens {
   const bases: (readonly (readonly bigint[])[])[] = []
   const orders = 4
   const { nodes } = shape
+  const rackGroups = interchangeableRacks(shape)
   return () => {
     if (bases.length < orders)
       bases.push(allocatedOnce(shape, localReplicationFactor, next).map(({ tokens = [] }) => tokens))
@@ -74,6 +75,14 @@ function allocatedRings(shape: ClusterShape, localReplicationFactor: number, nex
         if (nodes[a]!.tokenCount === nodes[b]!.tokenCount) [tokens[a], tokens[b]] = [tokens[b]!, tokens[a]!]
       }
     }
+    for (const racks of rackGroups)
+      for (let i = racks.length - 1; i > 0; i--) {
+        const other = racks[below(next, i + 1)]!
+        for (const [position, a] of racks[i]!.entries()) {
+          const b = other[position]!
+          ;[tokens[a], tokens[b]] = [tokens[b]!, tokens[a]!]
+        }
+      }
     return { claimed: BigInt64Array.from(tokens.flat()), claimants: claimantsOf(tokens.map(({ length }) => length)) }
   }
 }

@@ -10,7 +10,9 @@ export function noneNamed(kind: string, name: string, things: readonly { readonl
 export function unknownNameText(kind: string, name: string, known: Iterable<string>): string {
   const names = [...known]
   const nearest = nearestName(name, names)
-  if (nearest !== undefined) return `there is no ${kind} "${name}": "${nearest}" is meant?`
-  const some = `${names.slice(0, 20).join(', ')}${names.length > 20 ? ' …' : ''}`
-  return `there is no ${kind} "${name}"${names.length === 0 ? '' : `: there ${names.length === 1 ? 'is' : 'are'} ${some}`}`
+  const start = `Unknown ${kind} "${name}".`
+  if (nearest !== undefined) return `${start} Did you mean "${nearest}"?`
+  return names.length === 0
+    ? start
+    : `${start} Choose from: ${names.slice(0, 20).join(', ')}${names.length > 20 ? ' …' : ''}`
 }

@@ -3,6 +3,7 @@ import { durationText } from '../../analysis/failure/timeline.ts'
 import { projectCluster } from '../../survival/cluster-projection.ts'
 import { readLoss } from '../../survival/loss-names.ts'
 import { lossTimeline, type TimelineEntry } from '../../survival/loss-timeline.ts'
+import type { SummaryLine } from '../../survival/summary-lines.ts'
 import { sentences } from '../../text/say.ts'
 import { failureReport } from '../reports/failure-report.ts'
 import type { Action, Condition, Situation } from './procedure.ts'
@@ -11,10 +12,17 @@ import type { Action, Condition, Situation } from './procedure.ts'
 export function conditionWithout({ snapshot, cluster }: Situation, what: string, lose: readonly string[]): Condition {
   const { pages, problem } = failureReport(snapshot, { lose, cluster: cluster.name })
   if (problem !== undefined) return { says: `clients go on without ${what}`, ask: 'nodetool status' }
-  const lines = pages.flatMap(page => page.lines)
-  const hurt = lines.filter(({ kind }) => kind === 'stops' || kind === 'partly')
-  if (hurt.length > 0) return { says: sentences(`clients go on without ${what}: no.`, hurt[0]!.says), holds: false }
-  if (lines.some(({ kind }) => kind === 'unknown')) return { says: `clients go on without ${what}: ${lines[0]!.says}` }
+  const { lines, scenario } = pages[0]!
+  // A result that rests on an assumed replication neither passes nor fails a plan.
+  const isAssumed = ({ results }: SummaryLine) =>
+    results.some(({ keyspace, login }) =>
+      login ? scenario.logins!.isAssumed : scenario.assumedKeyspaces.has(keyspace),
+    )
+  const failing = lines.filter(({ kind }) => kind === 'stops' || kind === 'partly')
+  const certain = failing.find(line => !isAssumed(line))
+  if (certain) return { says: sentences(`clients go on without ${what}: no.`, certain.says), holds: false }
+  const open = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
+  if (open) return { says: `clients go on without ${what}: ${open.says}` }
   return { says: `clients go on without ${what}`, holds: true }
 }
 

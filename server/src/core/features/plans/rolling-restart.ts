@@ -1,21 +1,15 @@
 /** Restarts that clients do not notice: which nodes may be down together, and how it is done. */
-import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { memo } from '../../text/memo.ts'
 import { list } from '../../text/words.ts'
 import { restartPlanOf } from '../reports/restart-plan.ts'
 import { type Drafts, draftsOf } from './file-drafts.ts'
 import { nodetool } from './operator-commands.ts'
 import type { Action, Condition, Situation, Step } from './procedure.ts'
 
-/** Asked for by every step that restarts nodes. */
-const restartsOf = memo((cluster: Cluster) => restartPlanOf(cluster, projectCluster(cluster)))
-
 /** Batches of the cluster as it is in this situation, with these nodes alone; none without any. */
 export function batchesOf({ cluster }: Situation, nodes: readonly Node[]): readonly (readonly string[])[] {
   const names = new Set<string>(nodes.map(({ name }) => name))
-  return restartsOf(cluster)
+  return restartPlanOf(cluster)
     .batches.map(batch => batch.filter(name => names.has(name)))
     .filter(batch => batch.length > 0)
 }
@@ -27,13 +21,16 @@ export function restartOf(now: Situation, nodes: readonly Node[], says?: string)
 
 /** What must be so before nodes go down one after another. */
 export function restartConditions({ cluster }: Situation): readonly Condition[] {
-  const { unserved } = restartsOf(cluster)
-  const hit = [...new Set(unserved.map(({ keyspace, level }) => `${keyspace} at ${level}`))]
+  const { unserved } = restartPlanOf(cluster)
+  const stated = unserved.filter(({ login }) => login !== 'assumed')
+  const hit = [...new Set(stated.map(({ keyspace, level, login }) => (login ? 'logins' : `${keyspace} at ${level}`)))]
+  const logins = { says: 'system_auth has enough replicas for logins while a node is down; no file states them' }
   return [
     { says: 'every node is up: UN in the first column', ask: nodetool.status },
     hit.length === 0
       ? { says: 'clients go on while any one batch is down', holds: true }
       : { says: `clients go on while a node is down, but for ${list(hit, 4)}`, holds: false },
+    ...(stated.length < unserved.length ? [logins] : []),
   ]
 }
 

@@ -7,9 +7,10 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { projectCluster } from '../../survival/cluster-projection.ts'
 import { operationNouns } from '../../survival/operation-words.ts'
 import { requestsOfKeyspace } from '../../survival/workload-requests.ts'
+import { groupBy } from '../../text/groups.ts'
 import { memo } from '../../text/memo.ts'
 import { list } from '../../text/words.ts'
-import { requestText, resilienceTables, unitsShown } from '../reports/resilience-table.ts'
+import { formatTolerated, listRelevantUnits } from '../reports/tolerance-tables.ts'
 import type { StepPromise } from './procedure.ts'
 
 /** Rows of the requests that clients make: declared ones, else LOCAL_QUORUM where copies are. */
@@ -36,24 +37,37 @@ const keyOf = ({ keyspace, operation, level, commitLevel, clientDatacenter }: Re
 
 /** `shop at LOCAL_QUORUM survives the loss of any node or any rack`: one line for equal answers. */
 export function survivalLines(rows: readonly ResilienceRow[]): readonly string[] {
-  const units = unitsShown(rows)
-  return resilienceTables(rows).tables.flatMap(({ keyspaces, lines }) =>
-    lines.map(line => {
-      const what = `${list(keyspaces, 4)} at ${requestText(line)}`
-      if (line.fatal === 'never served') return `${what} is not served`
-      const numbers = units.map((unit, at) => ({ unit, number: line.numbers[at]! }))
-      if (numbers.some(({ number }) => number === '?')) return `${what} may fail for a part of the data as it is`
-      const survived = numbers.filter(({ number }) => number !== '0').map(({ unit, number }) => anyOf(unit, number))
-      if (survived.length === 0) return `${what} survives no loss`
-      const last = survived.length > 1 ? ` or ${survived.pop()}` : ''
-      return `${what} survives the loss of ${survived.join(', ')}${last}`
-    }),
+  const units = listRelevantUnits(rows)
+  const clientCount = distinct(rows.map(({ clientDatacenter }) => clientDatacenter)).length
+  const results = [
+    ...groupBy(rows, row => `${row.keyspace} ${row.level} ${describeTolerance(row, units)}`).values(),
+  ].map(same => {
+    const clients = distinct(same.map(({ clientDatacenter }) => clientDatacenter))
+    const from = clients.length < clientCount ? ` from ${list(clients)}` : ''
+    return { keyspace: same[0]!.keyspace, text: `at ${same[0]!.level}${from} ${describeTolerance(same[0]!, units)}` }
+  })
+  return [...groupBy(results, ({ text }) => text)].map(
+    ([text, same]) =>
+      `${list(
+        same.map(({ keyspace }) => keyspace),
+        4,
+      )} ${text}`,
   )
+}
+
+function describeTolerance(row: ResilienceRow, units: readonly UnitKind[]): string {
+  if (row.smallestFatal.nodes.size === 0) return 'is not served'
+  const numbers = units.map(unit => ({ unit, number: formatTolerated(row, unit) }))
+  if (numbers.some(({ number }) => number === '?')) return 'may fail for a part of the data as it is'
+  const survived = numbers.filter(({ number }) => number !== '0').map(({ unit, number }) => anyOf(unit, number))
+  if (survived.length === 0) return 'survives no loss'
+  const last = survived.length > 1 ? ` or ${survived.pop()}` : ''
+  return `survives the loss of ${survived.join(', ')}${last}`
 }
 
 function anyOf(unit: UnitKind, number: string): string {
   const one = unit.slice(0, -1)
-  if (number === 'all') return unit === 'datacenters' ? 'every other datacenter' : `every ${one}`
+  if (number === 'any') return unit === 'datacenters' ? 'every other datacenter' : `every ${one}`
   return number === '1' ? `any ${one}` : `any ${number} ${unit}`
 }
 

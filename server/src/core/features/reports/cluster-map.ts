@@ -15,7 +15,7 @@ export interface ClusterMap {
   readonly cluster: string
   readonly sites: readonly MapSite[]
   readonly links: readonly MapLink[]
-  /** Keyspaces of users whose copies are known. */
+  /** User keyspaces whose replication is known. */
   readonly keyspaces: readonly string[]
 }
 

@@ -3,7 +3,7 @@ import { compareModels } from '../../changes/comparison.ts'
 import { keyOf } from '../../survival/workload-fates.ts'
 import type { Slices } from '../../text/in-slices.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { type ClusterFailure, failureInSlices } from './failure-report.ts'
+import { type ClusterFailure, type FailureRequest, failureInSlices } from './failure-report.ts'
 
 export interface NamedRevision {
   readonly name: string
@@ -15,21 +15,22 @@ export function* failureBesideBase(
   base: NamedRevision,
   now: Snapshot,
   failure: ClusterFailure,
-  lose: readonly string[],
+  { lose, replication }: Pick<FailureRequest, 'lose' | 'replication'>,
 ): Slices<{ readonly failure: ClusterFailure; readonly says: string }> {
   const changed = compareModels(base.snapshot, now).clusters.find(({ after }) => after.name === failure.cluster)
-  if (!changed) return { failure, says: `${base.name} does not have this cluster: nothing is compared.` }
+  if (!changed) return { failure, says: `${base.name} does not have this cluster, so there is nothing to compare.` }
   const called = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))
-  const request = { cluster: changed.before.name, lose: lose.map(id => called.get(id) ?? id) }
+  const request = { cluster: changed.before.name, lose: lose.map(id => called.get(id) ?? id), replication }
   const before = (yield* failureInSlices(base.snapshot, request)).report?.clusters[0]
-  if (!before) return { failure, says: `${base.name} does not have all that is lost here: nothing is compared.` }
+  if (!before)
+    return { failure, says: `${base.name} does not have everything that is down here, so there is nothing to compare.` }
   const verdicts = new Map(before.outcomes.map(outcome => [keyOf(outcome), outcome.verdict]))
   const outcomes = failure.outcomes.map(outcome => {
     const onBase = verdicts.get(keyOf(outcome))
     return onBase === undefined || onBase === outcome.verdict ? outcome : { ...outcome, onBase }
   })
   const says = outcomes.some(({ onBase }) => onBase)
-    ? `Cells with an arrow: on ${base.name} → with the edits.`
-    : `No request that ${base.name} has, too, gets another verdict with the edits.`
+    ? `A cell with an arrow shows the result on ${base.name}, then the result with your changes.`
+    : `Your changes do not alter any result, compared with ${base.name}.`
   return { failure: { ...failure, outcomes }, says }
 }

@@ -1,48 +1,45 @@
 /**
- * What a loss does to every cluster of a workspace: the stable JSON of `foretell simulate`, which the editor shows,
- * too. Names that do not exist are reported, never guessed.
+ * The result of `foretell simulate` for every cluster of a workspace: the stable JSON, and the extra data that the text
+ * is built from. A name that does not exist is reported, never guessed.
  */
 
+import { coordinatorsAfter } from '../../analysis/failure/coordinators-after-loss.ts'
 import type { SimulationFilter } from '../../analysis/failure/failure-simulation.ts'
 import type { Verdict } from '../../analysis/failure/outcome.ts'
 import type { Loss } from '../../analysis/network/reachability.ts'
-import {
-  type ConsistencyLevel,
-  consistencyLevels,
-  type Operation,
-  operations,
-} from '../../analysis/requests/consistency-level.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { ConsistencyLevel, Operation } from '../../analysis/requests/consistency-level.ts'
 import { type ClusterProjection, type MissingFact, projectCluster } from '../../survival/cluster-projection.ts'
-import { type FateLine, fateLines } from '../../survival/fate-words.ts'
-import { causesOf } from '../../survival/loss-causes.ts'
-import { losableWords, malformedLoss, type NamedLoss, readLoss, unknownLossText } from '../../survival/loss-names.ts'
+import {
+  describeUnknownTarget,
+  losableWords,
+  type NamedLoss,
+  readLoss,
+  resolveTarget,
+} from '../../survival/loss-names.ts'
 import { lossTimeline, type TimelineEntry } from '../../survival/loss-timeline.ts'
 import { ofEveryKeyspace, type PlacedAs } from '../../survival/placed-alike.ts'
-import { whatToDo } from '../../survival/repair-owed.ts'
+import { adviseRecovery } from '../../survival/recovery-advice.ts'
+import type { Scenario } from '../../survival/scenario.ts'
 import type { Outcome } from '../../survival/simulated-loss.ts'
 import { simulateInSlices } from '../../survival/simulated-slices.ts'
+import { type SummaryLine, statuses, summarizeWorkloads } from '../../survival/summary-lines.ts'
 import type { ForetoldNumber } from '../../survival/time/foretold-number.ts'
 import { type LinkUse, linkUse } from '../../survival/time/link-use.ts'
 import { lossTimes } from '../../survival/time/loss-times.ts'
-import { fatesOf, keyOf, noteAtRest, verdictsAtRest, verdictsOfBroken } from '../../survival/workload-fates.ts'
-import { addTo } from '../../text/groups.ts'
+import { evaluateLogins, evaluateWorkloads, findVerdictsAtRest, keyOf } from '../../survival/workload-fates.ts'
 import { type Slices, withoutPause } from '../../text/in-slices.ts'
 import { once } from '../../text/memo.ts'
 import { say } from '../../text/say.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { unknownNameText } from '../pages/unknown-name.ts'
+import { noClusterText } from './document.ts'
+import { describeScenario } from './scenario-lines.ts'
+import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
-export interface FailureRequest {
-  /** `node:db1` …; none: what works with nothing lost. */
+/** Without `cluster`, every cluster in which something of `lose` exists is simulated. */
+export interface FailureRequest extends ScenarioRequest {
+  /** `node:db1`, or `db1` if the name is unique. Empty for the state with all nodes up. */
   readonly lose: readonly string[]
-  readonly forSeconds?: number
-  readonly clientDatacenter?: string
-  readonly keyspace?: string
-  readonly level?: string
-  readonly operation?: string
-  /** By name; without it every cluster in which something of `lose` exists. */
-  readonly cluster?: string
+  readonly forSeconds?: number | undefined
 }
 
 export interface ClusterFailure {
@@ -53,25 +50,27 @@ export interface ClusterFailure {
     readonly gateways: readonly string[]
   }
   readonly outcomes: readonly ComparedOutcome[]
-  /** What people read first: what stops and what goes on, the worst first. */
-  readonly says: readonly Pick<FateLine, 'kind' | 'says'>[]
+  /** The summary, in the order of its statuses. */
+  readonly says: readonly Pick<SummaryLine, 'kind' | 'status' | 'says'>[]
   readonly timeline: readonly TimelineEntry[]
   readonly unknown: readonly MissingFact[]
-  /** Empty where nothing is declared. */
+  /** Every assumption behind the outcomes, the workloads and the numbers. */
+  readonly assuming: readonly string[]
+  /** The workloads that foretell.yaml declares, and logins if authentication is enabled. */
   readonly workloads: readonly WorkloadAnswer[]
-  /** How long, how much, how slow; empty where foretell.yaml declares nothing that they need. */
+  /** Latencies, hint backlog and extra load. Empty unless foretell.yaml declares the inputs. */
   readonly numbers: readonly ForetoldNumber[]
   readonly links: readonly LinkUse[]
 }
 
 export interface ComparedOutcome extends Outcome {
-  /** With nothing lost; only of what is not served. */
+  /** The verdict with all nodes up. Only for requests that do not survive. */
   readonly before?: Verdict
-  /** In a comparison: after the same loss in the revision that is compared with, where that differs. */
+  /** In a comparison, the verdict for the same failure in the base revision, if it differs. */
   readonly onBase?: Verdict
 }
 
-/** A declared workload: before the loss, and after it and the failover that is declared. */
+/** A workload with all nodes up (`before`), and during the failure after any declared failover (`after`). */
 export interface WorkloadAnswer {
   readonly keyspace: string
   readonly operation: Operation
@@ -80,27 +79,33 @@ export interface WorkloadAnswer {
   readonly failover: readonly string[]
   readonly before: Verdict
   readonly after: Verdict
-  /** The line that people read first; workloads with one fate share it. */
+  /** Its summary line, which workloads with the same result share. */
   readonly says: string
+  /** Set for logins, which no file declares. */
+  readonly login?: true
+  readonly assuming: readonly string[]
 }
 
-/** What people read before the numbers of a cluster. */
+/** What the text report of one cluster needs besides the JSON. */
 export interface FailurePage {
-  /** What stops and what goes on; the worst first. */
-  readonly lines: readonly FateLine[]
+  readonly scenario: Scenario
+  readonly filter: SimulationFilter
+  /** The failed entities that exist in this cluster, spelled out: `node:db1`. */
+  readonly targets: readonly string[]
+  readonly loss: Loss
+  readonly forSeconds: number | undefined
+  /** Some nodes are up but cannot reach each other. */
+  readonly isPartitioned: boolean
+  readonly lines: readonly SummaryLine[]
   /** The most urgent first. */
   readonly toDo: readonly string[]
-  /** How long it takes to make up for the loss, and what it costs meanwhile. */
+  /** Recovery times and extra load. */
   readonly times: readonly string[]
-  /** Seconds that the loss lasts, where the request says so. */
-  readonly forSeconds: number | undefined
-  /** Why requests fail that were served before, by keyspace. */
-  readonly causes: ReadonlyMap<string, readonly string[]>
-  /** Of the first keyspace of each placement only. */
+  /** Unlike the JSON, it continues past `forSeconds`, to show the deadlines. */
+  readonly timeline: readonly TimelineEntry[]
+  /** Only for the first keyspace of each replication. */
   readonly outcomes: readonly ComparedOutcome[]
   readonly placedAs: PlacedAs
-  /** Of outcomes that do not survive: what they are with nothing lost, by `keyOf`. */
-  readonly atRest: ReadonlyMap<string, Verdict>
 }
 
 export interface FailureReport {
@@ -108,7 +113,7 @@ export interface FailureReport {
   readonly clusters: readonly ClusterFailure[]
 }
 
-/** Either a report, or in `problem` which name of the request does not exist. */
+/** Either a report, or in `problem` what is wrong with the request. */
 export type FailureAnswer =
   | { readonly report: FailureReport; readonly pages: readonly FailurePage[]; readonly problem?: never }
   | { readonly problem: string; readonly report?: never; readonly pages?: never }
@@ -117,182 +122,141 @@ export function failureReport(snapshot: Snapshot, request: FailureRequest): Fail
   return withoutPause(failureInSlices(snapshot, request))
 }
 
-/** As `failureReport`, for whoever has others to answer meanwhile. */
+/** Like `failureReport`, for a caller that has other requests to answer meanwhile. */
 export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): Slices<FailureAnswer> {
-  const malformed = request.lose.map(malformedLoss).find(problem => problem !== undefined)
-  if (malformed) return { problem: malformed }
-  const chosen = chooseClusters(snapshot, request.cluster)
-  if (typeof chosen === 'string') return { problem: chosen }
-  const projections = chosen.map(cluster => ({ cluster, projection: projectCluster(cluster) }))
-  const filter = readFilter(
-    request,
-    projections.map(({ projection }) => projection),
-  )
-  if (typeof filter === 'string') return { problem: filter }
-  const read = projections.map(each => ({ ...each, ...readLoss(request.lose, each.projection) }))
-  const nowhere = request.lose.find(word => read.every(({ unknownWords }) => unknownWords.includes(word)))
-  if (nowhere !== undefined) {
-    if (read.length === 0) return { problem: 'no cluster is described here' }
-    return {
-      problem: unknownLossText(
-        nowhere,
-        read.flatMap(({ projection }) => losableWords(projection)),
-      ),
-    }
+  const selection = selectScenarios(snapshot, request)
+  if ('problem' in selection) return selection
+  const { selected, filter } = selection
+  if (selected.length === 0 && request.lose.length > 0) return { problem: noClusterText }
+  const knownTargets = once(() => selected.flatMap(({ scenario }) => losableWords(projectCluster(scenario.cluster))))
+  const targets: string[] = []
+  for (const word of request.lose) {
+    const target = resolveTarget(word, knownTargets)
+    if (typeof target !== 'string') return target
+    if (!targets.includes(target)) targets.push(target)
   }
-  const concerned = read.filter(
-    ({ unknownWords }) => request.lose.length === 0 || unknownWords.length < request.lose.length,
-  )
-  const judged: JudgedLoss[] = []
-  for (const lost of concerned) judged.push(yield* failureOf(lost, filter, request.forSeconds))
-  return {
-    report: { version: 1, clusters: judged.map(({ failure }) => failure) },
-    pages: judged.map(({ page }) => page),
+  const candidates = selected.map(({ scenario }) => {
+    const { named, unknownWords } = readLoss(targets, projectCluster(scenario.cluster))
+    const own = targets.filter(target => !unknownWords.includes(target))
+    return { scenario, filter, named, targets: own, forSeconds: request.forSeconds }
+  })
+  const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
+  if (missing !== undefined) return { problem: describeUnknownTarget(missing, knownTargets()) }
+  const pages: FailurePage[] = []
+  const clusters: ClusterFailure[] = []
+  for (const candidate of candidates.filter(each => targets.length === 0 || each.targets.length > 0)) {
+    const { failure, page } = yield* simulateCluster(candidate)
+    clusters.push(failure)
+    pages.push(page)
   }
+  return { report: { version: 1, clusters }, pages }
 }
 
-function chooseClusters(snapshot: Snapshot, name: string | undefined): readonly Cluster[] | string {
-  if (name === undefined) return snapshot.clusters
-  const chosen = snapshot.clusters.filter(cluster => cluster.name === name)
-  return chosen.length > 0
-    ? chosen
-    : unknownNameText(
-        'cluster',
-        name,
-        snapshot.clusters.map(cluster => cluster.name),
-      )
-}
-
-/** Options only filter; a name that no cluster has is a problem. */
-export function readFilter(
-  request: Pick<FailureRequest, 'clientDatacenter' | 'keyspace' | 'level' | 'operation'>,
-  projections: readonly ClusterProjection[],
-): SimulationFilter | string {
-  const { clientDatacenter, keyspace } = request
-  const level = request.level?.toUpperCase()
-  const operation = request.operation?.toLowerCase()
-  if (level !== undefined && !(consistencyLevels as readonly string[]).includes(level))
-    return unknownNameText('consistency level', request.level!, consistencyLevels)
-  const shown = operations.filter(each => each !== 'truncate')
-  if (operation !== undefined && !(operations as readonly string[]).includes(operation))
-    return unknownNameText('operation', request.operation!, shown)
-  const datacenters = new Set(projections.flatMap(({ shape }) => shape.datacenters))
-  if (clientDatacenter !== undefined && !datacenters.has(clientDatacenter))
-    return unknownNameText('datacenter', clientDatacenter, datacenters)
-  const keyspaces = new Set(
-    projections.flatMap(({ keyspaces, unknown }) => [
-      ...keyspaces.map(each => each.name),
-      ...unknown.flatMap(({ fact }) => /^replication of (.*)$/.exec(fact)?.[1] ?? []),
-    ]),
-  )
-  if (keyspace !== undefined && !keyspaces.has(keyspace)) return unknownNameText('keyspace', keyspace, keyspaces)
-  return {
-    ...(level === undefined ? {} : { levels: [level as ConsistencyLevel] }),
-    ...(operation === undefined ? {} : { operations: [operation as Operation] }),
-    ...(clientDatacenter === undefined ? {} : { clientDatacenters: [clientDatacenter] }),
-    ...(keyspace === undefined ? {} : { keyspaces: [keyspace] }),
-  }
-}
-
-/** A cluster, and what of it is to be lost. */
-interface ClusterLoss {
-  readonly cluster: Cluster
-  readonly projection: ClusterProjection
+interface ClusterRequest extends Pick<FailurePage, 'scenario' | 'filter' | 'targets' | 'forSeconds'> {
   readonly named: NamedLoss
 }
 
-interface JudgedLoss {
-  readonly failure: ClusterFailure
-  readonly page: FailurePage
-}
-
-function* failureOf(
-  { cluster, projection, named }: ClusterLoss,
-  filter: SimulationFilter,
-  forSeconds: number | undefined,
-): Slices<JudgedLoss> {
-  const { outcomes, unknown, placedAs } = yield* simulateInSlices(projection, named.loss, filter)
+function* simulateCluster(
+  request: ClusterRequest,
+): Slices<{ readonly failure: ClusterFailure; readonly page: FailurePage }> {
+  const { scenario, filter, named, targets, forSeconds } = request
+  const { cluster } = scenario
   const { loss } = named
-  const isWhole = loss.hosts.size === 0 && loss.tunnels.size === 0
-  if (isWhole && Object.keys(filter).length === 0) noteAtRest(projection, outcomes)
-  const atRest = isWhole ? verdictsOfBroken(outcomes) : yield* verdictsAtRest(projection, outcomes)
-  const told = fateLines(fatesOf({ cluster, loss, filter, outcomes, placedAs, atRest }), isWhole)
+  const projection = projectCluster(cluster)
+  const simulation = yield* simulateInSlices(scenario, loss, filter)
+  const { placedAs } = simulation
+  const atRest = yield* findVerdictsAtRest(scenario, loss, simulation.outcomes)
+  const simulated = { scenario, loss, filter, outcomes: simulation.outcomes, placedAs, atRest }
+  const requests = yield* evaluateWorkloads(simulated)
+  const results = [...requests, ...(yield* evaluateLogins(simulated, requests))]
+  const isPartitioned = hasPartition(projection, loss)
+  const lines = addScenarioLines(request, summarizeWorkloads(results, { scenario, isPartitioned }))
+  const assuming = [...scenario.notices, ...projection.assuming]
+  const outcomes = simulation.outcomes.map((outcome): ComparedOutcome => {
+    const before = outcome.verdict === 'survives' ? undefined : atRest.get(keyOf(outcome))
+    return { ...outcome, ...(before ? { before } : {}), assuming: [...outcome.assuming, ...assuming] }
+  })
+  // Only programs read the outcomes of every keyspace.
+  const allOutcomes = once(() => ofEveryKeyspace(outcomes, placedAs))
   const times = lossTimes(cluster, loss, forSeconds)
-  const lines = [...idleLines(named), ...(projection.keyspaces.length === 0 ? [nothingToTell] : told)]
-  const compared = (outcome: Outcome): ComparedOutcome => {
-    const before = atRest.get(keyOf(outcome))
-    const assuming = [...outcome.assuming, ...projection.assuming]
-    return { ...outcome, ...(before && outcome.verdict !== 'survives' ? { before } : {}), assuming }
-  }
-  const shown = outcomes.map(compared)
-  // Programs read them of every keyspace; who asks for the page of a person does not.
-  const outcomesOfAll = once(() => ofEveryKeyspace(shown, placedAs))
-  const causes = causesByKeyspace(projection, loss, outcomes, isWhole ? new Map() : atRest)
-  return {
-    failure: {
-      cluster: cluster.name,
-      lost: { nodes: named.nodes, tunnels: named.tunnels, gateways: named.gateways },
-      get outcomes() {
-        return outcomesOfAll()
-      },
-      says: lines.map(({ kind, says }) => ({ kind, says })),
-      timeline: lossTimeline(cluster, named.loss, filter.keyspaces, forSeconds),
-      unknown: [...unknown, ...projection.unknown, ...times.unknown],
-      workloads: workloadAnswers(lines),
-      numbers: times.numbers,
-      links: linkUse(cluster, loss),
+  const workloads = listWorkloads(lines, scenario)
+  const timeline = lossTimeline(cluster, loss, filter.keyspaces, forSeconds)
+  const later = lossTimeline(cluster, loss, filter.keyspaces, undefined).filter(
+    ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
+  )
+  const failure: ClusterFailure = {
+    cluster: cluster.name,
+    lost: { nodes: named.nodes, tunnels: named.tunnels, gateways: named.gateways },
+    get outcomes() {
+      return allOutcomes()
     },
-    page: {
-      lines,
-      toDo: whatToDo(cluster, loss, filter.keyspaces, forSeconds),
-      times: times.says,
-      forSeconds,
-      causes: new Map([...placedAs].map(([keyspace, first]) => [keyspace, causes.get(first) ?? []])),
-      outcomes: shown,
-      placedAs,
-      atRest,
-    },
+    says: lines.filter(line => !isRedundant(line, lines)).map(({ kind, status, says }) => ({ kind, status, says })),
+    timeline,
+    unknown: [...simulation.unknown, ...projection.unknown, ...times.unknown],
+    assuming: [...new Set([...outcomes, ...workloads, ...times.numbers].flatMap(each => each.assuming))],
+    workloads,
+    numbers: times.numbers,
+    links: linkUse(cluster, loss),
   }
+  const toDo = adviseRecovery(scenario, loss, filter.keyspaces, forSeconds)
+  const page = { scenario, filter, targets, loss, forSeconds, isPartitioned, lines, toDo, outcomes, placedAs }
+  const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)
+  return { failure, page: { ...page, times: times.says, timeline: fullTimeline } }
 }
 
-function idleLines({ idleTunnels }: NamedLoss): readonly FateLine[] {
-  if (idleTunnels.length === 0) return []
-  const says = say`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}: nothing changes without [it|them].`
-  return [{ kind: 'goes on', says, fates: [] }]
+function hasPartition({ view, shape, network }: ClusterProjection, loss: Loss): boolean {
+  if (!network) return false
+  return shape.datacenters.some(name =>
+    coordinatorsAfter(view, loss, name).some(({ reaches }) =>
+      shape.nodes.some((node, index) => reaches[index] === 0 && !loss.hosts.has(index) && node.coordinates !== false),
+    ),
+  )
 }
 
-const nothingToTell: FateLine = {
-  kind: 'unknown',
-  says: 'No keyspace is described here: nobody can tell what stops. Add the schema (DESCRIBE SCHEMA) to the folder.',
-  fates: [],
-}
-
-function causesByKeyspace(
-  { shape }: ClusterProjection,
-  loss: Loss,
-  outcomes: readonly Outcome[],
-  atRest: FailurePage['atRest'],
-): FailurePage['causes'] {
-  const broken = new Map<string, Outcome[]>()
-  for (const outcome of outcomes) {
-    const { verdict, dependsOnCoordinator } = outcome
-    if (verdict === 'survives' && !dependsOnCoordinator) continue
-    if (atRest.get(keyOf(outcome)) === verdict) continue
-    addTo(broken, outcome.keyspace, outcome)
+function addScenarioLines(
+  { scenario, filter, named: { idleTunnels } }: ClusterRequest,
+  summary: readonly SummaryLine[],
+): readonly SummaryLine[] {
+  const lines: SummaryLine[] = [
+    ...describeScenario(scenario, filter).map(
+      ({ status, text }): SummaryLine => ({ kind: 'unknown', status, says: text, results: [] }),
+    ),
+    ...summary,
+  ]
+  if (idleTunnels.length > 0) {
+    const says = say`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`
+    lines.unshift({ kind: 'goes on', status: 'OK', says, results: [] })
   }
-  return new Map([...broken].map(([keyspace, own]) => [keyspace, causesOf(shape, loss, own)]))
+  if (lines.every(({ status }) => status === 'NOTE'))
+    lines.push({ kind: 'unknown', status: 'UNKNOWN', says: 'No request matches these options.', results: [] })
+  return lines.sort((a, b) => statuses.indexOf(a.status) - statuses.indexOf(b.status))
 }
 
-/** Clients of several datacenters whose requests fare alike are one answer. */
-function workloadAnswers(lines: readonly FateLine[]): readonly WorkloadAnswer[] {
+/** That nobody logs in to a datacenter that is down needs no line beside the one about its requests. */
+function isRedundant({ results }: SummaryLine, lines: readonly SummaryLine[]): boolean {
+  const isCovered = (client: string) =>
+    lines.some(line => line.results.some(other => !other.login && other.hasNoCoordinator && other.client === client))
+  return results.length > 0 && results.every(each => each.login && each.hasNoCoordinator && isCovered(each.client))
+}
+
+/** Clients in several datacenters with the same result share an entry. */
+function listWorkloads(lines: readonly SummaryLine[], scenario: Scenario): readonly WorkloadAnswer[] {
   const answers = new Map<string, WorkloadAnswer>()
-  for (const { says, fates } of lines)
-    for (const { isDeclared, client, keyspace, operation, level, failover, before, after } of fates) {
-      if (!isDeclared) continue
-      const answer = { keyspace, operation, level, clients: [client], failover, before, after, says }
-      const key = JSON.stringify({ ...answer, clients: [] })
-      const there = answers.get(key)
-      answers.set(key, there ? { ...there, clients: [...there.clients, client] } : answer)
+  for (const { says, results } of lines)
+    for (const { isDeclared, login, client, keyspace, operation, level, failover, before, outcome } of results) {
+      if (!isDeclared && !login) continue
+      const assuming = [...scenario.notices, ...((login && scenario.logins?.assuming) || [])]
+      const request = { keyspace, operation, level, clients: [], failover }
+      const answer = {
+        ...request,
+        before,
+        after: outcome.verdict,
+        says,
+        ...(login && { login: true as const }),
+        assuming,
+      }
+      const key = JSON.stringify(answer)
+      answers.set(key, { ...answer, clients: [...(answers.get(key)?.clients ?? []), client] })
     }
   return [...answers.values()]
 }

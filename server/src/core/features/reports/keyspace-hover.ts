@@ -1,11 +1,13 @@
 /**
- * A keyspace's page over its name: what each level waits for in this very cluster, what it survives, and which reads
- * see which writes.
+ * The hover and code lenses of a keyspace: the replicas that each consistency level needs in this cluster, the failures
+ * it tolerates, and which reads see which writes.
  */
 
 import { type ConsistencyLevel, readSeesWrite } from '../../analysis/requests/consistency-level.ts'
+import { commonLevels } from '../../analysis/requests/level-order.ts'
 import { totalFactor } from '../../analysis/ring/cluster-shape.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import { levelsInUse } from '../../model/keyspace/workload.ts'
 import {
   type KeyspaceSurvival,
   keyspaceSurvival,
@@ -16,23 +18,25 @@ import { worstHourOfHints } from '../../survival/time/hint-forecast.ts'
 import { keyspaceFloors, sayFloor, worstFloor } from '../../survival/time/keyspace-floors.ts'
 import { markdownWords } from '../../text/names-as-data.ts'
 import { sayTold } from '../../text/told-number.ts'
-import { count } from '../../text/words.ts'
+import { count, list } from '../../text/words.ts'
+import { markdownTable } from './document.ts'
+import { listAlternatives } from './table-selection.ts'
 
 /** Markdown. */
 export function keyspaceMarkdown(keyspace: Keyspace): string {
   const survival = keyspaceSurvival(keyspace)
   const where = keyspace.cluster ? ` in cluster **${markdownWords(keyspace.cluster.name)}**` : ''
   const title = `Keyspace **${markdownWords(keyspace.name)}**${where}`
-  if ('why' in survival) return `${title}\n\nWhat it survives cannot be told: ${markdownWords(survival.why)}.`
+  if ('why' in survival) return `${title}\n\nIts failure tolerance is unknown, because ${markdownWords(survival.why)}.`
   return [
     title,
     replicationLine(survival),
-    levelTable(survival),
+    levelTable(survival, keyspace),
     floorTable(keyspace),
     overlapLines(survival),
-    survival.unknown.length ? `*As far as the files here tell: ${markdownWords(survival.unknown.join('; '))}.*` : '',
+    survival.unknown.length ? `*Some results are unknown, because ${markdownWords(list(survival.unknown))}.*` : '',
     keyspace.durableWrites.kind === 'known' && !keyspace.durableWrites.value
-      ? '**durable_writes is false**: a node that stops loses what it had not flushed.'
+      ? '**durable_writes is false**, so a node that crashes loses the writes it has not flushed.'
       : '',
   ]
     .filter(Boolean)
@@ -41,15 +45,15 @@ export function keyspaceMarkdown(keyspace: Keyspace): string {
 
 function replicationLine({ replication, datacenters, joining }: KeyspaceSurvival): string {
   if (replication.kind === 'simple')
-    return `SimpleStrategy, ${totalFactor(replication)} copies, wherever the ring puts them`
+    return `SimpleStrategy, RF ${totalFactor(replication)}. Replica placement ignores racks and datacenters.`
   const parts = datacenters.map(({ name, factor, nodes, racks }) => {
-    const copies = factor === 0 ? 'no copy' : count(factor, 'copy', 'copies')
+    const replicas = factor === 0 ? 'no replicas' : `RF ${factor}`
     const place =
       nodes === undefined
         ? ''
         : ` on ${count(nodes, 'node')}${racks === undefined ? '' : ` in ${count(racks, 'rack')}`}`
-    const state = joining.has(name) && factor > 0 ? ', joining: empty until nodetool rebuild has ended' : ''
-    return `**${markdownWords(name)}** ${copies}${place}${state}`
+    const state = joining.has(name) && factor > 0 ? ' (joining, empty until `nodetool rebuild` has finished)' : ''
+    return `**${markdownWords(name)}** ${replicas}${place}${state}`
   })
   return parts.join(' · ')
 }
@@ -59,8 +63,11 @@ function usedLevels({ levels, joining }: KeyspaceSurvival): readonly LevelSurviv
   return levels.filter(({ clientDatacenter }) => clientDatacenter === null || !joining.has(clientDatacenter))
 }
 
-function levelTable(survival: KeyspaceSurvival): string {
-  const levels = usedLevels(survival)
+/** The common consistency levels, and those that the keyspace's declared workloads use. */
+function levelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
+  const inUse = new Set(levelsInUse(keyspace))
+  const common = commonLevels(survival.datacenters.length)
+  const levels = usedLevels(survival).filter(({ level }) => inUse.has(level) || common.includes(level))
   const withDatacenters = levels.some(row => row.datacenter !== 'does not apply')
   // Only where the loss of one does harm.
   const withTunnels = levels.some(row => row.tunnel === 'fails' && row.node !== 'fails')
@@ -68,17 +75,17 @@ function levelTable(survival: KeyspaceSurvival): string {
   const clients = new Set(levels.map(row => row.clientDatacenter).filter(name => name !== null))
   const everyClient = (names: readonly string[]) => names.length === clients.size
   const head = [
-    'level',
-    'waits for',
-    'may be down',
-    'without 1 node',
-    'without 1 rack',
-    ...(withDatacenters ? ['without 1 other datacenter'] : []),
-    ...(withTunnels ? ['without 1 tunnel'] : []),
-    ...(withGateways ? ['without 1 gateway'] : []),
+    'Consistency level',
+    'Replicas needed',
+    'Spare replicas',
+    'Node down',
+    'Rack down',
+    ...(withDatacenters ? ['Remote DC down'] : []),
+    ...(withTunnels ? ['Tunnel down'] : []),
+    ...(withGateways ? ['Gateway down'] : []),
   ]
   const rows = merged(levels).map(row => [
-    row.level +
+    (inUse.has(row.level) ? `**${row.level}**` : row.level) +
       (row.clients.length && !everyClient(row.clients) ? ` from ${row.clients.map(markdownWords).join(', ')}` : ''),
     row.required
       .map(
@@ -86,14 +93,15 @@ function levelTable(survival: KeyspaceSurvival): string {
           `${needed} of ${of}${datacenter === null ? '' : ` in ${markdownWords(datacenter)}`}`,
       )
       .join(', '),
-    row.tolerated < 0 ? '**can never be met**' : `${row.tolerated}${row.required.length > 1 ? ' in each' : ''}`,
+    row.tolerated < 0 ? '**too few replicas**' : String(row.tolerated),
     sign(row.node),
     sign(row.rack),
     ...(withDatacenters ? [sign(row.datacenter)] : []),
     ...(withTunnels ? [sign(row.tunnel)] : []),
     ...(withGateways ? [sign(row.gateway)] : []),
   ])
-  return [head, head.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
+  const legend = inUse.size > 0 ? '\n\nLevels in bold are used by your clients (foretell.yaml).' : ''
+  return markdownTable(head, rows) + legend
 }
 
 /** How long requests wait at least; nothing where foretell.yaml declares no round trip. */
@@ -101,10 +109,9 @@ function floorTable(keyspace: Keyspace): string {
   const rows = keyspaceFloors(keyspace)
   const clients = rows[0]?.floors.map(({ client }) => client) ?? []
   if (clients.length === 0) return ''
-  const head = ['time on the way', ...clients.map(name => `from ${markdownWords(name)}`)]
+  const head = ['Cross-datacenter latency', ...clients.map(name => `from ${markdownWords(name)}`)]
   const cells = rows.map(({ what, floors }) => [what, ...floors.map(({ floor }) => markdownWords(sayFloor(floor)))])
-  const table = [head, head.map(() => '---'), ...cells].map(row => `| ${row.join(' | ')} |`).join('\n')
-  return `${table}\n\n*By the round trips of foretell.yaml alone; what nodes and disks take comes on top.*`
+  return `${markdownTable(head, cells)}\n\n*Counts only the round-trip times in foretell.yaml.*`
 }
 
 /** Local levels with the same numbers in several datacenters stand in one row. */
@@ -145,15 +152,14 @@ export function levelLines(keyspace: Keyspace, level: ConsistencyLevel): readonl
         `${needed} of ${of}${datacenter === null ? '' : ` in ${markdownWords(datacenter)}`}`,
     )
     const from = clients.length > 0 ? ` for clients in ${clients.map(markdownWords).join(', ')}` : ''
-    const each = required.length > 1 ? ' in each' : ''
-    return `${waits.join(' and ')}${from}: ${tolerated < 0 ? '**can never be met**' : `${tolerated} may be down${each}`}`
+    return `needs ${waits.join(' and ')}${from} (${tolerated < 0 ? '**too few replicas**' : `${tolerated} spare`})`
   })
 }
 
 const signs: { readonly [V in Verdict]: string } = {
   survives: '✓ ok',
   fails: '✗ **fails**',
-  'some keys': '◐ in part',
+  'some keys': '◐ **partly fails**',
   unknown: '? unknown',
   'does not apply': '–',
 }
@@ -173,45 +179,51 @@ function overlapLines({ replication, datacenters }: KeyspaceSurvival): string {
   const sees = (read: ConsistencyLevel, write: ConsistencyLevel, from = first, to = first) =>
     readSeesWrite(replication, { level: read, datacenter: from }, { level: write, datacenter: to })
   const line = (text: string, holds: boolean) => `- ${holds ? '✓' : '✗'} ${text}`
-  const word = (holds: boolean) => (holds ? 'sees every write' : 'may miss a write')
+  const word = (holds: boolean) => (holds ? 'sees it' : 'may miss it')
   const local = sees('LOCAL_QUORUM', 'LOCAL_QUORUM')
   const one = sees('LOCAL_ONE', 'LOCAL_QUORUM')
   const lines = [
-    line(`LOCAL_QUORUM after LOCAL_QUORUM in the same datacenter ${word(local)}`, local),
-    line(`LOCAL_ONE after LOCAL_QUORUM in the same datacenter ${word(one)}`, one),
+    line(`After a LOCAL_QUORUM write, a LOCAL_QUORUM read in the same datacenter ${word(local)}`, local),
+    line(`After a LOCAL_QUORUM write, a LOCAL_ONE read in the same datacenter ${word(one)}`, one),
   ]
   if (second !== undefined) {
     const across = sees('LOCAL_QUORUM', 'LOCAL_QUORUM', second, first)
     const each = sees('LOCAL_QUORUM', 'EACH_QUORUM', second, first)
     const quorum = sees('QUORUM', 'QUORUM', second, first)
-    lines.push(line(`LOCAL_QUORUM after LOCAL_QUORUM in another datacenter ${word(across)}`, across))
-    lines.push(line(`LOCAL_QUORUM after EACH_QUORUM in another datacenter ${word(each)}`, each))
-    lines.push(line(`QUORUM after QUORUM anywhere ${word(quorum)}`, quorum))
+    lines.push(line(`After a LOCAL_QUORUM write, a LOCAL_QUORUM read in another datacenter ${word(across)}`, across))
+    lines.push(line(`After an EACH_QUORUM write, a LOCAL_QUORUM read in any datacenter ${word(each)}`, each))
+    lines.push(line(`After a QUORUM write, a QUORUM read in any datacenter ${word(quorum)}`, quorum))
   }
-  return `**Reading what was written** (R + W > copies)\n\n${lines.join('\n')}`
+  return `**Read-after-write consistency** (R + W > RF)\n\n${lines.join('\n')}`
 }
 
-/** One line for a lens: what LOCAL_QUORUM (or QUORUM, where no datacenter is known) survives at worst. */
+/**
+ * One line for a code lens, about the weakest consistency level in use. Without a declared workload that is
+ * LOCAL_QUORUM, or QUORUM if no datacenter is known.
+ */
 export function survivalInOneLine(keyspace: Keyspace): string | undefined {
   const survival = keyspaceSurvival(keyspace)
   if ('why' in survival) return undefined
-  const levels = usedLevels(survival)
-  const local = levels.filter(row => row.level === 'LOCAL_QUORUM' && row.required.some(clause => clause.of > 0))
-  const rows = local.length ? local : levels.filter(row => row.level === 'QUORUM')
+  const levels = usedLevels(survival).filter(({ required }) => required.some(({ of }) => of > 0))
+  const inUse = levels.filter(({ level }) => levelsInUse(keyspace).includes(level))
+  const level =
+    inUse.toSorted((a, b) => a.tolerated - b.tolerated)[0]?.level ??
+    (levels.some(row => row.level === 'LOCAL_QUORUM') ? 'LOCAL_QUORUM' : 'QUORUM')
+  const rows = levels.filter(row => row.level === level)
   if (rows.length === 0) return undefined
-  const level = rows[0]!.level
   const never = rows.find(row => row.tolerated < 0)
-  if (never) return `${level} can never be met${never.clientDatacenter ? ` in ${never.clientDatacenter}` : ''}`
-  const all = (pick: (row: LevelSurvival) => Verdict) => rows.every(row => pick(row) === 'survives')
-  if (rows.some(row => row.node === 'fails')) return `${level} does not survive the loss of one node`
-  const kept = [
-    all(row => row.node) ? 'node' : '',
-    all(row => row.rack) ? 'rack' : '',
-    all(row => row.datacenter) ? 'other datacenter' : '',
-  ].filter(Boolean)
-  if (kept.length === 0) return undefined
-  const not = (['gateway', 'tunnel'] as const).find(unit => rows.some(row => row[unit] === 'fails'))
-  return `${level} survives any 1 ${kept.join(', 1 ')}${not ? `, but not any 1 ${not}` : ''}`
+  if (never)
+    return `${level} fails${never.clientDatacenter ? ` in ${never.clientDatacenter}` : ''} even with all nodes up`
+  if (rows.some(row => row.node === 'fails')) return `${level} fails with one node down`
+  if (rows.some(row => row.node === 'some keys')) return `${level} can fail with one node down`
+  const names = { node: 'node', rack: 'rack', datacenter: 'remote datacenter', gateway: 'gateway', tunnel: 'tunnel' }
+  const tolerated = (['node', 'rack', 'datacenter'] as const).filter(unit =>
+    rows.every(row => row[unit] === 'survives'),
+  )
+  if (tolerated.length === 0) return undefined
+  const fatal = (['gateway', 'tunnel'] as const).find(unit => rows.some(row => row[unit] === 'fails'))
+  const tolerates = `tolerates one ${listAlternatives(tolerated.map(unit => names[unit]))} down`
+  return `${level} ${fatal ? `fails with one ${names[fatal]} down, but ` : ''}${tolerates}`
 }
 
 /** One line for a lens: the longest way, and what an hour without a datacenter costs; undefined where nothing says. */
@@ -223,8 +235,10 @@ export function timesInOneLine(keyspace: Keyspace): string | undefined {
   )
   const atLeast = (value: number, unit: 'ms' | 's') => sayTold({ value, unit, relation: 'atLeast' })
   const parts = [
-    floor && `${floor.what}: ${atLeast(floor.millis, 'ms')} on the way`,
-    hints && writes && `hints of an hour without ${hints.lost}: ${atLeast(hints.backlog.deliverySeconds, 's')}`,
+    floor && `Latency of ${floor.what}: ${atLeast(floor.millis, 'ms')}`,
+    hints &&
+      writes &&
+      `Hint delivery after ${hints.lost} is down for 1 h: ${atLeast(hints.backlog.deliverySeconds, 's')}`,
   ].filter(part => typeof part === 'string')
   return parts.length > 0 ? parts.join(' · ') : undefined
 }

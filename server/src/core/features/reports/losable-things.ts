@@ -58,11 +58,11 @@ export function losableThingsOfCluster(cluster: Cluster): readonly LosableThing[
   }
   const tunnels = tunnelsOf(network).map(key => tunnelName(network.hosts, key))
   for (const name of [...tunnels].sort())
-    others(`tunnel:${name}`, 'tunnel', name, 'the WireGuard tunnel between them, both ways')
+    others(`tunnel:${name}`, 'tunnel', name, 'the WireGuard tunnel, in both directions')
   for (const name of gatewaysOf(network)
     .map(host => hosts[host]!)
     .sort())
-    others(`gateway:${name}`, 'gateway', name, 'its tunnels, and its Cassandra node')
+    others(`gateway:${name}`, 'gateway', name, 'its tunnels, and its Cassandra node if it has one')
   return things
 }
 

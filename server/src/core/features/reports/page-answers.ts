@@ -39,13 +39,13 @@ export function pageAnswers(snapshot: Snapshot, most: number): PageAnswers {
     const things = losableThingsOfCluster(cluster).map(({ id }) => [id])
     leftOut += Math.max(things.length - most, 0)
     for (const lose of [[], ...things.slice(0, most)]) {
-      const { report } = failureReport(snapshot, { lose, cluster: cluster.name })
+      const { report, pages } = failureReport(snapshot, { lose, cluster: cluster.name })
       const failure = report?.clusters[0]
       if (failure)
         answers.push({
           lose,
           failure: { ...failure, outcomes: failure.outcomes.map(indexOf) },
-          advice: outageAdvice(snapshot, cluster.name, lose),
+          advice: outageAdvice(pages![0]!),
         })
     }
   }

@@ -31,7 +31,7 @@ function lineOf(cluster: Cluster, declared: Located<string>): PromiseLine | unde
     case 'failed':
       return { ...line, verdict: 'broken', because: verdict.because }
     case 'unrefuted':
-      return { ...line, verdict: 'unknown', because: `${verdict.as}: that can be refuted, never proven` }
+      return { ...line, verdict: 'unknown', because: `${verdict.as}, which is only a lower bound` }
     case 'undecidable':
       return { ...line, verdict: 'unknown', because: verdict.missing }
   }

@@ -1,68 +1,91 @@
-/** Which nodes of a cluster may be restarted together: such that losing one whole batch leaves its workloads served. */
+/**
+ * The batches of a rolling restart: sets of nodes that can be down together while every workload, logins included,
+ * stays available. Batches come only from replication that the files state. Where that is not enough, it is one node at
+ * a time.
+ */
 
-import {
-  type RestartPlan,
-  type Workload as RestartWorkload,
-  restartBatches,
-  usualWorkloads,
-} from '../../analysis/fatal-sets/restart-batches.ts'
+import { restartBatches, usualWorkloads, type Workload } from '../../analysis/fatal-sets/restart-batches.ts'
 import { byCodeUnit } from '../../analysis/ring/cluster-shape.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
-import type { ClusterProjection } from '../../survival/cluster-projection.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
+import { projectCluster } from '../../survival/cluster-projection.ts'
+import { buildScenario } from '../../survival/scenario.ts'
 import { commitLevelOf, operationOfUse } from '../../survival/workload-requests.ts'
+import { listLoginRequests } from '../../survival/workloads-in-use.ts'
+import { memo } from '../../text/memo.ts'
+import { say } from '../../text/say.ts'
 
-export interface ClusterRestartPlan extends Omit<RestartPlan, 'nothingKnown'> {
-  /** Why no two nodes may be restarted together; undefined where batches tell. */
+export interface InterruptedWorkload extends Workload {
+  /** Set for logins. `assumed` means that no file states the replication of `system_auth`. */
+  readonly login?: 'stated' | 'assumed'
+}
+
+export interface ClusterRestartPlan {
+  readonly batches: readonly (readonly string[])[]
+  /** Workloads that even a one-node restart interrupts, or that fail with all nodes up. No batch protects them. */
+  readonly unserved: readonly InterruptedWorkload[]
+  /** Why no two nodes can be restarted together, as a clause. Undefined if the batches were computed. */
   readonly oneByOne: string | undefined
 }
 
-/** By the declared workloads; for keyspaces without any, LOCAL_QUORUM and QUORUM. */
-export function restartPlanOf(cluster: Cluster, projection: ClusterProjection): ClusterRestartPlan {
-  const declared: RestartWorkload[] = []
-  const undeclared = new Map(projection.keyspaces.map(keyspace => [keyspace.name, keyspace] as const))
-  for (const workload of cluster.keyspaces.flatMap(workloadsOf)) {
-    if (!workload.declared) continue
-    undeclared.delete(workload.keyspace.name)
-    declared.push(...requestsOf(workload, projection.shape.datacenters))
-  }
-  const workloads = [...declared, ...usualWorkloads(projection.view, [...undeclared.values()])]
-  const { nothingKnown, ...plan } = restartBatches(projection.view, projection.keyspaces, workloads)
-  if (nothingKnown)
-    return {
-      ...plan,
-      oneByOne: 'no keyspace is described here, so that nobody can tell which nodes hold copies of the same data',
-    }
-  // What no restart can spare limits no batch: where that is everything, nothing is left to tell what is safe.
-  if (plan.unserved.length < workloads.length) return { ...plan, oneByOne: undefined }
-  return oneNodeAtATime(projection, {
-    unserved: plan.unserved,
-    oneByOne: 'a single node is already too much for every workload, and each further one makes it worse',
-  })
-}
-
-/** Without a workload that stays served nothing can break, which does not make any batch safe. */
-function oneNodeAtATime(
-  { shape }: ClusterProjection,
-  why: Pick<ClusterRestartPlan, 'unserved' | 'oneByOne'>,
-): ClusterRestartPlan {
-  const names = shape.nodes.map(({ name }) => name).sort(byCodeUnit)
-  return { batches: names.map(name => [name]), ...why }
-}
-
-/** Each of a workload's levels from each of its client datacenters; from all where it names none. */
-function requestsOf(workload: Workload, datacenters: readonly string[]): readonly RestartWorkload[] {
-  const { keyspace, uses, clients } = workload
-  const from = clients.length > 0 ? clients.filter(name => datacenters.includes(name)) : datacenters
-  return uses.flatMap(({ level, kinds }) =>
-    kinds.flatMap(kind =>
-      from.map(clientDatacenter => ({
-        keyspace: keyspace.name,
-        operation: operationOfUse[kind],
-        level,
-        clientDatacenter,
-        ...commitLevelOf(operationOfUse[kind], level),
-      })),
-    ),
+/** Protects the declared workloads, and LOCAL_QUORUM and QUORUM of keyspaces without one. */
+export const restartPlanOf: (cluster: Cluster) => ClusterRestartPlan = memo(cluster => {
+  const { view, keyspaces, shape } = projectCluster(cluster)
+  const declared = listDeclaredWorkloads(cluster, shape.datacenters)
+  const undeclared = keyspaces.filter(({ name }) => !declared.some(({ keyspace }) => keyspace === name))
+  const defaults = usualWorkloads(view, undeclared)
+  const isSystem = ({ keyspace }: Workload) => cluster.keyspaces.some(each => each.name === keyspace && each.isSystem)
+  const clients = new Set([...declared, ...defaults.filter(workload => !isSystem(workload))])
+  const { logins } = buildScenario(cluster)
+  const loginWorkloads = (logins ? listLoginRequests(cluster, logins.level) : []).map(
+    ({ keyspace, operation, level, client }): InterruptedWorkload => ({
+      keyspace,
+      operation,
+      level,
+      clientDatacenter: client,
+      login: logins!.isAssumed ? 'assumed' : 'stated',
+    }),
   )
+  const withAuth = logins ? [{ name: authKeyspaceName, replication: logins.replication }, ...keyspaces] : keyspaces
+  const plan = restartBatches(view, withAuth, [...declared, ...defaults, ...loginWorkloads])
+  const interrupted = plan.unserved.filter(workload => clients.has(workload))
+  const unserved = [...interrupted, ...loginWorkloads.filter(workload => plan.unserved.includes(workload))]
+  // Workloads that one node interrupts do not limit a batch. If there are no others, nothing shows that a batch is
+  // safe.
+  const isAllInterrupted = interrupted.length === clients.size
+  const oneByOne =
+    findMissingKnowledge(cluster) ?? (isAllInterrupted ? 'every further node makes the errors worse' : undefined)
+  if (oneByOne === undefined) return { batches: plan.batches, unserved, oneByOne }
+  const names = cluster.nodes.map(({ name }) => name).sort(byCodeUnit)
+  return { batches: names.map(name => [name]), unserved, oneByOne }
+})
+
+function findMissingKnowledge({ keyspaces, nodesWithoutDatacenter }: Cluster): string | undefined {
+  const userKeyspaces = keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
+  if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'
+  const unknown = userKeyspaces.filter(keyspace => !placedReplication(keyspace))
+  if (unknown.length > 0) return say`the replication of [keyspace|keyspaces] ${unknown} is unknown`
+  return nodesWithoutDatacenter.length > 0 ? say`the datacenter of ${nodesWithoutDatacenter} is unknown` : undefined
+}
+
+/**
+ * Each consistency level of each declared workload, from each of its client datacenters, or from all if it names none.
+ */
+function listDeclaredWorkloads(cluster: Cluster, datacenters: readonly string[]): readonly Workload[] {
+  return cluster.keyspaces.flatMap(workloadsOf).flatMap(({ declared, keyspace, uses, clients }) => {
+    if (!declared) return []
+    const from = clients.length > 0 ? clients.filter(name => datacenters.includes(name)) : datacenters
+    return uses.flatMap(({ level, kinds }) =>
+      kinds.flatMap(kind =>
+        from.map(clientDatacenter => ({
+          keyspace: keyspace.name,
+          operation: operationOfUse[kind],
+          level,
+          clientDatacenter,
+          ...commitLevelOf(operationOfUse[kind], level),
+        })),
+      ),
+    )
+  })
 }

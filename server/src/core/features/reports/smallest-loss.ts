@@ -1,43 +1,43 @@
-/** The fewest nodes whose loss breaks one request of a keyspace: what *Break it for me* shows on the map. */
+/** The smallest sets of nodes whose failure breaks one request, which the panel shows on the map. */
 import { resilienceRows } from '../../analysis/fatal-sets/smallest-fatal-set.ts'
 import type { ClusterShape } from '../../analysis/ring/cluster-shape.ts'
 import { projectCluster } from '../../survival/cluster-projection.ts'
 import { say } from '../../text/say.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { type FailureRequest, readFilter } from './failure-report.ts'
+import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
 export interface SmallestLoss {
-  /** Names of nodes that are lost together: the first ten sets. */
+  /** The first ten sets of node names. */
   readonly sets: readonly (readonly string[])[]
-  /** What there is to say of them. */
   readonly says: string
 }
 
-export function smallestLossOf(snapshot: Snapshot, request: Omit<FailureRequest, 'lose'>): SmallestLoss {
-  const cluster = snapshot.clusters.find(each => each.name === request.cluster)
-  if (!cluster) return { sets: [], says: 'This cluster is no longer described here.' }
-  const projection = projectCluster(cluster)
-  const filter = readFilter(request, [projection])
-  if (typeof filter === 'string') return { sets: [], says: filter }
-  const [row] = resilienceRows(projection.view, projection.keyspaces, filter)
-  const asked = `${request.keyspace} at ${request.level} from ${request.clientDatacenter}`
-  if (!row) return { sets: [], says: `Nothing is known of ${asked}.` }
+export function smallestLossOf(snapshot: Snapshot, request: ScenarioRequest): SmallestLoss {
+  const selection = selectScenarios(snapshot, request)
+  if ('problem' in selection) return { sets: [], says: selection.problem }
+  const projection = selection.selected[0] && projectCluster(selection.selected[0].scenario.cluster)
+  const [row] = projection ? resilienceRows(projection.view, projection.keyspaces, selection.filter) : []
+  const subject = `${request.level} on keyspace ${request.keyspace}`
+  if (!projection || !row) return { sets: [], says: `There is no result for ${subject}.` }
   const { size, atLeast, count, sets, basis } = row.smallestFatal.nodes
-  if (size === 0) return { sets: [], says: `${asked} is not served with nothing lost either.` }
+  if (size === 0)
+    return { sets: [], says: `${subject} ${basis === 'exact' ? 'fails' : 'can fail'} even with all nodes up.` }
   if (size === null) {
-    if (atLeast === undefined) return { sets: [], says: `No loss of nodes breaks ${asked}.` }
-    const sure = atLeast > 1 && `losing fewer than ${atLeast} nodes does not`
-    return { sets: [], says: `Which loss of nodes breaks ${asked} cannot be told${sure ? `; ${sure}` : ''}.` }
+    if (atLeast === undefined) return { sets: [], says: `${subject} needs only a coordinator.` }
+    const bound = atLeast > 1 ? ` It takes at least ${atLeast} nodes.` : ''
+    return { sets: [], says: `The smallest failure that breaks ${subject} is unknown.${bound}` }
   }
+  const start = say`It takes ${size} [node|nodes] to break ${subject}.`
   if (sets.length === 0) {
     const examples = examplesOf(projection.shape, row.smallestFatal.racks.sets, size)
-    const why = 'which of them share data, their tokens would tell: these are examples'
-    return { sets: examples, says: say`Losing ${size} [node|nodes] may break ${asked}, losing fewer does not; ${why}.` }
+    return { sets: examples, says: `${start} The tokens decide which nodes share a range, so these are only examples.` }
   }
-  const number =
-    count === null ? '' : ` There ${count === 1 ? 'is one such set' : `are ${count.toLocaleString('en')} such sets`}.`
-  const breaks = basis === 'exact' ? 'breaks' : 'may break'
-  return { sets, says: say`Losing ${size} [node|nodes] ${breaks} ${asked}; losing fewer does not.${number}` }
+  if (basis !== 'exact') return { sets, says: `${start} Whether these do depends on the tokens.` }
+  if (count === null) return { sets, says: start }
+  return {
+    sets,
+    says: `${start} There ${count === 1 ? 'is one such set' : `are ${count.toLocaleString('en')} such sets`}.`,
+  }
 }
 
 const mostExamples = 10

@@ -34,7 +34,8 @@ export function wireguardInlayHintsOf(snapshot: Snapshot, path: string): readonl
 }
 
 /**
- * *Simulate losing this tunnel…* on blocks for another Cassandra node, *this gateway…* on files of hosts without one.
+ * *Simulate outage of this tunnel…* on blocks for another Cassandra node, *this gateway…* on files of hosts without
+ * one.
  */
 export function wireguardLensesOf(snapshot: Snapshot, path: string): readonly CodeLens[] {
   const found = endsByPath(snapshot).get(path)
@@ -48,18 +49,22 @@ export function wireguardLensesOf(snapshot: Snapshot, path: string): readonly Co
   })
   const lenses: CodeLens[] = []
   if (end.node)
-    lenses.push({ span: end.span, title: `Simulate losing ${end.node.name}…`, command: lose(`node:${end.node.name}`) })
+    lenses.push({
+      span: end.span,
+      title: `Simulate outage of ${end.node.name}…`,
+      command: lose(`node:${end.node.name}`),
+    })
   else
     lenses.push({
       span: end.span,
-      title: `Simulate losing gateway ${end.host.name}…`,
+      title: `Simulate outage of gateway ${end.host.name}…`,
       command: lose(`gateway:${end.host.name}`),
     })
   for (const { to, back, peer } of end.peers)
     if (to && back && to.host !== end.host)
       lenses.push({
         span: peer.header,
-        title: 'Simulate losing this tunnel…',
+        title: 'Simulate outage of this tunnel…',
         command: lose(`tunnel:${pairName(end, to)}`),
       })
   return lenses

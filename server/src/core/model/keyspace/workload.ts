@@ -50,6 +50,11 @@ export const workloadsOf: (keyspace: Keyspace) => readonly Workload[] = memo(key
   return [{ keyspace, declared: undefined, uses: [use], levelsAssumed: true, clients, failover: [] }]
 })
 
+/** The consistency levels that foretell.yaml declares for the keyspace. */
+export function levelsInUse(keyspace: Keyspace): readonly ConsistencyLevel[] {
+  return workloadsOf(keyspace).flatMap(({ declared, uses }) => (declared ? uses.map(({ level }) => level) : []))
+}
+
 function declaredWorkload(keyspace: Keyspace, declared: DeclaredWorkload): Workload {
   const byLevel = new Map<ConsistencyLevel, { readonly kinds: UseKind[]; readonly span: Span | undefined }>()
   for (const kind of ['read', 'write', 'serial'] as const) {

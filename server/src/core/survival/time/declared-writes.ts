@@ -41,7 +41,7 @@ export function writesAfterLoss(cluster: Cluster, loss: Loss): WritesAfterLoss {
       writes.push({ keyspace: name, replication: asked.replication, meanWriteBytes, perSecond })
     }
   }
-  const evenly = even.size > 0 && say`clients of ${[...even]} write alike from each of their datacenters`
+  const evenly = even.size > 0 && say`Writes to ${[...even]} come evenly from all client datacenters.`
   return { writes, missing, assuming: evenly ? [evenly] : [] }
 }
 

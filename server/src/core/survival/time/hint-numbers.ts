@@ -6,10 +6,10 @@ import type { HintForecast } from './hint-forecast.ts'
 
 export function limitWords({ outage, backlog }: HintForecast): string {
   const others = outage.endpoints - 1
-  if (backlog.limitedBy === 'round trip') return 'one page of hints goes in each round trip'
+  if (backlog.limitedBy === 'round trip') return 'only one page of hints is sent per round trip'
   return others > 1
     ? `hinted_handoff_throttle is divided by the ${others} other nodes`
-    : 'hinted_handoff_throttle allows no more'
+    : 'hinted_handoff_throttle limits the rate'
 }
 
 export function hintNumbers(forecast: HintForecast, assuming: readonly string[]): readonly ForetoldNumber[] {
@@ -17,8 +17,9 @@ export function hintNumbers(forecast: HintForecast, assuming: readonly string[])
   const numbers = [stored(forecast)]
   if (backlog.rate !== undefined) numbers.push(delivery(forecast))
   if (backlog.capReachedSeconds !== undefined)
-    numbers.push({ what: 'hintsFull', title: 'Hints are full after', ...endOfHints(forecast) })
-  if (backlog.repairOwed) numbers.push({ what: 'repairOwed', title: 'A repair is owed after', ...endOfHints(forecast) })
+    numbers.push({ what: 'hintsFull', title: 'Hint storage is full after', ...endOfHints(forecast) })
+  if (backlog.repairOwed)
+    numbers.push({ what: 'repairOwed', title: 'A repair is needed after', ...endOfHints(forecast) })
   return numbers.map(number => ({ ...number, datacenter, assuming }))
 }
 
@@ -29,9 +30,9 @@ function stored({ datacenter, backlog, outage: { targets, outageSeconds, setting
   const perSecond = targets.reduce((sum, each) => sum + each, 0)
   return {
     what: 'hintsStored',
-    title: `Hints on a node of ${datacenter} after ${sayMillis(outageSeconds * 1000)}`,
+    title: `Hints stored on each node in ${datacenter} after ${sayMillis(outageSeconds * 1000)}`,
     ...toldAmount(backlog.bytes, 'B', 'about'),
-    limitedBy: isCapped ? 'max_hints_size_per_host' : 'the writes of clients',
+    limitedBy: isCapped ? 'max_hints_size_per_host' : 'the write rate',
     formula: `lost nodes × ${isCapped ? 'min(hints for each × time hinted, cap)' : 'hints for each × time hinted'}`,
     inputs: {
       'lost nodes': String(targets.length),
@@ -50,7 +51,7 @@ function delivery(forecast: HintForecast): OfHints {
   const least = sayAmount(Math.min(backlog.bytesPerTarget, ...targets.map(each => each * backlog.hintedSeconds)), 'B')
   return {
     what: 'hintDelivery',
-    title: `Delivery of the hints of ${sayMillis(outageSeconds * 1000)}`,
+    title: `Hint delivery after an outage of ${sayMillis(outageSeconds * 1000)}`,
     ...toldAmount(backlog.deliverySeconds, 's', 'atLeast'),
     limitedBy: limitWords(forecast),
     formula: `⌈lost nodes ÷ threads⌉ × hints for each ÷ (${isThrottled ? 'throttle ÷ other nodes' : '512 KiB ÷ round trip'})`,
@@ -80,7 +81,10 @@ function endOfHints({ backlog, outage: { targets, settings } }: HintForecast): O
     ...toldAmount(backlog.capReachedSeconds, 's', 'about'),
     limitedBy: 'max_hints_size_per_host',
     formula: 'cap ÷ most hints for one node',
-    inputs: { cap: sayBytes(settings.sizePerHost), 'most hints for one node': sayAmount(Math.max(...targets), 'B/s') },
+    inputs: {
+      cap: sayBytes(settings.sizePerHost),
+      'most hints for one node': sayAmount(Math.max(...targets), 'B/s'),
+    },
     source,
   }
 }

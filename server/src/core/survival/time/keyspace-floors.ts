@@ -10,12 +10,13 @@ import { placedReplication } from '../../model/keyspace/workload.ts'
 import { memo } from '../../text/memo.ts'
 import { sayTold } from '../../text/told-number.ts'
 import { projectCluster } from '../cluster-projection.ts'
+import { operationNouns } from '../operation-words.ts'
 import { datacentersWithCopies, requestsOfKeyspace } from '../workload-requests.ts'
 import { type RequestFloor, requestFloor } from './request-floors.ts'
 import { timedRequest } from './slower-requests.ts'
 
 export interface FloorRow {
-  /** `reads and writes at QUORUM`. */
+  /** `QUORUM reads and writes`. */
   readonly what: string
   readonly floors: readonly { readonly client: string; readonly floor: RequestFloor }[]
 }
@@ -24,12 +25,12 @@ type Asked = Pick<TimedRequest, 'operation' | 'level' | 'serial'>
 
 /** What is asked of each keyspace, from what waits least to what waits longest. */
 const rows: readonly (Asked & { readonly what: string })[] = [
-  { what: 'reads and writes at LOCAL_QUORUM', operation: 'write', level: 'LOCAL_QUORUM', serial: 'SERIAL' },
-  { what: 'reads and writes at QUORUM', operation: 'write', level: 'QUORUM', serial: 'SERIAL' },
-  { what: 'reads and writes at EACH_QUORUM', operation: 'write', level: 'EACH_QUORUM', serial: 'SERIAL' },
-  { what: 'conditional updates at LOCAL_SERIAL', operation: 'lwt', level: 'LOCAL_QUORUM', serial: 'LOCAL_SERIAL' },
-  { what: 'reads at SERIAL', operation: 'serialRead', level: 'SERIAL', serial: 'SERIAL' },
-  { what: 'conditional updates at SERIAL', operation: 'lwt', level: 'QUORUM', serial: 'SERIAL' },
+  { what: 'LOCAL_QUORUM reads and writes', operation: 'write', level: 'LOCAL_QUORUM', serial: 'SERIAL' },
+  { what: 'QUORUM reads and writes', operation: 'write', level: 'QUORUM', serial: 'SERIAL' },
+  { what: 'EACH_QUORUM reads and writes', operation: 'write', level: 'EACH_QUORUM', serial: 'SERIAL' },
+  { what: 'LOCAL_SERIAL transactions', operation: 'lwt', level: 'LOCAL_QUORUM', serial: 'LOCAL_SERIAL' },
+  { what: 'SERIAL reads', operation: 'serialRead', level: 'SERIAL', serial: 'SERIAL' },
+  { what: 'SERIAL transactions', operation: 'lwt', level: 'QUORUM', serial: 'SERIAL' },
 ]
 
 export const keyspaceFloors: (keyspace: Keyspace) => readonly FloorRow[] = memo(keyspace => {
@@ -50,12 +51,11 @@ export const keyspaceFloors: (keyspace: Keyspace) => readonly FloorRow[] = memo(
 
 const saysRoundTrips = ({ declared }: Cluster) => declared.links.some(({ roundTripMillis }) => roundTripMillis)
 
-/** Never a zero: what stays in its datacenter says so. */
 export function sayFloor(floor: RequestFloor): string {
-  if (floor.kind === 'unavailable') return 'never served'
-  if (floor.kind === 'undeclared') return `unknown: no round trip between ${floor.between.join(' and ')} is declared`
+  if (floor.kind === 'unavailable') return 'unavailable'
+  if (floor.kind === 'undeclared') return `unknown (no round-trip time between ${floor.between.join(' and ')})`
   const { floorMillis } = floor.time
-  if (floorMillis === 0) return 'no trip to another datacenter'
+  if (floorMillis === 0) return 'none'
   return sayTold({ value: floorMillis, unit: 'ms', relation: 'atLeast' })
 }
 
@@ -87,7 +87,6 @@ export function requestsWaitingFor(cluster: Cluster, link: DeclaredLink): readon
       links: cluster.declared.links.map(each => (each === link ? { ...each, roundTripMillis: 0 } : each)),
     },
   }
-  const words = { read: 'reads', write: 'writes', lwt: 'conditional updates' } as const
   return cluster.keyspaces.flatMap(keyspace => {
     const replication = placedReplication(keyspace)
     if (!replication) return []
@@ -98,7 +97,7 @@ export function requestsWaitingFor(cluster: Cluster, link: DeclaredLink): readon
       const then = requestFloor(quicker, replication, timed)
       if (now?.kind !== 'floor' || then?.kind !== 'floor' || then.time.floorMillis >= now.time.floorMillis) return []
       const floor = sayTold({ value: now.time.floorMillis, unit: 'ms', relation: 'atLeast' })
-      const what = words[request.operation as keyof typeof words]
+      const what = operationNouns[request.operation]
       return [`${what} of ${keyspace.name} at ${request.level} from ${request.client}: ${floor}`]
     })
   })

@@ -34,9 +34,9 @@ export function linkUse(cluster: Cluster, loss: Loss): readonly LinkUse[] {
       {
         from,
         to,
-        title: `Use of the link from ${from} to ${to} by writes`,
+        title: `Write traffic on the link from ${from} to ${to}`,
         ...(rate ? toldAmount(bytes / rate, 'share', 'about') : toldAmount(bytes, 'B/s', 'about')),
-        limitedBy: 'the writes of clients: one copy goes to each other datacenter',
+        limitedBy: 'the write rate; each write crosses once to every other datacenter',
         formula: `writes × mean size${rate ? ' ÷ payload rate of the link' : ''}`,
         inputs: {
           writes: `${Number(count.toPrecision(3))}/s`,
@@ -44,7 +44,11 @@ export function linkUse(cluster: Cluster, loss: Loss): readonly LinkUse[] {
           ...(rate ? { 'payload rate of the link': sayAmount(rate, 'B/s') } : {}),
         },
         source: sourcesOfNumbers.remoteWrites,
-        assuming: [...assuming, 'internode_compression saves nothing', 'headers, reads, hints and streams come on top'],
+        assuming: [
+          ...assuming,
+          'internode_compression saves nothing.',
+          'Headers, reads, hints and streaming are not counted.',
+        ],
       },
     ]
   })

@@ -9,7 +9,6 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { writtenName } from '../../model/node/setting.ts'
 import { say, sentences } from '../../text/say.ts'
 import { sayAmount, sayTold } from '../../text/told-number.ts'
-import { list } from '../../text/words.ts'
 import { projectCluster } from '../cluster-projection.ts'
 import { clockOf } from '../loss-timeline.ts'
 import type { UnknownFact } from '../simulated-loss.ts'
@@ -55,46 +54,45 @@ function hintTimes(cluster: Cluster, loss: Loss, forSeconds: number | undefined)
   const forecast = hintForecast(cluster, loss, forSeconds ?? 3600)
   if (!forecast) return nothingToTell
   if ('missing' in forecast) {
-    const why = say`foretell.yaml does not say ${forecast.missing}`
+    const why = say`foretell.yaml does not state ${forecast.missing}`
     return { ...nothingToTell, unknown: [{ fact: 'how long hints take', why }] }
   }
   const { shape, network } = projectCluster(cluster)
   const lost = lostThings(shape, network, loss)
   const assuming = [...writeWords(cluster, loss), ...forecast.assuming]
   return {
-    numbers: hintNumbers(forecast, forSeconds === undefined ? [...assuming, 'a loss of 1 h'] : assuming),
+    numbers: hintNumbers(forecast, forSeconds === undefined ? [...assuming, 'The outage lasts 1 h.'] : assuming),
     says: forSeconds === undefined ? [eachHour(forecast, lost.names)] : hintSentences(cluster, forecast, lost.names),
     unknown: [],
   }
 }
 
-/** `shop takes 5000 writes/s of 400 bytes`. */
 function writeWords(cluster: Cluster, loss: Loss): readonly string[] {
   return writesAfterLoss(cluster, loss).writes.map(({ keyspace, perSecond, meanWriteBytes }) => {
     const all = [...perSecond.values()].reduce((sum, each) => sum + each, 0)
-    return `${keyspace} takes ${Math.round(all)} writes/s of ${meanWriteBytes} bytes`
+    return `Keyspace ${keyspace} receives ${Math.round(all)} writes/s of ${meanWriteBytes} bytes.`
   })
 }
 
 function eachHour({ backlog, ...rest }: HintForecast, names: readonly string[]): string {
-  if (backlog.rate === undefined) return hintsStored({ backlog, ...rest }, 'After an hour')
+  if (backlog.rate === undefined) return hintsStored({ backlog, ...rest }, 'After one hour,')
   const time = sayTold({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
-  return `Hints of each hour without ${list(names)} take ${time} to deliver: ${limitWords({ backlog, ...rest })}.`
+  const limit = limitWords({ backlog, ...rest })
+  return say`For each hour that ${names} [is|are] down, hint delivery takes ${time}, because ${limit}.`
 }
 
-/** `By then about 7.6 GB of hints wait on each node of dc1.` */
 function hintsStored({ datacenter, coordinators, backlog }: HintForecast, head: string): string {
-  const where = coordinators === 1 ? `a node of ${datacenter}` : `each node of ${datacenter}`
-  return `${head} ${sayTold({ value: backlog.bytes, unit: 'B', relation: 'about' })} of hints wait on ${where}.`
+  const where = coordinators === 1 ? `one node in ${datacenter}` : `each node in ${datacenter}`
+  return `${head} ${sayTold({ value: backlog.bytes, unit: 'B', relation: 'about' })} of hints are stored on ${where}.`
 }
 
 function hintSentences(cluster: Cluster, forecast: HintForecast, names: readonly string[]): readonly string[] {
   const { backlog } = forecast
   const back = say`${names} [is|are] back`
-  const lines = [hintsStored(forecast, 'By then')]
+  const lines = [hintsStored(forecast, 'By the end of the outage,')]
   if (backlog.rate === undefined) return lines
   const time = sayTold({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
-  lines.push(`Once ${back}, delivery takes ${time}: ${limitWords(forecast)}.`)
+  lines.push(`Once ${back}, hint delivery takes ${time}, because ${limitWords(forecast)}.`)
   const refusal = lastingRefusal(backlog)
   if (refusal) lines.push(notHintedAgain(refusal))
   const quicker = quickerDelivery(forecast)
@@ -106,8 +104,8 @@ function notHintedAgain({ from, until }: HintRefusal): string {
   const first = sayTold({ value: from, unit: 's', relation: 'about' })
   const last = sayTold({ value: until, unit: 's', relation: 'atLeast' })
   return sentences(
-    `A second loss would not be hinted from ${first} to ${last} after the first`,
-    '(hint_window_persistent_enabled): repair after it.',
+    `A second outage that starts between ${first} and ${last} after the first gets no hints`,
+    '(hint_window_persistent_enabled). Run a repair after such an outage.',
   )
 }
 
@@ -122,31 +120,31 @@ function whatHelps(
   )
   const what =
     setting === 'throttle'
-      ? `nodetool sethintedhandoffthrottlekb ${value}`
-      : `${node ? writtenName(node, 'max_hints_delivery_threads') : 'max_hints_delivery_threads'}: ${value}`
+      ? `run \`nodetool sethintedhandoffthrottlekb ${value}\``
+      : `set \`${node ? writtenName(node, 'max_hints_delivery_threads') : 'max_hints_delivery_threads'}: ${value}\``
   const time = sayTold({ value: deliverySeconds, unit: 's', relation: 'atLeast' })
-  const where = coordinators === 1 ? `on the node of ${datacenter}` : `on each node of ${datacenter}`
+  const where = coordinators === 1 ? `on the node in ${datacenter}` : `on each node in ${datacenter}`
   const arriving = sayTold({ value: arrivingPerSecond, unit: 'B/s', relation: 'about' })
   return sentences(
-    `What helps: ${what} ${where} before ${back}.`,
-    `Delivery then takes ${time}, with ${arriving} at a node that is back.`,
+    `To speed up delivery, ${what} ${where} before ${back}.`,
+    `Delivery then takes ${time}, and each returning node receives ${arriving}.`,
   )
 }
 
 function growthTimes({ keyspace, level, datacenter, growth, shareBefore, nodes, isMean }: ReadGrowth): LossTimes {
   const assuming = [
     isMean
-      ? 'reads are spread evenly over the nodes that are left'
-      : 'reads are spread evenly over the copies that are left',
+      ? 'Reads are spread evenly over the remaining nodes.'
+      : 'Reads are spread evenly over the remaining replicas.',
   ]
   const number: ForetoldNumber = {
     what: 'extraLoad',
-    title: say`More reads of ${keyspace} at ${level} on ${nodes}${isMean ? ', on average' : ''}`,
+    title: say`Extra ${level} reads of keyspace ${keyspace} on ${nodes}${isMean ? ', on average' : ''}`,
     keyspace,
     datacenter,
     nodes,
     ...toldAmount(growth, 'share', 'about'),
-    limitedBy: 'the copies that are left',
+    limitedBy: 'the remaining replicas',
     formula: 'share of all reads now ÷ share before − 1',
     inputs: {
       'share of all reads now': sayAmount(shareBefore * (1 + growth), 'share'),
@@ -155,10 +153,10 @@ function growthTimes({ keyspace, level, datacenter, growth, shareBefore, nodes, 
     source: sourcesOfNumbers.reads,
     assuming,
   }
-  const more = `${number.told} more reads of ${keyspace} at ${level}`
+  const more = `${number.told} more ${level} reads of keyspace ${keyspace}`
   return {
     numbers: [number],
-    says: [say`${nodes} [answers|answer] ${more}${isMean ? ' on average' : ''}.`],
+    says: [say`Expect ${more} on ${nodes}${isMean ? ', on average' : ''}.`],
     unknown: [],
   }
 }

@@ -4,8 +4,9 @@ import type { TimedRequest } from '../../analysis/time/request-time.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { say } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
+import { capitalize, sayMillis } from '../../text/words.ts'
 import { projectCluster } from '../cluster-projection.ts'
+import { operationNouns } from '../operation-words.ts'
 import { type ClientRequest, requestsOfKeyspace } from '../workload-requests.ts'
 import { roundTripMillis } from './declared-distances.ts'
 import { type ForetoldNumber, sourcesOfNumbers, toldAmount } from './foretold-number.ts'
@@ -49,11 +50,6 @@ function* floorsOf(cluster: Cluster, loss: Loss): Generator<RequestAfterLoss> {
   }
 }
 
-const operationWords: { readonly [operation: string]: string } = {
-  read: 'reads',
-  write: 'writes',
-  lwt: 'conditional updates',
-}
 const atLeast = (value: number) => toldAmount(value, 'ms', 'atLeast')
 
 function floorNumber(cluster: Cluster, { keyspace, request, afterMillis, rounds }: RequestAfterLoss): ForetoldNumber {
@@ -64,12 +60,12 @@ function floorNumber(cluster: Cluster, { keyspace, request, afterMillis, rounds 
   })
   return {
     what: 'latencyFloor',
-    title: `Time of ${operationWords[operation]} of ${keyspace} at ${level} from ${client}`,
+    title: `Minimum latency of ${level} ${operationNouns[operation]} of keyspace ${keyspace} from ${client}`,
     keyspace,
     datacenter: client,
     ...atLeast(afterMillis),
     limitedBy: 'the round trips between datacenters',
-    formula: 'sum over the rounds: round trip to the farthest replica that has to answer',
+    formula: 'sum over the rounds: round trip to the farthest replica that has to respond',
     inputs: { rounds: String(rounds), ...Object.fromEntries(trips) },
     source: sourcesOfNumbers.rounds,
     assuming: [],
@@ -85,17 +81,14 @@ export function slowerRequests(
   const told = new Map<string, string[]>()
   for (const { keyspace, request, beforeMillis, afterMillis } of floors) {
     if (afterMillis <= beforeMillis) continue
-    const before = beforeMillis > 0 ? `, ${atLeast(beforeMillis).told} before` : ''
+    const before = beforeMillis > 0 ? ` (before: ${atLeast(beforeMillis).told})` : ''
     const after = atLeast(afterMillis).told
-    const text = `of ${keyspace} at ${request.level} from ${request.client} take ${after}${before}`
-    told.set(text, [...(told.get(text) ?? []), operationWords[request.operation]!])
+    const text = `of keyspace ${keyspace} at ${request.level} from ${request.client} will take ${after}${before}`
+    told.set(text, [...(told.get(text) ?? []), operationNouns[request.operation]])
   }
   return {
     numbers: floors.map(floor => floorNumber(cluster, floor)),
-    says: [...told].map(([text, words]) => {
-      const all = say`${words} ${text}: the copies that were nearer are gone.`
-      return `${all.charAt(0).toUpperCase()}${all.slice(1)}`
-    }),
+    says: [...told].map(([text, words]) => capitalize(say`${words} ${text}, because the nearer replicas are down.`)),
     unknown: [],
   }
 }

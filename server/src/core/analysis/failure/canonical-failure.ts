@@ -1,0 +1,25 @@
+/**
+ * A canonical form for failures that differ only in which of several interchangeable nodes or racks are down. Sampled
+ * rings are evaluated against it, so that identical nodes get identical estimates instead of different sampling noise.
+ */
+import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
+import { type ClusterShape, interchangeableRacks } from '../ring/cluster-shape.ts'
+
+/** Only valid when no token is known and `group` is the only class of coordinators. */
+export function canonicalizeFailure(shape: ClusterShape, group: CoordinatorClass): CoordinatorClass {
+  const reaches = group.reaches.slice()
+  const tokenCount = (node: number) => shape.nodes[node]!.tokenCount
+  for (const racks of interchangeableRacks(shape)) {
+    const patterns = racks
+      .map(rack =>
+        rack
+          .toSorted((a, b) => tokenCount(a) - tokenCount(b) || group.reaches[a]! - group.reaches[b]!)
+          .map(node => group.reaches[node]!)
+          .join(''),
+      )
+      .sort()
+    for (const [index, rack] of racks.entries())
+      for (const [position, node] of rack.entries()) reaches[node] = Number(patterns[index]![position])
+  }
+  return { ...group, reaches }
+}

@@ -1,0 +1,100 @@
+/**
+ * The requests that a summary reports on: the workloads declared in foretell.yaml, LOCAL_QUORUM and QUORUM for
+ * keyspaces without one, and logins if authentication is enabled.
+ */
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import { allowedLevels, type ConsistencyLevel, type Operation } from '../analysis/requests/consistency-level.ts'
+import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Keyspace } from '../model/keyspace/keyspace.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { placedReplication } from '../model/keyspace/workload.ts'
+import { joiningNodes } from './joining-nodes.ts'
+import { commitLevelOf, datacentersWithCopies, type KeyspaceRequest, requestsOfKeyspace } from './workload-requests.ts'
+
+export interface WorkloadRequest extends KeyspaceRequest {
+  readonly keyspace: string
+}
+
+const defaultLevels: readonly ConsistencyLevel[] = ['LOCAL_QUORUM', 'QUORUM']
+const defaultOperations: readonly Operation[] = ['read', 'write']
+
+export function listWorkloadRequests(cluster: Cluster, filter: SimulationFilter): readonly WorkloadRequest[] {
+  return cluster.keyspaces.flatMap(keyspace =>
+    listRequests(keyspace, filter).map(request => ({ ...request, keyspace: keyspace.name })),
+  )
+}
+
+/**
+ * The declared requests that pass the filter. If there are none, the requests that the filter names, or the defaults.
+ */
+function listRequests(keyspace: Keyspace, filter: SimulationFilter): readonly KeyspaceRequest[] {
+  const { keyspaces, levels, operations, clientDatacenters } = filter
+  const replication = placedReplication(keyspace)
+  if (!keyspace.cluster || !replication || (keyspaces && !keyspaces.includes(keyspace.name))) return []
+  const declared = requestsOfKeyspace(keyspace).filter(
+    ({ isDeclared, operation, level, client }) =>
+      isDeclared &&
+      (!operations || operations.includes(operation)) &&
+      (!levels || levels.includes(level)) &&
+      (!clientDatacenters || clientDatacenters.includes(client)),
+  )
+  if (declared.length > 0) return declared
+  if (keyspace.isSystem && !keyspaces) return []
+  const withReplicas = datacentersWithCopies(keyspace.cluster, replication)
+  // A keyspace that names no existing datacenter fails everywhere, and the summary has to say so.
+  const clients =
+    clientDatacenters ?? (withReplicas.length > 0 ? withReplicas : listClientDatacenters(keyspace.cluster))
+  return (
+    operations ??
+    (levels?.includes('SERIAL') || levels?.includes('LOCAL_SERIAL') ? serialOperations : defaultOperations)
+  ).flatMap(operation =>
+    (levels ?? (operation === 'lwt' ? (['LOCAL_SERIAL', 'SERIAL'] as const) : defaultLevels))
+      .filter(level => allowedLevels(operation).includes(level))
+      .flatMap(level =>
+        clients.map(client => ({
+          operation,
+          level,
+          ...commitLevelOf(operation, level),
+          client,
+          failover: [],
+          isDeclared: false,
+        })),
+      ),
+  )
+}
+
+const serialOperations: readonly Operation[] = ['read', 'lwt']
+
+function listClientDatacenters(cluster: Cluster): readonly string[] {
+  const { datacenters } = cluster
+  const joining = joiningNodes(cluster).datacenters
+  return datacenters
+    .map(({ name }) => name as string)
+    .filter(name => !joining.has(name) && (name !== unknownDatacenter || datacenters.length === 1))
+}
+
+/**
+ * One login per datacenter that has clients, or that clients fail over to in `failoverTargets`. Logins never fail over
+ * by themselves, because a driver does not switch datacenters on an authentication error. The keyspace, level and
+ * operation filters do not apply, because no request succeeds without a login.
+ */
+export function listLoginRequests(
+  cluster: Cluster,
+  level: ConsistencyLevel,
+  { clientDatacenters }: SimulationFilter = {},
+  failoverTargets?: readonly string[],
+): readonly WorkloadRequest[] {
+  const possible = listClientDatacenters(cluster)
+  const requests = listWorkloadRequests(cluster, {}).filter(each => each.isDeclared || possible.includes(each.client))
+  const clients = clientDatacenters ?? (requests.length > 0 ? requests.map(({ client }) => client) : possible)
+  const failover = failoverTargets ?? (clientDatacenters ? [] : requests.flatMap(request => request.failover))
+  return [...new Set([...clients, ...failover])].map(client => ({
+    keyspace: authKeyspaceName,
+    operation: 'read',
+    level,
+    client,
+    failover: [],
+    isDeclared: false,
+  }))
+}

@@ -1,0 +1,51 @@
+/** Percentages of unavailable data when the tokens are unknown. */
+import { expect, test } from 'vitest'
+import { cluster, keyspace, simulate, text } from './workspace.ts'
+
+const allocated = 'allocate_tokens_for_local_replication_factor: 3'
+const quorumReads = '--level QUORUM --operation read --client-dc east'
+
+test.each(['', allocated])('two of 12 nodes in different racks make about 6 %% unavailable (%s)', async settings => {
+  const files = { ...cluster({ east: 'abcabcabcabc' }, settings), 'schema.cql': keyspace('shop', { east: 3 }) }
+  const output = await text(files, 'simulate --lose east1 --lose east2')
+  expect(output).toContain('FAIL  Keyspace shop: about 6 % of the data is unavailable for LOCAL_QUORUM and QUORUM')
+  expect(output).toMatch(/LOCAL_QUORUM +2 +1 +about 6 % unavailable/)
+})
+
+test.each(['', allocated])('identical nodes get identical estimates (%s)', async settings => {
+  const files = { ...cluster({ east: 'abc' }, settings), 'schema.cql': keyspace('shop', { east: 2 }) }
+  const rings = []
+  for (const node of ['east1', 'east2', 'east3'])
+    rings.push((await simulate(files, `--lose ${node} ${quorumReads}`)).outcomes[0]!.ring)
+  expect(rings).toEqual([rings[0], rings[0], rings[0]])
+  expect(rings[0]!.fraction).toBeCloseTo(1 / 3, 10)
+})
+
+/** The same nodes with tokens from a linear congruential generator, so that the simulation is exact. */
+function withRandomTokens(files: Record<string, string>) {
+  let state = 1n
+  const next = () => {
+    state = BigInt.asIntN(64, state * 6364136223846793005n + 1442695040888963407n)
+    return state
+  }
+  const tokens = () => `num_tokens: 1024\ninitial_token: ${Array.from({ length: 1024 }, next)}`
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, text.replace('num_tokens: 16', tokens)]))
+}
+
+test.each<[Record<string, string>, Record<string, number> | number, string]>([
+  [{ east: 'aaabbc' }, { east: 2 }, 'east1'],
+  [{ east: 'aaaabb' }, { east: 3 }, 'east1 east2'],
+  [{ east: 'aaabbcd' }, { east: 3 }, 'east1 east6'],
+  [{ east: 'aaaa', west: 'aab' }, { east: 2, west: 2 }, 'east1 west1'],
+  [{ east: 'aaa', west: 'aaa' }, 3, 'east1 west1'],
+])(
+  'the estimate for %j with %j and %s down matches a ring with many random tokens',
+  async (racks, replication, down) => {
+    const files = { ...cluster(racks), 'schema.cql': keyspace('shop', replication) }
+    const options = `${down.replace(/\w+/g, '--lose $&')} ${quorumReads}`
+    const estimate = (await simulate(files, options)).outcomes[0]!.ring
+    const exact = (await simulate(withRandomTokens(files), options)).outcomes[0]!.ring
+    expect([estimate.basis, exact.basis]).toEqual(['expected', 'exact'])
+    expect(Math.abs(estimate.fraction! - exact.fraction!)).toBeLessThan(0.025)
+  },
+)
