@@ -30,7 +30,7 @@ export function summaryPane({ lose, failure: { says } }: WhatIfAnswer, isSaved: 
   return element(
     'div',
     {
-      class: `sentence ${lose.length === 0 && worst === 'OK' ? 'whole' : worst.toLowerCase()}`,
+      class: `sentence ${worst.toLowerCase()}${lose.length === 0 ? ' whole' : ''}`,
       tabindex: 0,
       'aria-live': 'polite',
       'aria-atomic': 'true',

@@ -118,7 +118,8 @@ export function survivalMatrix(
 function describeCell({ keyspaces }: MatrixGroup, outcome: Outcome): string {
   const verdict = shownVerdict(outcome)
   const share = verdict === 'partial' && formatUnavailableShare(outcome.ring)
-  const request = `${columnOf(outcome)} on ${listFirst(keyspaces, 3)} from ${outcome.clientDatacenter}`
+  const subject = `${keyspaces.length === 1 ? 'Keyspace' : 'Keyspaces'} ${listFirst(keyspaces, 3)}`
+  const request = `${subject}, clients in ${outcome.clientDatacenter}: ${columnOf(outcome)}`
   const result = verdict === 'survives' && outcome.dependsOnCoordinator ? 'fails on some coordinators' : verbs[verdict]
   const standing = isStanding(outcome) ? ' even with all nodes up' : ''
   const base = outcome.onBase ? `. Without your changes it ${verbs[outcome.onBase]}` : ''

@@ -4,7 +4,7 @@ import { defineConfig } from 'vitepress'
 const guide = [
   { text: 'Start', link: '/start' },
   { text: 'What it reads', link: '/reads' },
-  { text: 'How a loss is foretold', link: '/foretelling' },
+  { text: 'Simulating a failure', link: '/foretelling' },
   { text: 'foretell.yaml and promises', link: '/promises' },
   { text: 'What a change does', link: '/docs/changes' },
   { text: 'Twelve lessons', link: '/samples/course/README' },
@@ -12,6 +12,7 @@ const guide = [
 ]
 const everywhere = [
   { text: 'Command line', link: '/commands' },
+  { text: 'Simulation reference', link: '/docs/simulation' },
   { text: 'Editors', link: '/docs/editors' },
   { text: 'Pipelines', link: '/docs/ci' },
   { text: 'Agents', link: '/docs/agents' },

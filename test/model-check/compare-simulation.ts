@@ -54,9 +54,11 @@ export function compareSimulation(
   return found
 }
 
-/** A request that fails must be short of something, and one that succeeds must not. */
-const contradictsItself = ({ verdict, required }: ToldOutcome) =>
-  verdict !== 'unknown' && required.some(({ needed, alive }) => alive < needed) === (verdict === 'survives')
+/** A request that fails must be short of a coordinator or of replicas, and one that succeeds must not. */
+const contradictsItself = ({ verdict, required, because }: ToldOutcome) =>
+  verdict !== 'unknown' &&
+  !because.startsWith('no node is up') &&
+  required.some(({ needed, alive }) => alive < needed) === (verdict === 'survives')
 
 /** Transactions on transient replicas are refused, so that there is nothing to foretell. */
 const isOutside = (keyspace: DescribedKeyspace, { operation, level }: Request) =>

@@ -204,7 +204,7 @@ describe('simulation', () => {
       { kind: 'gateway', name: 'gw1' },
       { kind: 'node', name: 'db2' },
     ]
-    expect(ask(blind, both, 'QUORUM').because).toMatch(/with db2 and the gateway gw1 lost$/)
+    expect(ask(blind, both, 'QUORUM').because).toMatch(/with db2 and gateway gw1 down$/)
     expect(ask(blind, [], 'QUORUM').because).toMatch(/with nothing lost$/)
     expect(
       lossOf(shape, network, [

@@ -82,13 +82,11 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await picture('lose-what')
     await quickInput.locator('.monaco-button', { hasText: 'OK' }).click()
     await page.locator('.tab.active', { hasText: 'What if…' }).waitFor()
-    await whatIf
-      .locator('.sentence.stops', { hasText: 'shop: reads and writes at LOCAL_QUORUM from frankfurt' })
-      .waitFor()
+    await whatIf.locator('.sentence.fail', { hasText: 'Keyspace shop, clients in frankfurt: LOCAL_QUORUM' }).waitFor()
     await runCommand('View: Toggle Panel Visibility')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await whatIf.locator('td.fails').first().click()
-    await whatIf.locator('.why', { hasText: /needs|cop(?:y|ies)/ }).waitFor()
+    await whatIf.locator('.why', { hasText: /needs \d live replica/ }).waitFor()
     await picture('simulate')
   })
 
@@ -108,15 +106,29 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await whatIf.locator('.sentence', { hasText: 'Down: node ams1, node ams2' }).waitFor()
     // The answer is drawn anew, yet the keyboard stays where it was.
     await whatIf.locator('button[aria-pressed="true"]:focus', { hasText: 'ams2' }).waitFor()
-    await whatIf.locator('td[title^="shop at QUORUM from amsterdam"]').focus()
+    await whatIf.locator('td[title^="Keyspace shop, clients in amsterdam: QUORUM"]').focus()
     await page.keyboard.press('ArrowRight')
-    await whatIf.locator('td.chosen:focus', { hasText: /^shop at EACH_QUORUM from amsterdam/ }).waitFor()
+    await whatIf.locator('td.chosen:focus', { hasText: /^Keyspace shop, clients in amsterdam: EACH_QUORUM/ }).waitFor()
   })
 
-  await step('Break it for me shows the smallest loss, and the next one', async () => {
+  await step('another replication can be tried, and a wrong one shows no results', async () => {
+    const field = whatIf.getByLabel('Try replication')
+    await field.fill('amsterdam:2,frankfurt:2')
+    await field.press('Enter')
+    await whatIf.locator('.sentence', { hasText: 'the replication you entered (RF amsterdam: 2' }).waitFor()
+    await picture('replication')
+    await field.fill('amsterdm:3')
+    await field.press('Enter')
+    await whatIf.locator('.problem', { hasText: 'Did you mean "amsterdam"?' }).waitFor()
+    await whatIf.locator('.sentence').waitFor({ state: 'detached' })
+    await field.fill('')
+    await whatIf.locator('.sentence', { hasText: 'Down: node ams1, node ams2' }).waitFor()
+  })
+
+  await step('the smallest failure that breaks a request is shown, and the next one', async () => {
     await whatIf.getByRole('button', { name: 'Reset failures' }).click()
     await whatIf.locator('.sentence.whole').waitFor()
-    await whatIf.locator('td[title^="shop at LOCAL_QUORUM from amsterdam"]').click()
+    await whatIf.locator('td[title^="Keyspace shop, clients in amsterdam: LOCAL_QUORUM"]').click()
     await whatIf.getByRole('button', { name: 'Show the smallest failure that breaks it' }).click()
     await whatIf.locator('.break', { hasText: '1 of' }).waitFor()
     await whatIf.getByRole('button', { name: 'Next' }).click()

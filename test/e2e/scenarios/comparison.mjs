@@ -52,7 +52,7 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
   await step('the matrix shows before and after, until the comparison is cleared', async () => {
     await runCommand('Foretell: Show Cluster Map')
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
-    await whatIf.locator('td[title*="LOCAL_QUORUM from frankfurt"] .on-base').first().waitFor()
+    await whatIf.locator('td[title*="frankfurt: LOCAL_QUORUM"] .on-base').first().waitFor()
     await picture('before-and-after')
     await runCommand('Foretell: Clear Comparison')
     await whatIf.locator('.compared').waitFor({ state: 'detached' })

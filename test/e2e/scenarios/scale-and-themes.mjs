@@ -45,8 +45,8 @@ export async function numbersOnPage(stage, modules) {
   await step('nodes that are left have badges, the link its use, and a number opens its formula', async () => {
     await whatIf.locator('.node.loaded[data-badge^="about +"]').first().waitFor()
     await whatIf.locator('.use', { hasText: 'writes to ireland: about 1.6 %' }).waitFor()
-    await whatIf.locator('.lanes', { hasText: 'hints take at least' }).waitFor()
-    await whatIf.locator('summary', { hasText: 'Delivery of the hints' }).press('Enter')
+    await whatIf.locator('.lanes', { hasText: 'at least' }).waitFor()
+    await whatIf.locator('summary', { hasText: 'Hint delivery after' }).press('Enter')
     await whatIf.locator('dd', { hasText: 'HintsDispatchExecutor' }).scrollIntoViewIfNeeded()
     await stage.picture('formula')
   })
