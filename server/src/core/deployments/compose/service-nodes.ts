@@ -15,7 +15,7 @@ import type { FilesAround } from './files-around.ts'
 import { type BuiltImage, builtImage } from './image-build.ts'
 import { mountsOf } from './service-mounts.ts'
 import { networksOf } from './service-networks.ts'
-import { reachOf } from './service-reach.ts'
+import { listContainerPorts, reachOf } from './service-reach.ts'
 import { variablesOfService, written } from './service-variables.ts'
 
 export interface ServiceInProject {
@@ -23,6 +23,8 @@ export interface ServiceInProject {
   readonly files: readonly ComposeFile[]
   /** Names by which `links` of other services call it. */
   readonly linkedAs: readonly string[]
+  /** A seed list in the project names it. */
+  readonly isSeed?: boolean
 }
 
 export interface DeclaredService {
@@ -72,7 +74,10 @@ function replicasOf(service: ComposeService): number {
   return text !== undefined && /^\d{1,6}$/.test(text) ? Math.min(Number(text), mostReplicas) : 1
 }
 
-function containerOf(sources: FilesAround, { service, files }: ServiceInProject): Container | undefined {
+function containerOf(
+  sources: FilesAround,
+  { service, files, isSeed = false }: ServiceInProject,
+): Container | undefined {
   const built = imageBuiltFor(sources, service)
   const stated = scalarOf(service, 'image')
   const image = built?.image ?? (stated && { value: stated.text, span: placeOf(stated) ?? service.span })
@@ -87,6 +92,8 @@ function containerOf(sources: FilesAround, { service, files }: ServiceInProject)
     image,
     variables,
     variablesMayBeElsewhere: mayBeElsewhere,
+    ports: listContainerPorts(service),
+    isSeed,
     ...onlyGiven({ entryPoint: entryPoint ?? built?.entryPoint }),
     // An entry point of its own takes the image's command away.
     ...onlyGiven({ command: command ?? (entryPoint ? undefined : built?.command), address }),

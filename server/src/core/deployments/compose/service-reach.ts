@@ -44,6 +44,17 @@ function clientsOf(service: ComposeService): DeployedNode['clientsFrom'] {
 /** `9042`, `9042:9042`, `127.0.0.1:9042:9042`, `[::1]:9042:9042/tcp`: the address, then the port in the container. */
 const shortPort = /^(?:(?:(\[[^\]]*\]|[^:]*):)?[^:]*:)?([^:/]+)(?:\/\w+)?$/
 
+/** The container ports under `ports` and `expose`. A range counts as its first port. */
+export function listContainerPorts(service: ComposeService): readonly number[] {
+  return [...valuesOf(service, 'ports'), ...valuesOf(service, 'expose')].flatMap(({ node, of }) =>
+    itemsOf(node).flatMap(item => {
+      const text = textOf(item.kind === 'mapping' ? entryOf(item, 'target')?.value : item, of.environment)?.text ?? ''
+      const port = Number.parseInt(text.slice(text.lastIndexOf(':') + 1), 10)
+      return Number.isNaN(port) ? [] : [port]
+    }),
+  )
+}
+
 /** `none`: another port. */
 function publishedPort(item: YamlNode, environment: Environment): DeployedNode['clientsFrom'] | 'none' {
   const long = item.kind === 'mapping' ? item : undefined

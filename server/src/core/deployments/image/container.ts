@@ -50,6 +50,10 @@ export interface Container {
   readonly entryPoint?: readonly PlacedText[]
   readonly command?: readonly PlacedText[]
   readonly mounts: readonly ContainerMount[]
+  /** The container ports that its declaration opens. */
+  readonly ports?: readonly number[]
+  /** Another container names it as a seed. */
+  readonly isSeed?: boolean
   /** Settings that the building of the image writes in ways that cannot be followed. */
   readonly rewritten?: ReadonlyMap<string, Span>
   /** The address that it surely has as its first one. */

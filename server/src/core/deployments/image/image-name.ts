@@ -24,6 +24,13 @@ export function isScylla(image: string): boolean {
   return /(?:^|\/)scylla(?:db)?(?:[-\w]*)$/i.test(nameWithoutTag(image))
 }
 
+/** The words of an image's name other than `cassandra`, without registry and tag: `nginx` for `acme/nginx-cassandra:1`. */
+export function listExtraWords(image: string): readonly string[] {
+  const name = nameWithoutTag(image)
+  const lastPart = name.slice(masked(name).lastIndexOf('/') + 1).toLowerCase()
+  return (lastPart.match(/[a-z]+/g) ?? []).filter(word => word !== 'cassandra')
+}
+
 /** Letters for variables, and for those whose default is another variable. */
 function masked(image: string): string {
   const inner = image.replace(/\$\{[^${}]*\}/g, whole => 'x'.repeat(whole.length))

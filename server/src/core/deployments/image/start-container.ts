@@ -18,6 +18,7 @@ import { settingsWithVariables } from './image-variables.ts'
 import { runOfficialEntryPoint, writeWhatIsSet } from './official-entry-point.ts'
 import { asGoogleSample, asMeant, jvmVariables, withoutLocalAddresses } from './other-entry-points.ts'
 import { withUnknownSettings } from './rewritten-settings.ts'
+import { runsApplication } from './server-evidence.ts'
 import { type StartCommand, startCommandOf } from './start-command.ts'
 import { variablesWithoutEffect } from './variables-without-effect.ts'
 
@@ -39,6 +40,8 @@ export function startContainer(container: Container): StartedContainer {
   const scripts = isBitnami ? /^(?:entrypoint|run|setup)\.sh$/ : /^docker-entrypoint(?:\.sh)?$/
   const command = startCommandOf(container, image.release?.value, scripts)
   if (command.kind === 'helper') return { kind: 'no-node', why: `runs only ${command.program}` }
+  if (image.entryPoint === 'other' && command.kind !== 'bypassed' && runsApplication(container))
+    return { kind: 'no-node', why: 'runs an application, although its image has "cassandra" in its name' }
   if (command.kind === 'unknown' && !looksLikeServer(container))
     return { kind: 'no-node', why: 'starts a program that is not here' }
   const folders = foldersOf(container, isBitnami)

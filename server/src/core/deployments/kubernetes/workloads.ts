@@ -142,6 +142,7 @@ function containerOf(
     image,
     variables,
     variablesMayBeElsewhere: mayBeElsewhere,
+    ports: itemsOf(container, 'ports').flatMap(port => Number(textOf(port, 'containerPort')?.value) || []),
     ...(command.length > 0 ? { entryPoint: command } : {}),
     ...(args.length > 0 ? { command: args } : {}),
     mounts: mountsOf(container, fieldOf(template, 'spec') ?? template, configMaps),

@@ -1,0 +1,47 @@
+/**
+ * Decides whether a container runs Cassandra when its image only has "cassandra" somewhere in its name. Custom server
+ * images (`cassandra-custom`) and applications (`cassandra-api`) are named alike, so the declaration has to tell.
+ */
+import type { Container } from './container.ts'
+import { listExtraWords } from './image-name.ts'
+
+const toWordSet = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/))
+
+/** Words that describe a build of the server. */
+const serverWords = toWordSet(`apache alpine base centos cluster custom database db debian dev docker image img jdk jmx
+  k s kubernetes local lucene my name node prod registry repo repository ring seed server ssl swarm tag tls ubuntu v
+  version`)
+const applicationWords =
+  toWordSet(`api app application backend client consumer controller crud dashboard django exporter
+  express flask frontend gateway go golang graphql haproxy migrate nginx nodejs operator php producer proxy python
+  reaper rest rust spring springboot ui web worker`)
+/** Words in the name of a service or pod. */
+const nodeWords = toWordSet('cass cassandra database db dc node rack ring seed')
+
+/** Thrift, CQL, CQL over TLS, gossip, gossip over TLS and JMX. */
+const serverPorts: ReadonlySet<number> = new Set([9160, 9042, 9142, 7000, 7001, 7199])
+const serverOnlyVariable = /^CASSANDRA_(?:ENDPOINT_SNITCH|NUM_TOKENS|(?:LISTEN|BROADCAST|BROADCAST_RPC)_ADDRESS)$/
+/** Clients use these too, for their contact points and local datacenter. */
+const clusterVariable = /^(?:CASSANDRA_(?:SEEDS?|CLUSTER_NAME|DC|RACK)|SEEDS?|MAX_HEAP_SIZE)$/
+const clientVariable = /^CASSANDRA_(?:HOSTS?|CONTACT_?POINTS?|URL|URI|KEYSPACE)$/
+const serverFolder = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)|^\/cassandra[_-]data$/
+
+export function runsApplication(container: Container): boolean {
+  const { image, ownName, ports = [], mounts, isSeed } = container
+  const words = listExtraWords(image.value)
+  const hasVariable = (pattern: RegExp) => [...container.variables.keys()].some(name => pattern.test(name))
+  const startsServer = [...(container.entryPoint ?? []), ...(container.command ?? [])].some(({ text }) =>
+    /(?:^|[ /])cassandra -f/.test(text),
+  )
+  if (words.length === 0 || isSeed || startsServer || hasVariable(serverOnlyVariable)) return false
+  if (mounts.some(({ target }) => serverFolder.test(target))) return false
+  // A load balancer in front of Cassandra opens 9042, and an application may set CASSANDRA_SEEDS, but none does both.
+  const opensServerPort = ports.some(port => serverPorts.has(port))
+  if (words.some(word => applicationWords.has(word))) return !(opensServerPort && hasVariable(clusterVariable))
+  if (opensServerPort) return false
+  const isNamedAsServer = words.every(word => serverWords.has(word))
+  if (isNamedAsServer && hasVariable(clusterVariable)) return false
+  if (hasVariable(clientVariable) || ports.some(port => port !== 22)) return true
+  const hasNodeName = (ownName.match(/[a-z]+/g) ?? []).some(word => nodeWords.has(word))
+  return !isNamedAsServer && !hasVariable(clusterVariable) && !hasNodeName
+}
