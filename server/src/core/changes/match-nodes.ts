@@ -18,6 +18,8 @@ export function matchNodes(before: readonly Node[], after: readonly Node[]): Pai
     node => together(clusterOf(node), node.name),
     node => node.name,
     node => node.yaml?.file.path,
+    // A node on a loopback address that is named after it gets another name when it moves into a folder.
+    node => together(clusterOf(node), knownValue(node.addresses.effectiveBroadcast)),
   ])
 }
 

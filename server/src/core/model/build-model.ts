@@ -17,7 +17,8 @@ import { textBefore } from '../text/text-ends.ts'
 import { inferRelease, narrowRelease } from '../verdicts/cassandra-yaml/infer-release.ts'
 import { assembleCluster, clustersOfFile, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster } from './cluster/cluster.ts'
-import { gatherClusters, stockClusterName } from './cluster/gather-clusters.ts'
+import { stockClusterName } from './cluster/cluster-name.ts'
+import { gatherClusters } from './cluster/gather-clusters.ts'
 import type { Declared } from './declared/declared.ts'
 import type { DeclaredFolders } from './declared/declared-folders.ts'
 import type { ForetellSubject } from './foretell-subject.ts'
@@ -35,6 +36,7 @@ import type { NodeDraft } from './node/node-draft.ts'
 import { nodeOfDraft } from './node/node-facts.ts'
 import { draftsOfOptionFiles } from './node/option-files-alone.ts'
 import { isTestResource, noNodesAmong } from './node/standing.ts'
+import { findUnusedFiles, type UnusedFile } from './node/unused-files.ts'
 
 export interface Model {
   readonly clusters: readonly Cluster[]
@@ -42,6 +44,8 @@ export interface Model {
   readonly nodes: readonly Node[]
   /** What is no node of its own (its standing says why): judged file by file, never counted. */
   readonly templates: readonly Node[]
+  /** Files that no node reads. Only rules about the syntax of a file apply to them. */
+  readonly unusedFiles: readonly UnusedFile[]
   readonly keyspaces: readonly Keyspace[]
   readonly meshes: readonly Mesh[]
   readonly declared: DeclaredFolders
@@ -114,10 +118,7 @@ export function buildModel(
   stated: StatedRelease,
   memory: ModelMemory,
 ): Model {
-  const parts = partsOf(files, declared, memory)
-  const drafts = parts.flatMap(part => part.drafts)
-  nameUnnamed(drafts)
-  distinguishNames(drafts.filter(draft => draft.standing === 'node'))
+  const { parts, unusedFiles } = nameDrafts(partsOf(files, declared, memory), stated, memory)
   const provisional = parts.map(part => provisionalNodes(part, stated, memory))
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
   const models = provisional.map(one => {
@@ -141,6 +142,7 @@ export function buildModel(
     clusters: models.flatMap(model => model.clusters),
     nodes,
     templates,
+    unusedFiles,
     keyspaces: [
       ...models.flatMap(model => model.clusters.flatMap(cluster => cluster.keyspaces)),
       ...models.flatMap(model => model.homeless),
@@ -204,6 +206,28 @@ function renderedFiles(deployments: readonly Deployment[], drafts: readonly Node
     [yaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].filter(file => file !== undefined),
   )
   return [...schemas, ...new Set<ParsedFile>(ofNodes)].filter(({ file }) => isRendered(file))
+}
+
+/** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */
+function nameDrafts(allParts: readonly Part[], stated: StatedRelease, memory: ModelMemory) {
+  const listCounted = ({ drafts }: Part) => drafts.filter(draft => draft.standing === 'node')
+  nameUnnamed(allParts.flatMap(part => part.drafts))
+  const shortNames = new Map(allParts.flatMap(listCounted).map(draft => [draft, draft.name]))
+  distinguishNames([...shortNames.keys()])
+  const unusedFiles: UnusedFile[] = []
+  const parts = allParts.map(part => {
+    const counted = listCounted(part)
+    const nodes = counted.map(draft => nodeOf(draft, releaseOfDraft(draft, part.declared, stated), memory))
+    const unused = findUnusedFiles(nodes)
+    for (const file of unused.values()) unusedFiles.push(file)
+    const removed = new Set(counted.filter((_, i) => unused.has(nodes[i]!)))
+    return { ...part, drafts: part.drafts.filter(draft => !removed.has(draft)) }
+  })
+  if (unusedFiles.length > 0) {
+    for (const [draft, name] of shortNames) draft.name = name
+    distinguishNames(parts.flatMap(listCounted))
+  }
+  return { parts, unusedFiles }
 }
 
 /** Nodes before their cluster is known, which may tell their release. */

@@ -16,6 +16,7 @@ export function isolatedModel(files: readonly ParsedFile[], declared: Declared, 
     clusters: [],
     nodes: alone.flatMap(model => model.nodes),
     templates: alone.flatMap(model => model.templates),
+    unusedFiles: [],
     keyspaces: files.flatMap(file =>
       file.kind === 'cql' ? gatherKeyspaces([file], undefined, releaseOfOthers(file.file.path)) : [],
     ),

@@ -4,10 +4,12 @@ import { pathsBehind } from '../deployments/paths-behind.ts'
 import { encryptionOf } from '../syntax/encrypted-file.ts'
 import { kindByName } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { findOwnerOfLookalike } from '../syntax/yaml/cassandra-yaml-recognition.ts'
 import { hasTemplateSuffix, withoutTemplateSuffix } from '../text/placeholder.ts'
 import { writtenAt } from '../text/rendered-file.ts'
 import { baseName } from '../text/source-file.ts'
 import type { Model } from './build-model.ts'
+import type { Node } from './node/node.ts'
 import { reasonOf } from './node/standing.ts'
 
 /** A file by its path in the workspace, and the reason in a few words. */
@@ -32,7 +34,7 @@ export interface LeftOut {
 
 /** Of a model; `excluded` is what foretell.yaml takes out. */
 export function leftOutOf(
-  { templates: uncounted, deployments }: Pick<Model, 'templates' | 'deployments'>,
+  { templates: uncounted, deployments, unusedFiles }: Pick<Model, 'templates' | 'deployments' | 'unusedFiles'>,
   files: readonly ParsedFile[],
   excluded: readonly ParsedFile[],
 ): LeftOut {
@@ -48,6 +50,12 @@ export function leftOutOf(
   const templates = files.flatMap(file =>
     'template' in file && file.template && !file.encryption && !named.has(file.file.path)
       ? { file: file.file.path, why: whyTemplate(file.file.path) }
+      : [],
+  )
+  const inImages = new Set(deployments.flatMap(({ form, uses }) => (form === 'image' ? [...uses] : [])))
+  const imageFiles = files.flatMap(yaml =>
+    yaml.kind === 'cassandra-yaml' && !yaml.template && inImages.has(yaml.file.path) && !named.has(yaml.file.path)
+      ? { file: yaml.file.path, why: 'it goes into a container image, which can start any number of nodes' }
       : [],
   )
   const snippets = files.flatMap(file =>
@@ -67,8 +75,8 @@ export function leftOutOf(
     }),
   ]
   return {
-    templates: inPathOrder(templates),
-    notNodes: inPathOrder([...notNodes, ...declared, ...snippets]),
+    templates: inPathOrder([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),
+    notNodes: inPathOrder([...notNodes, ...unusedFiles, ...declared, ...snippets]),
     skipped: inPathOrder(skipped),
   }
 }
@@ -78,10 +86,23 @@ function noNodesOf({ noNodes }: Deployment): readonly LeftOutNode[] {
   return noNodes.map(({ name, span, why }) => ({ name, file: writtenAt(span).file.path, why }))
 }
 
+function describeProvisioned({ standing, yaml }: Node): readonly LeftOutFile[] {
+  if (standing !== 'template' || !yaml?.provisioning || yaml.template) return []
+  const { script, action } = yaml.provisioning
+  const effect = action === 'fills' ? 'fills it in for each node' : 'gives it to several nodes'
+  return [{ file: yaml.file.path, why: `the script ${baseName(script)} ${effect}` }]
+}
+
 function whyTemplate(path: string): string {
   return hasTemplateSuffix(path)
     ? `its name ends in ${path.slice(withoutTemplateSuffix(path).length)}`
     : 'placeholders stand where a node would say who it is'
+}
+
+const lookalikeReasons = {
+  ansible: 'variables of Ansible, which no node reads directly',
+  'jmx-exporter': 'configuration of the Prometheus JMX exporter',
+  unknown: 'named like a cassandra.yaml, but holds none of its settings',
 }
 
 /** Silent on names that every program may use: `.conf`, compose files. */
@@ -89,7 +110,7 @@ function whyUnrecognised(path: string, text: string): string | undefined {
   if (encryptionOf(text)) return undefined
   switch (kindByName(path)) {
     case 'cassandra-yaml':
-      return 'named like a cassandra.yaml, but holds none of its settings'
+      return lookalikeReasons[findOwnerOfLookalike({ path, text }) ?? 'unknown']
     case 'jvm-options':
       return 'options of another program'
     case 'cql':

@@ -4,6 +4,7 @@
  * WireGuard; a first look at the text drops them.
  */
 import { baseName } from '../text/source-file.ts'
+import { isOtherServersConfiguration } from './jvm/recognition.ts'
 
 const byEnding = /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory)$/i
 /** Folders of Ansible whose files need no ending, and often not a word that tells what they are for. */
@@ -27,7 +28,8 @@ const largestOfThese = 1_000_000
 /** After a look at the text: whether it can have to do with a cluster or a mesh. */
 export function hasToDoWithNodes(path: string, text: string): boolean {
   const name = baseName(path)
-  const isNamed = ofAnsible.test(path) || alwaysRead.test(name) || name.includes('rackdc')
+  const isNamed =
+    ofAnsible.test(path) || alwaysRead.test(name) || name.includes('rackdc') || isOtherServersConfiguration(path)
   const isVariables = text.length <= largestOfThese && isNamed
   return (
     isVariables || telling.test(text) || ofHosts.test(text) || (text.length <= largestOfThese && besidePods.test(text))

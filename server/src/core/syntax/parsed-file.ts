@@ -22,6 +22,8 @@ export interface ParsedCassandraYaml {
   readonly keysMayBeElsewhere: boolean
   /** Newest names of the settings of which "is absent" is unknown: scripts of an image write them. */
   readonly keysElsewhere?: ReadonlySet<string>
+  /** The shell script that fills the file in for each node, or gives the same file to several nodes. */
+  readonly provisioning?: { readonly script: string; readonly action: 'fills' | 'shares' }
   /**
    * By another name than cassandra.yaml, and without any of what makes a node: a part that something appends to another
    * file, or a file of another tool that takes some of Cassandra's settings.

@@ -154,7 +154,7 @@ function isStillTheSame(before: ParsedFile, after: ParsedFile): boolean {
     before.kind === after.kind &&
     before.encryption === after.encryption &&
     isTemplate(before) === isTemplate(after) &&
-    !('keysElsewhere' in before && before.keysElsewhere)
+    !(before.kind === 'cassandra-yaml' && (before.keysElsewhere || before.provisioning))
   )
 }
 

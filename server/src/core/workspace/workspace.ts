@@ -29,7 +29,9 @@ import { baseName, type SourceFile } from '../text/source-file.ts'
 import { applyEdits, type TextEdit } from '../text/text-edit.ts'
 import { isExcludedBy, namedFiles } from './declared-file.ts'
 import { withImageScripts } from './files-of-images.ts'
+import { withoutForeignJvmOptions } from './foreign-jvm-options.ts'
 import { judgeEdit, type LastPass } from './judge-edit.ts'
+import { withProvisioningScripts } from './provisioned-files.ts'
 import { type JudgedModel, judgeModel } from './run-rules.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -172,7 +174,7 @@ function takeSnapshot(
   const config = options.foretellFile && parseForetellYaml(options.foretellFile)
   const declared = foldersOf(parsed, config, options)
   const present = keptFiles(parsed, declared, options)
-  const kept = options.isolated ? present : withImageScripts(present)
+  const kept = options.isolated ? present : withContext(present)
   const judged = config ? [...kept, config] : kept
   const model: Model = options.isolated
     ? isolatedModel(judged, declared.declaredFor(''), statedBy(options))
@@ -232,6 +234,11 @@ function takeSnapshot(
       yield* judge()
     },
   }
+}
+
+/** Revises files whose meaning depends on the files around them. */
+function withContext(files: readonly ParsedFile[]): readonly ParsedFile[] {
+  return withImageScripts(withProvisioningScripts(withoutForeignJvmOptions(files)))
 }
 
 /** Of files that are not there: what is remembered of the others is used, and stays as it is. */

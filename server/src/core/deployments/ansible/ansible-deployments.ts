@@ -96,12 +96,12 @@ function templatesOf({
   )
 }
 
-/** How many folders two paths have in common. */
+/** The number of leading folders that two folders share, plus one if they are the same folder. */
 function nearness(a: string, b: string): number {
   const [x, y] = [a.split('/'), b.split('/')]
   let depth = 0
-  while (depth < x.length && depth < y.length && x[depth] === y[depth]) depth++
-  return depth
+  while (depth < x.length && x[depth] !== '' && x[depth] === y[depth]) depth++
+  return a === b ? depth + 1 : depth
 }
 
 /** Only the playbooks nearest to the inventory are run on it. */

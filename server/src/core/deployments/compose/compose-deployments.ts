@@ -3,10 +3,8 @@
 import { memoByKey } from '../../text/memo.ts'
 import type { PlacedText } from '../../text/placed-text.ts'
 import { writtenAt } from '../../text/rendered-file.ts'
-import { baseName, folderOf, type SourceFile } from '../../text/source-file.ts'
-import { spanOf } from '../../text/span.ts'
 import { schemaFiles } from '../cql-inside/schemas-in-scripts.ts'
-import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NoNode } from '../deployment.ts'
+import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { readWithinLimit } from '../node-limit.ts'
 import { type ComposeProject, composeProjects, filesOfProject } from './compose-projects.ts'
 import { servicesOf } from './compose-service.ts'
@@ -27,7 +25,9 @@ function readProject(sources: FilesAround, project: ComposeProject): Deployment 
   const files = filesOfProject(sources, project)
   const services = servicesOf(sources, files)
   const links = services.flatMap(linksOf)
+  const seedWords = new Set(files.flatMap(({ file }) => listSeedWords(file.text)))
   const declared = readWithinLimit(services, service => {
+    const isSeed = seedWords.has(service.name)
     const linkedAs = links.filter(link => link.service === service.name).map(({ alias }) => alias)
     const question = {
       key: `service ${service.name} of ${project.main.path}`,
@@ -36,15 +36,15 @@ function readProject(sources: FilesAround, project: ComposeProject): Deployment 
         ...service.layers.flatMap(({ mapping, of }) => [mapping, of.environment, of.folder]),
         ...files.map(({ around }) => around),
         ...linkedAs,
+        isSeed,
       ],
     }
-    return recallWhileSame(sources, question, around => declaredService(around, { service, files, linkedAs }))
+    return recallWhileSame(sources, question, around => declaredService(around, { service, files, linkedAs, isSeed }))
   })
   const nodes = withoutRepeatedFaults(declared.flatMap(one => one.nodes))
   const cql: readonly PlacedText[] = declared.flatMap(one => one.cql)
   const uses = new Set(declared.flatMap(one => one.uses))
-  const copies = copiesBeside(sources, project, nodes).filter(({ path }) => !uses.has(path))
-  const noNodes = [...declared.flatMap(({ noNode }) => noNode ?? []), ...copies.map(file => copyOf(project, file))]
+  const noNodes = declared.flatMap(({ noNode }) => noNode ?? [])
   if (nodes.length === 0 && noNodes.length === 0 && cql.length === 0) return undefined
   return {
     form: 'compose',
@@ -52,36 +52,13 @@ function readProject(sources: FilesAround, project: ComposeProject): Deployment 
     nodes,
     noNodes,
     schemas: schemaFiles(cql, project.main.path),
-    uses: new Set([...uses, ...copies.map(({ path }) => path)]),
+    uses,
   }
 }
 
-/**
- * A cassandra.yaml right beside the project, which no service has, and which speaks of the same cluster: taken out of a
- * container, or kept for later.
- */
-function copiesBeside(
-  { byPath, below }: FilesAround,
-  { folder }: ComposeProject,
-  nodes: readonly DeployedNode[],
-): readonly SourceFile[] {
-  if (nodes.length === 0) return []
-  const clusters = new Set(nodes.flatMap(({ cassandraYaml }) => (cassandraYaml && clusterNameIn(cassandraYaml)) ?? []))
-  return below(folder).flatMap(path => {
-    if (folderOf(path) !== folder || !/^cassandra\.ya?ml$/i.test(baseName(path))) return []
-    const file = byPath.get(path)
-    const name = file && clusterNameIn(file)
-    return file && name !== undefined && clusters.has(name) ? [file] : []
-  })
-}
-
-function clusterNameIn({ text: written }: SourceFile): string | undefined {
-  const text = written.replaceAll('"cluster_name":', 'cluster_name:').replaceAll("'cluster_name':", 'cluster_name:')
-  return /^cluster_name:[ \t]*(["']?)(.*?)\1[ \t]*(?:#.*)?$/m.exec(text)?.[2]
-}
-
-function copyOf({ main }: ComposeProject, file: SourceFile): NoNode {
-  return { name: baseName(file.path), span: spanOf(file, 0, 0), why: `is in no service of ${baseName(main.path)}` }
+/** The words in the values of variables such as CASSANDRA_SEEDS. */
+function listSeedWords(text: string): readonly string[] {
+  return [...text.matchAll(/SEEDS?[=:]([^\n]*)/g)].flatMap(match => match[1]!.split(/[^\w-]/))
 }
 
 /** What is written once, and shared by an anchor or an extended service, is wrong once. */

@@ -2,6 +2,7 @@
  * Copies of one object in several folders are environments, `staging` beside `production`: what stands in one never
  * meets what stands in the other.
  */
+import { addTo } from '../../text/groups.ts'
 
 export interface PlacedObject {
   /** Kind, namespace and name: what Kubernetes has only once. */
@@ -11,15 +12,17 @@ export interface PlacedObject {
 
 /** From a path to the folder of its environment; the empty one where nothing is declared twice. */
 export function environmentsOf(objects: readonly PlacedObject[]): (path: string) => string {
-  const firstPaths = new Map<string, string>()
+  const pathsByIdentity = new Map<string, string[]>()
+  for (const { identity, path } of objects) addTo(pathsByIdentity, identity, path)
   const folders = new Set<string>()
-  for (const { identity, path } of objects) {
-    const first = firstPaths.get(identity)
-    if (first === undefined) firstPaths.set(identity, path)
-    else if (first !== path) for (const folder of partedFolders(first, path)) folders.add(folder)
+  for (const paths of pathsByIdentity.values()) {
+    // In sorted order, neighbors are the copies that share the longest prefix.
+    const sorted = [...new Set(paths)].sort()
+    for (let i = 1; i < sorted.length; i++)
+      for (const folder of partedFolders(sorted[i - 1]!, sorted[i]!)) folders.add(folder)
   }
   if (folders.size === 0) return () => ''
-  return path => prefixesOf(path).find(prefix => folders.has(prefix)) ?? ''
+  return path => prefixesOf(path).findLast(prefix => folders.has(prefix)) ?? ''
 }
 
 /** The outermost folders, or files, in which two paths differ. */

@@ -53,7 +53,11 @@ export function manifestClusters(ofCassandra: readonly Manifest[], sources: Depl
   })
   const named = new Map(nodes.map(one => [one, withReach(one, reachOf(one), sources)]))
   const environmentOf = environmentsOf(
-    objects.map(({ kind, name, file }) => ({ identity: `${kind}/${textAt(name.span)}`, path: file.path })),
+    workloads.map(({ object: { kind, name, file }, workload }) => ({
+      // A Deployment and a StatefulSet that run Cassandra under one name are alternatives.
+      identity: `${workload.nodes.length > 0 ? 'Cassandra' : kind}/${textAt(name.span)}`,
+      path: file.path,
+    })),
   )
   const deployments = [...new Set(objects.map(({ file }) => environmentOf(file.path)))].map(
     (environment): Deployment => {

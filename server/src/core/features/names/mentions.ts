@@ -5,7 +5,7 @@
 
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
-import { nodesByHostName } from '../../model/cluster/gather-clusters.ts'
+import { nodesByHostName } from '../../model/cluster/seed-targets.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { topologyPlace } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'

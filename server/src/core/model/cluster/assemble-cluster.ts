@@ -13,8 +13,10 @@ import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
+import { stockClusterName } from './cluster-name.ts'
 import type { Datacenter, Rack } from './datacenter.ts'
-import { commonDepth, nodePath, nodesByAddress, nodesByHostName, stockClusterName } from './gather-clusters.ts'
+import { commonDepth, nodePath } from './node-layout.ts'
+import { nodesByAddress, nodesByHostName } from './seed-targets.ts'
 
 export interface ClusterParts {
   readonly name: string
@@ -75,7 +77,7 @@ function meshOfGateways(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh |
   return carrying.length === 1 ? carrying[0] : undefined
 }
 
-/** cluster_name of the first node, with the common folder where that repeats. */
+/** The first node's cluster_name. Duplicates get their folder, or the name of their first node, in parentheses. */
 export function nameClusters(parts: readonly (readonly Node[])[]): readonly string[] {
   const plain = parts
     .map(
@@ -85,13 +87,18 @@ export function nameClusters(parts: readonly (readonly Node[])[]): readonly stri
         stockClusterName,
     )
     .map(nameWithoutKeys)
-  const count = new Map<string, number>()
-  for (const name of plain) count.set(name, (count.get(name) ?? 0) + 1)
-  return plain.map((name, i) => {
-    if (count.get(name) === 1) return name
+  const withFirstNode = (i: number) => `${plain[i]} (${parts[i]![0]!.name})`
+  const withFolder = replaceDuplicates(plain, i => {
     const folder = commonFolder(parts[i]!.map(nodePath))
-    return `${name} (${folder === '' ? parts[i]![0]!.name : folder})`
+    return folder === '' ? withFirstNode(i) : `${plain[i]} (${folder})`
   })
+  return replaceDuplicates(withFolder, withFirstNode)
+}
+
+function replaceDuplicates(names: readonly string[], rename: (index: number) => string): readonly string[] {
+  const counts = new Map<string, number>()
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1)
+  return names.map((name, i) => (counts.get(name) === 1 ? name : rename(i)))
 }
 
 /**

@@ -10,7 +10,7 @@ import type { TextEdit } from '../../text/text-edit.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 import type { Datacenter } from './datacenter.ts'
-import { nodesByAddress, nodesByHostName } from './gather-clusters.ts'
+import { nodesByAddress, nodesByHostName } from './seed-targets.ts'
 
 export interface ResolvedSeed {
   readonly entry: Located<SeedEntry>

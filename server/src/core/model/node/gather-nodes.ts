@@ -5,7 +5,7 @@ import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 import { addTo } from '../../text/groups.ts'
 import { memoByKey } from '../../text/memo.ts'
 import { writtenAt } from '../../text/rendered-file.ts'
-import { baseName, folderOf, isInFolder, joinPath } from '../../text/source-file.ts'
+import { baseName, commonFolder, folderOf, isInFolder, joinPath } from '../../text/source-file.ts'
 import { endingOf } from '../../text/text-ends.ts'
 import type { Declared, DeclaredNode } from '../declared/declared.ts'
 import { matchesPattern, namesInPath, parsePathPattern } from '../declared/path-pattern.ts'
@@ -48,10 +48,12 @@ function giveByPlace(drafts: readonly NodeDraft[], gathering: Gathering): SideFi
   const isTest = (side: SideFile) => isTestResource(side.file.path, base)
   const sides = unclaimedSides(gathering)
   const tests = drafts.filter(draft => draft.standing === 'test')
-  giveSideFiles(tests, sides.filter(isTest))
+  const top = commonFolder(gathering.files.map(({ file }) => file.path))
+  giveSideFiles(tests, sides.filter(isTest), top)
   return giveSideFiles(
     drafts.filter(draft => draft.standing !== 'test'),
     sides.filter(side => !isTest(side)),
+    top,
   )
 }
 
@@ -262,15 +264,15 @@ function draftsOfYaml(
 function standingOf(yaml: ParsedCassandraYaml, alone: boolean, base: string): Standing {
   if (isTestResource(yaml.file.path, base)) return 'test'
   if (yaml.isFragment) return 'fragment'
-  if (yaml.template) return 'template'
+  if (yaml.template || yaml.provisioning) return 'template'
   return /_latest\.ya?ml$/i.test(yaml.file.path) && !alone ? 'alternative' : 'node'
 }
 
 /**
- * Side files go to the nearest node beside or above them, else to the node of their name. Answers those that belong to
- * none.
+ * Gives each side file to the nearest node next to it or above it, else to the node that it is named after. Returns the
+ * files that belong to no node. `top` is the folder that holds all files, which says nothing about any one host.
  */
-function giveSideFiles(drafts: readonly NodeDraft[], sides: readonly SideFile[]): SideFile[] {
+function giveSideFiles(drafts: readonly NodeDraft[], sides: readonly SideFile[], top: string): SideFile[] {
   const byFolder = new Map<string, NodeDraft[]>()
   const put = (folder: string, draft: NodeDraft) => {
     const there = byFolder.get(folder)
@@ -280,14 +282,21 @@ function giveSideFiles(drafts: readonly NodeDraft[], sides: readonly SideFile[])
   for (const draft of drafts) {
     if (!draft.yaml) continue
     put(folderOf(draft.yaml.file.path), draft)
-    if (draft.home !== '') put(draft.home, draft)
+    if (!isInFolder(top, draft.home)) put(draft.home, draft)
+  }
+  // A file such as conf/cassandra.yaml gets what nobody else claims, except the WireGuard files of several hosts.
+  const atTop = drafts.filter(draft => draft.yaml && isInFolder(top, draft.home))
+  const isMesh = sides.filter(({ kind }) => kind === 'wireguard').length > 1
+  const findOwnersAtTop = (side: SideFile) => {
+    const isAmbiguous = side.kind === 'wireguard' ? isMesh : side.kind === 'jvm-options' && !side.isCertain
+    return isAmbiguous ? undefined : ownersAmong(atTop, side, top)
   }
   const byName = new Map<string, NodeDraft[]>()
   for (const draft of drafts) if (draft.name !== '') addTo(byName, draft.name, draft)
 
   const unowned: SideFile[] = []
   for (const side of sides) {
-    const owners = nearestOwners(side, byFolder) ?? byHostName(side, byName)
+    const owners = nearestOwners(side, byFolder) ?? byHostName(side, byName) ?? findOwnersAtTop(side)
     if (owners) for (const owner of owners) giveFile(owner, side)
     else unowned.push(side)
   }

@@ -43,10 +43,14 @@ const untellingFolders = new Set(
   ),
 )
 
+export function isGenericFolder(name: string): boolean {
+  return untellingFolders.has(name.toLowerCase())
+}
+
 /** The nearest ancestor folder whose name tells something; empty when there is none. */
 export function homeOf(path: string): string {
   let folder = folderOf(path)
-  while (folder !== '' && untellingFolders.has(baseName(folder).toLowerCase())) folder = folderOf(folder)
+  while (folder !== '' && isGenericFolder(baseName(folder))) folder = folderOf(folder)
   return folder
 }
 

@@ -77,6 +77,7 @@ function understood(draft: NodeDraft, release: Release): Node {
       declared,
     }),
     addresses,
+    broadcastHostName: findBroadcastHostName(settings, addresses),
     knownAs,
     seeds: seedsOf(settings),
     clusterName: writtenSetting(settings, 'cluster_name'),
@@ -88,6 +89,12 @@ function understood(draft: NodeDraft, release: Release): Node {
     declared,
     span: spanOfNode(draft, files),
   }
+}
+
+function findBroadcastHostName(settings: NodeSettings, addresses: Addresses): string | undefined {
+  if (addresses.effectiveBroadcast.kind !== 'unknown') return undefined
+  const key = addresses.broadcast.kind === 'absent' ? 'listen_address' : 'broadcast_address'
+  return knownValue(writtenSetting(settings, key))?.trim().toLowerCase() || undefined
 }
 
 /** What others may name it by; an address that every host has is none. */

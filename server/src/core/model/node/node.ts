@@ -69,6 +69,8 @@ export interface Node {
   readonly files: readonly SourceFile[]
   readonly location: Location
   readonly addresses: Addresses
+  /** In lowercase, if broadcast_address (or else listen_address) is a host name. */
+  readonly broadcastHostName: string | undefined
   /**
    * Addresses that other files may name this node by: cassandra addresses, WireGuard addresses, foretell.yaml;
    * normalised.

@@ -3,7 +3,7 @@
 import { addTo } from '../../text/groups.ts'
 import { isLoopback } from '../../text/ip-network.ts'
 import { folderOf, isInFolder } from '../../text/source-file.ts'
-import { stockClusterName } from '../cluster/gather-clusters.ts'
+import { stockClusterName } from '../cluster/cluster-name.ts'
 import type { Node } from './node.ts'
 
 /**

@@ -1,15 +1,17 @@
 /** Seed lists that never lead from one part of the cluster to the other. */
 
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { commonSeeds } from '../../model/cluster/common-seeds.ts'
 import { type ResolvedSeed, rewriteLists, seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { seedsScalar } from '../../model/node/identity-settings.ts'
+import { announcesLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
 import { entryOf, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import { knownValue } from '../../text/fact.ts'
 import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
-import { rule } from '../rule.ts'
+import { type Fix, type Report, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
 
 const first = '"10.20.1.11,10.20.1.12"'
@@ -26,6 +28,7 @@ export default rule({
     'A node that starts for the first time finds the cluster through its seeds only.',
     'Where no list of one group names a node of the other, the two groups become two clusters with one name.',
     'Nodes that have joined remember each other; the next new node does not.',
+    'A node that listens on a network address but keeps the default seed 127.0.0.1 reaches no seed and does not start.',
   ),
   remedy: 'Put one common list on all nodes, with two nodes of each datacenter.',
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
@@ -42,6 +45,11 @@ export default rule({
       'dc2/db6': { seeds: second },
     }),
   alsoBad: () => [
+    exampleCluster('1x3', {
+      'dc1/db1': { seeds: '"127.0.0.1:7000"\n#              ^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: will not start' },
+      'dc1/db2': { seeds: '"127.0.0.1:7000"' },
+      'dc1/db3': { seeds: '"127.0.0.1:7000"' },
+    }),
     `#- templates/cassandra.yaml.j2
 cluster_name: prod
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
@@ -59,6 +67,11 @@ seed_provider:
   good: () => '#- cluster: 2x3',
   *check(cluster) {
     const map = seedMap(cluster)
+    const stranded = findNodesWithDefaultSeed(cluster)
+    if (stranded.length > 0) {
+      yield reportDefaultSeed(cluster, stranded)
+      return
+    }
     // A template may be the node that asks both.
     if (!map.complete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
     const groups = components(cluster.nodes, node => map.listOf.get(node) ?? [])
@@ -78,11 +91,7 @@ seed_provider:
         effect: 'never-works',
         about: [cluster],
         concerns: group,
-        fixes: () => {
-          const seeds = commonSeeds(cluster)
-          const edits = seeds.length === 0 ? [] : rewriteLists(cluster.nodes, () => seeds)
-          return edits.length > 0 ? [{ title: say`Use ${seeds} as seeds on all nodes`, safe: false, edits }] : []
-        },
+        fixes: () => useCommonSeeds(cluster, cluster.nodes),
       }
   },
   *checkTemplate(template) {
@@ -106,6 +115,39 @@ seed_provider:
     }
   },
 })
+
+/** Nodes on the network whose seeds are all loopback addresses. They are not seeds themselves and reach none. */
+function findNodesWithDefaultSeed(cluster: Cluster): readonly Node[] {
+  // Where a node does listen on a loopback address, the seed may be right and the address wrong.
+  if (cluster.nodes.length < 2 || cluster.nodes.some(announcesLoopback)) return []
+  const { listOf } = seedMap(cluster)
+  return cluster.nodes.filter(node => listOf.has(node) && hasOnlyLoopbackSeeds(node))
+}
+
+function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Report {
+  const [first, ...others] = nodes.map(node => placeOf(node.seeds) ?? node.span)
+  const seed = knownValue(nodes[0]!.seeds)!.find(({ value }) => value.text !== '')!.value.text
+  return {
+    at: first!,
+    message: sentences(
+      say`[Node|Nodes] ${nodes} will not start ("Unable to gossip with any peers").`,
+      say`${nodes.length > 1 ? 'They listen' : 'It listens'} on the network, so no node answers at the seed ${seed}.`,
+      'Set the seeds to the addresses of real nodes.',
+    ),
+    see: others.slice(0, 20).map(at => ({ at, message: 'this seed list has the same problem' })),
+    effect: 'never-works',
+    about: [cluster],
+    concerns: nodes,
+    fixes: () => useCommonSeeds(cluster, nodes),
+  }
+}
+
+function useCommonSeeds(cluster: Cluster, nodes: readonly Node[]): readonly Fix[] {
+  const seeds = commonSeeds(cluster)
+  const edits = seeds.length === 0 ? [] : rewriteLists(nodes, () => seeds)
+  const target = nodes.length === cluster.nodes.length ? 'all nodes' : nodes
+  return edits.length > 0 ? [{ title: say`Use ${seeds} as seeds on ${target}`, safe: false, edits }] : []
+}
 
 /** Without the quotes that a placeholder keeps. */
 function plainText({ text }: YamlScalar): string {

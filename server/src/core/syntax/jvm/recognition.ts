@@ -14,6 +14,11 @@ export function isOtherProgramsOptions({ path, text }: SourceFile): boolean {
   return text.split('\n').some(line => forSomeJava.test(line) || otherWords.test(textBefore(line, '#')))
 }
 
+/** The main configuration file of another server that also reads a jvm.options from the same folder. */
+export function isOtherServersConfiguration(path: string): boolean {
+  return /^(?:elasticsearch|opensearch|logstash)\.ya?ml(?:\.j2)?$/.test(baseName(path))
+}
+
 /** Of Cassandra whatever lies beside it: by its name, its folder or a word in it. */
 export function speaksOfCassandra({ path, text }: SourceFile): boolean {
   return /-(?:server|clients)\.options/.test(baseName(path)) || /cassandra/i.test(path) || /cassandra/i.test(text)

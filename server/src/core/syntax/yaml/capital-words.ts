@@ -13,8 +13,9 @@ const addressOrClass =
   /(?:_address|_interface)$|^(?:class_name|seeds|endpoint_snitch|partitioner|authenticator|authorizer|role_manager)$/
 const numeric = /^(?:int|long|double|Integer|Long|Double|Float)$|(?:Duration|DataStorage|DataRate)Spec/
 /** Parts of such words that say nothing of which setting is meant. */
-const fillers = 'cassandra my your node pod host ip addr address class name value here default port size in mb ms'
-const filler = new Set(fillers.split(' '))
+const fillers = `cassandra my your node nodes pod host hosts ip ips addr address addresses class name value list here
+  default private public placeholder port size in mb ms`
+const filler = new Set(fillers.split(/\s+/))
 
 /** The same mapping where no such word stands. */
 export function withCapitalWords(root: YamlMapping, file: SourceFile): YamlMapping {
@@ -35,7 +36,8 @@ function inEntry(entry: YamlEntry, above: readonly string[]): YamlEntry {
     capitalWord.test(value.text) &&
     (addressOrClass.test(key.text) || (above.length === 0 && isNumeric(key.text))) &&
     namesSetting(value.text, path)
-  return isOpen ? { ...entry, value: { ...value, placeholder: true } } : entry
+  const isOwnKey = above.length === 0 && key.text === 'cluster_name' && value.text.endsWith('CLUSTER_NAME')
+  return isOpen || isOwnKey ? { ...entry, value: { ...value, placeholder: true } } : entry
 }
 
 function inNode(node: YamlNode, path: readonly string[]): YamlNode {

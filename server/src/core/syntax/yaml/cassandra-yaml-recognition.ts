@@ -42,11 +42,37 @@ const isTelling = (key: string) =>
  */
 export function looksLikeCassandraYaml(file: SourceFile): boolean {
   const text = fromTheMargin(file.text)
-  if (countSigns(text) > 1) return true
+  if (countSigns(text) > 1) return findOtherOwner(file) === undefined
   if (!/^cassandra\.ya?ml$/.test(baseName(file.path))) return false
   // A diff's signs, left behind in front of a setting.
   const own = `\n${text}`.replaceAll('\n- ', '\n').slice(1)
   return isNobodyElses(own, countSigns(own))
+}
+
+const exporterKey =
+  /^(?:lowercaseOutput(?:Name|LabelNames)|(?:whitelist|blacklist|include|exclude)ObjectNames|hostPort|jmxUrl):|^[ \t]*- pattern:/m
+
+/**
+ * The Prometheus JMX exporter's rules for Cassandra are commonly called cassandra.yml, and some have Cassandra settings
+ * pasted in. A complete cassandra.yaml with exporter rules pasted in is the opposite mistake, which has to be reported.
+ */
+function isJmxExporterConfiguration({ path, text }: SourceFile): boolean {
+  const mayBeExporter = text.includes('pattern:') || text.includes('lowercaseOutput') || text.includes('ObjectNames')
+  if (!mayBeExporter || !exporterKey.test(text)) return false
+  const isComplete = ['seed_provider', 'partitioner', 'commitlog_sync'].every(key => text.includes(`\n${key}:`))
+  return !isComplete || path.endsWith('.yml') || /jmx|exporter|prometheus/i.test(path.split('/').slice(-2).join('/'))
+}
+
+const ansibleVariablesPath = /(?:^|\/)(?:group_vars|host_vars|roles\/[^/]+\/(?:vars|defaults))\//
+
+function findOtherOwner(file: SourceFile): 'ansible' | 'jmx-exporter' | undefined {
+  if (ansibleVariablesPath.test(file.path)) return 'ansible'
+  return isJmxExporterConfiguration(file) ? 'jmx-exporter' : undefined
+}
+
+/** The program that reads a file which has the name and some settings of a cassandra.yaml, if that is not Cassandra. */
+export function findOwnerOfLookalike(file: SourceFile): ReturnType<typeof findOtherOwner> {
+  return countSigns(fromTheMargin(file.text)) > 1 ? findOtherOwner(file) : undefined
 }
 
 /** As it reads without the indentation of its first line, which all of it may have: cut out of a manifest. */

@@ -1,0 +1,11 @@
+/** The default cluster name, which unrelated clusters share, and names that somebody chose. */
+import { knownValue } from '../../text/fact.ts'
+import type { Node } from '../node/node.ts'
+
+export const stockClusterName = 'Test Cluster'
+
+/** Undefined if the name is the default or unknown. */
+export function customClusterName({ clusterName }: Node): string | undefined {
+  const name = knownValue(clusterName)
+  return name === stockClusterName ? undefined : name
+}

@@ -1,0 +1,111 @@
+/**
+ * Merges nodes that have one cluster name although no seed list connects them. Such a cluster is broken or only partly
+ * in the workspace. Showing it as several healthy clusters would hide that.
+ */
+import { knownValue } from '../../text/fact.ts'
+import { addTo } from '../../text/groups.ts'
+import { isLoopback, normaliseAddress } from '../../text/ip-network.ts'
+import { hasNetworkEndpoint, hasOnlyLoopbackSeeds, isLocalOnly } from '../node/loopback-seeds.ts'
+import type { Node } from '../node/node.ts'
+import { customClusterName, stockClusterName } from './cluster-name.ts'
+import type { Grouping } from './merge-by-seeds.ts'
+import type { Claim } from './node-groups.ts'
+import { isNamedAfterDatacenter } from './node-layout.ts'
+
+export function mergeByName(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+  mergeBySharedSeed(grouping, unresolvedSeeds)
+  mergeSiblings(grouping)
+  mergeDefaultSeedSiblings(grouping)
+  mergeDatacenters(grouping)
+}
+
+/** Buckets of nodes that have the same cluster name, the same variant and one of the given keys in common. */
+function bucketNodes({ nodes, positions }: Grouping, getKeys: (node: Node) => readonly string[]): Iterable<Node[]> {
+  const buckets = new Map<string, Node[]>()
+  for (const node of nodes) {
+    const name = knownValue(node.clusterName)
+    if (name === undefined || node.declared.cluster) continue
+    for (const key of new Set(getKeys(node))) addTo(buckets, `${name}\n${positions.get(node)!.variant}\n${key}`, node)
+  }
+  return buckets.values()
+}
+
+/** Tries each node with its predecessor in path order, then with the first node. All pairs would be quadratic. */
+function mergeBuckets({ groups }: Grouping, buckets: Iterable<readonly Node[]>, exclusive: readonly Claim[]): void {
+  for (const bucket of buckets)
+    for (let i = 1; i < bucket.length; i++)
+      if (!groups.merge(bucket[i - 1]!, bucket[i]!, exclusive)) groups.merge(bucket[0]!, bucket[i]!, exclusive)
+}
+
+/** Nodes that list the same seed outside the workspace, or that all kept the default seed. */
+function mergeBySharedSeed(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node, readonly string[]>): void {
+  const buckets = bucketNodes(grouping, node => {
+    const seeds = (unresolvedSeeds.get(node) ?? []).filter(seed => isSharedSeed(node, seed))
+    const isLocal = isLocalOnly(node)
+    if (customClusterName(node) !== undefined && !isLocal) return seeds
+    const { siblingKeys } = grouping.positions.get(node)!
+    return seeds.flatMap(seed => siblingKeys.map(key => `${seed}\n${isLocal}\n${key}`))
+  })
+  mergeBuckets(grouping, buckets, ['endpoints', 'services'])
+}
+
+/** Whether a seed means the same thing to nodes in other files. */
+function isSharedSeed(node: Node, seed: string): boolean {
+  const form = node.deployment?.form
+  // Inventories share role defaults, and Kubernetes names exist once in each Kubernetes cluster.
+  if (form !== undefined && form !== 'compose') return false
+  if (isLoopback(seed)) return isLocalOnly(node) ? !form : hasOnlyLoopbackSeeds(node) && hasNetworkEndpoint(node)
+  // In a compose file, a name without a domain is a service of that project.
+  return !form || normaliseAddress(seed) !== undefined || (seed.includes('.') && !seed.startsWith('tasks.'))
+}
+
+/** Files side by side that have one custom cluster name. */
+function mergeSiblings(grouping: Grouping): void {
+  const buckets = bucketNodes(grouping, node => {
+    if (node.deployed || customClusterName(node) === undefined) return []
+    const { siblingKeys, hostSegment } = grouping.positions.get(node)!
+    const keys = siblingKeys.map(key => `${isLocalOnly(node)}\n${key}`)
+    // A node on localhost belongs to its siblings on the network only if it is numbered like them.
+    const series = hostSegment.replace(/\d+/g, '#')
+    return series === hostSegment ? keys : [...keys, `${series}\n${siblingKeys.at(-1)}`]
+  })
+  mergeBuckets(grouping, buckets, ['endpoints'])
+}
+
+/** The default cluster name proves little, but a node on the network with the default seed cannot run alone. */
+function mergeDefaultSeedSiblings(grouping: Grouping): void {
+  const buckets = bucketNodes(grouping, node => {
+    const isCandidate = !node.deployed && knownValue(node.clusterName) === stockClusterName && hasNetworkEndpoint(node)
+    return isCandidate ? grouping.positions.get(node)!.siblingKeys : []
+  })
+  for (const bucket of buckets) {
+    const configured = bucket.find(node => !hasOnlyLoopbackSeeds(node))
+    if (!configured) continue
+    for (const node of bucket) if (hasOnlyLoopbackSeeds(node)) grouping.groups.merge(configured, node, ['endpoints'])
+  }
+}
+
+/** Groups with one custom cluster name that each hold different datacenters. */
+function mergeDatacenters(grouping: Grouping): void {
+  const { nodes, groups, positions } = grouping
+  // An operator's resources list all datacenters of their cluster, unless one of them has additional seeds.
+  const openClusters = new Set(nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(customClusterName))
+  const getKeys = (node: Node) => {
+    const name = customClusterName(node)
+    if (name === undefined || node.location.datacenter.kind !== 'known' || isLocalOnly(node)) return []
+    return isOperated(node) && !openClusters.has(name) ? [] : positions.get(node)!.cousinKeys
+  }
+  const named = bucketNodes(grouping, node => (isNamedAfterDatacenter(node) ? getKeys(node) : []))
+  mergeBuckets(grouping, named, ['endpoints', 'datacenters'])
+  // Without a hint in the path, a group that has several datacenters or uses SimpleSnitch is complete by itself.
+  const partial = bucketNodes(grouping, node => {
+    const isOneDatacenter = groups.groupOf(node).datacenters.size === 1 && node.location.from !== 'simple-snitch'
+    return isOneDatacenter || isOperated(node) || isNamedAfterDatacenter(node) ? getKeys(node) : []
+  })
+  mergeBuckets(grouping, partial, ['endpoints', 'datacenters', 'services'])
+}
+
+function isOperated({ deployment }: Node): boolean {
+  const form = deployment?.form
+  return form === 'k8ssandra' || form === 'cass-operator' || form === 'casskop' || form === 'instaclustr'
+}

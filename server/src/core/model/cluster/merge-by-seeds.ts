@@ -1,0 +1,143 @@
+/** Puts each node into the same cluster as the nodes that its seed list names. */
+import { knownValue } from '../../text/fact.ts'
+import { addTo } from '../../text/groups.ts'
+import { isLoopback } from '../../text/ip-network.ts'
+import { folderOf } from '../../text/source-file.ts'
+import { seedHost } from '../node/loopback-seeds.ts'
+import type { Node } from '../node/node.ts'
+import { customClusterName } from './cluster-name.ts'
+import { intersects, type NodeGroups, serviceIdentity } from './node-groups.ts'
+import { declaringPath, type NodePosition, splitWords } from './node-layout.ts'
+import { listHostNames } from './seed-targets.ts'
+
+export interface Grouping {
+  readonly nodes: readonly Node[]
+  readonly groups: NodeGroups
+  readonly positions: ReadonlyMap<Node, NodePosition>
+}
+
+interface SeedIndex {
+  readonly positions: Grouping['positions']
+  /** By deployment scope and address or host name. */
+  readonly inScope: ReadonlyMap<string, readonly Node[]>
+  /** By each ancestor folder and address or host name. */
+  readonly belowFolder: ReadonlyMap<string, readonly Node[]>
+  readonly servicesByScope: ReadonlyMap<string, ReadonlySet<string>>
+}
+
+/** Bounds the work per seed when many copies of a cluster reuse the same addresses. */
+const maxCandidates = 32
+
+/** Returns, for each node, the seeds that name no node in the workspace. */
+export function mergeBySeeds(grouping: Grouping): ReadonlyMap<Node, readonly string[]> {
+  const { nodes, groups } = grouping
+  const index = buildSeedIndex(grouping)
+  const unresolved = new Map<Node, string[]>()
+  const merged = new Set<readonly Node[]>()
+  const mergeWith = (node: Node, targets: readonly Node[]) => {
+    // A service name stands for all of its replicas, and each of them lists it.
+    for (const target of merged.has(targets) ? targets.slice(0, 1) : targets) groups.merge(node, target)
+    if (targets.length > maxCandidates) merged.add(targets)
+  }
+  for (const node of nodes)
+    for (const { value: seed } of knownValue(node.seeds) ?? []) {
+      const host = seedHost(seed)
+      const targets = isLoopback(host) ? [] : findTargets(node, host, seed.address !== undefined, index)
+      if (targets.length === 0 && host !== '') addTo(unresolved, node, host)
+      mergeWith(node, targets)
+    }
+  return unresolved
+}
+
+function buildSeedIndex({ nodes, positions }: Grouping): SeedIndex {
+  const inScope = new Map<string, Node[]>()
+  const belowFolder = new Map<string, Node[]>()
+  const servicesByScope = new Map<string, Set<string>>()
+  const seeds = new Set(nodes.flatMap(node => (knownValue(node.seeds) ?? []).map(({ value }) => seedHost(value))))
+  for (const node of nodes) {
+    const scope = node.deployment?.scope
+    for (const host of [...node.knownAs, ...listHostNames(node)]) {
+      if (!seeds.has(host)) continue
+      if (scope !== undefined) addTo(inScope, `${scope}\n${host}`, node)
+      for (const folder of ancestorFolders(node)) addTo(belowFolder, `${folder}\n${host}`, node)
+    }
+    if (scope !== undefined)
+      servicesByScope.set(scope, (servicesByScope.get(scope) ?? new Set<string>()).add(serviceIdentity(node) ?? ''))
+  }
+  return { positions, inScope, belowFolder, servicesByScope }
+}
+
+/** Innermost first. */
+function* ancestorFolders(node: Node): Generator<string> {
+  for (let folder = folderOf(declaringPath(node)); folder !== ''; folder = folderOf(folder)) yield folder
+  yield ''
+}
+
+/** A node of the same deployment if there is one, else the node itself, else the nearest nodes that fit. */
+function findTargets(node: Node, host: string, isAddress: boolean, index: SeedIndex): readonly Node[] {
+  const own = node.deployment && index.inScope.get(`${node.deployment.scope}\n${host}`)
+  if (own) return own
+  if (node.knownAs.includes(host) || node.broadcastHostName === host) return [node]
+  for (const folder of ancestorFolders(node)) {
+    const candidates = (index.belowFolder.get(`${folder}\n${host}`) ?? [])
+      .slice(0, maxCandidates)
+      .filter(other => !areUnrelated(node, other, index) && (isAddress || canResolve(node, host, other, index)))
+    if (candidates.length > 0) return pickClosest(node, candidates, index)
+  }
+  return []
+}
+
+/**
+ * Private addresses and service names repeat across projects. Between nodes with different cluster names, a seed
+ * counts only if the layout or an identical seed list suggests that one of the names is a mistake.
+ */
+function areUnrelated(a: Node, b: Node, { positions }: SeedIndex): boolean {
+  const [nameA, nameB] = [knownValue(a.clusterName), knownValue(b.clusterName)]
+  if (nameA === undefined || nameB === undefined || a.declared.cluster || b.declared.cluster) return false
+  if (nameA.toLowerCase() === nameB.toLowerCase()) return false
+  const [first, second] = [positions.get(a)!, positions.get(b)!]
+  if (first.variant !== second.variant) return true
+  if (shareKey(first.siblingKeys, second.siblingKeys)) return false
+  return !shareKey(first.cousinKeys, second.cousinKeys) || formatSeeds(a) !== formatSeeds(b)
+}
+
+/** Whether a host name in a node's seed list can mean a node outside of its own deployment. */
+function canResolve(node: Node, host: string, other: Node, { positions, servicesByScope }: SeedIndex): boolean {
+  const [mine, theirs] = [node.deployment, other.deployment]
+  if (mine && theirs && intersects(servicesByScope.get(mine.scope)!, servicesByScope.get(theirs.scope)!)) return false
+  if (host.includes('.') && host === other.broadcastHostName) return true
+  const [first, second] = [positions.get(node)!, positions.get(other)!]
+  if (mine?.form !== theirs?.form || first.variant !== second.variant) return false
+  const name = customClusterName(node)
+  return (name !== undefined && name === customClusterName(other)) || shareKey(first.cousinKeys, second.cousinKeys)
+}
+
+/**
+ * Among equally near candidates, prefers the same environment. Among deployments it also prefers the most similar
+ * path, so that `east-v2.yaml` goes with `west-v2.yaml` and not with `west.yaml`.
+ */
+function pickClosest(node: Node, candidates: readonly Node[], { positions }: SeedIndex): readonly Node[] {
+  if (candidates.length === 1) return candidates
+  const { variant } = positions.get(node)!
+  const sameVariant = candidates.filter(other => positions.get(other)!.variant === variant)
+  const remaining = sameVariant.length > 0 ? sameVariant : candidates
+  if (!node.deployed) return remaining
+  const words = new Set(splitWords(declaringPath(node)))
+  const distances = remaining.map(other => {
+    const otherWords = new Set(splitWords(declaringPath(other)))
+    return otherWords.size - 2 * [...otherWords].filter(word => words.has(word)).length
+  })
+  const minDistance = Math.min(...distances)
+  return remaining.filter((_, i) => distances[i] === minDistance)
+}
+
+function shareKey(a: readonly string[], b: readonly string[]): boolean {
+  return a.some(key => b.includes(key))
+}
+
+function formatSeeds({ seeds }: Node): string {
+  return (knownValue(seeds) ?? [])
+    .map(({ value }) => seedHost(value))
+    .sort()
+    .join()
+}

@@ -1,0 +1,85 @@
+/** A union-find structure over nodes that knows what would make two groups contradict each other. */
+import { knownValue } from '../../text/fact.ts'
+import { addTo } from '../../text/groups.ts'
+import { isLoopback } from '../../text/ip-network.ts'
+import { isLocalOnly } from '../node/loopback-seeds.ts'
+import type { Node } from '../node/node.ts'
+
+/** What only one node or group of a cluster can have. */
+export type Claim = 'endpoints' | 'services' | 'datacenters'
+
+export interface NodeGroup extends Record<Claim, Set<string>> {
+  readonly nodes: Node[]
+  declaredCluster: string | undefined
+}
+
+export interface NodeGroups {
+  groupOf(node: Node): NodeGroup
+  /**
+   * Merges the groups of two nodes, unless they share one of the `exclusive` claims or foretell.yaml puts them into
+   * different clusters. Returns whether the nodes are in one group afterward.
+   */
+  merge(a: Node, b: Node, exclusive?: readonly Claim[]): boolean
+  /** The groups and their nodes, both in the original order. */
+  list(): Node[][]
+}
+
+export function createNodeGroups(nodes: readonly Node[]): NodeGroups {
+  const groups = new Map(nodes.map(node => [node, createGroup(node)]))
+  const groupOf = (node: Node) => groups.get(node)!
+  return {
+    groupOf,
+    merge(a, b, exclusive = []) {
+      const [first, second] = [groupOf(a), groupOf(b)]
+      if (first === second) return true
+      // Moving the smaller group keeps the total cost at O(n log n).
+      const [small, large] = first.nodes.length < second.nodes.length ? [first, second] : [second, first]
+      if (small.declaredCluster && large.declaredCluster && small.declaredCluster !== large.declaredCluster)
+        return false
+      if (exclusive.some(claim => intersects(small[claim], large[claim]))) return false
+      for (const node of small.nodes) {
+        large.nodes.push(node)
+        groups.set(node, large)
+      }
+      for (const claim of claims) for (const value of small[claim]) large[claim].add(value)
+      large.declaredCluster ??= small.declaredCluster
+      return true
+    },
+    list() {
+      const members = new Map<NodeGroup, Node[]>()
+      for (const node of nodes) addTo(members, groupOf(node), node)
+      return [...members.values()]
+    },
+  }
+}
+
+const claims: readonly Claim[] = ['endpoints', 'services', 'datacenters']
+
+function createGroup(node: Node): NodeGroup {
+  const address = knownValue(node.addresses.effectiveBroadcast)
+  // Nodes of a real cluster may all announce localhost by mistake. Only development nodes compete for it.
+  const endpoint = address !== undefined && isLoopback(address) && !isLocalOnly(node) ? undefined : address
+  // With one compose file per host, the only service usually has the same name everywhere.
+  const service = (node.deployment?.nodes.length ?? 0) > 1 ? serviceIdentity(node) : undefined
+  const setOf = (value: string | undefined) => new Set(value === undefined ? [] : [value])
+  return {
+    nodes: [node],
+    declaredCluster: node.declared.cluster,
+    endpoints: setOf(endpoint ?? node.broadcastHostName),
+    services: setOf(service),
+    datacenters: setOf(knownValue(node.location.datacenter)?.toLowerCase()),
+  }
+}
+
+/** Equal for the same service or pod in two alternative stacks. Undefined for a node that has its own files. */
+export function serviceIdentity({ deployed, broadcastHostName, addresses }: Node): string | undefined {
+  if (!deployed) return undefined
+  const endpoint = broadcastHostName ?? knownValue(addresses.effectiveBroadcast)
+  return [deployed.name, endpoint, ...(deployed.hostNames ?? [])].join(' ')
+}
+
+export function intersects(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
+  if (a.size > b.size) return intersects(b, a)
+  for (const value of a) if (b.has(value)) return true
+  return false
+}

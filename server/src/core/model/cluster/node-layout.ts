@@ -1,0 +1,103 @@
+/**
+ * What the folder layout says about which nodes belong together.
+ *
+ * Every answer compares paths with each other and never with the workspace root, so moving a workspace into a
+ * subfolder changes none of them.
+ */
+import { knownValue } from '../../text/fact.ts'
+import { writtenAt } from '../../text/rendered-file.ts'
+import { baseName, folderOf } from '../../text/source-file.ts'
+import type { Node } from '../node/node.ts'
+import { hostInFileName, isGenericFolder } from '../node/node-draft.ts'
+
+/** The path that stands for a node: its own cassandra.yaml, which may be a rendered one. */
+export function nodePath(node: Node): string {
+  return (
+    (node.yamlIsShared ? node.rackdc?.file.path : undefined) ?? node.yaml?.file.path ?? node.files[0]?.path ?? node.name
+  )
+}
+
+/** The workspace file that declares a node. */
+export function declaringPath(node: Node): string {
+  return node.deployed ? writtenAt(node.deployed.span).file.path : nodePath(node)
+}
+
+/** Number of leading folders that two paths share. */
+export function commonDepth(a: string, b: string): number {
+  const x = folderOf(a).split('/')
+  const y = folderOf(b).split('/')
+  let depth = 0
+  while (depth < x.length && depth < y.length && x[depth] === y[depth] && x[depth] !== '') depth++
+  return depth
+}
+
+/** The lowercase words of a path or a name. */
+export function splitWords(text: string): readonly string[] {
+  return text.toLowerCase().match(/[a-z]+/g) ?? []
+}
+
+const variantWords: ReadonlySet<string> = new Set(
+  `prod production prd preprod stage staging stg dev development test testing qa uat ci local sandbox demo perf
+  example examples sample samples old older legacy backup bak orig`.split(/\s+/),
+)
+const versionSuffix = /(?:^|[-_.])(v[2-6]|v?[2-6]\.\d{1,2}(?:\.\d{1,2})?)(?:\.ya?ml)?$/
+const ipv4Address = /\d\.\d{1,3}\.\d{1,3}\.\d/
+const numberedLocation = /^(?:dc|datacenter|rack?|az|zone|region)[-_]?(?:\d+|[a-z])$/i
+const defaultComposeFile = /^(?:docker-)?compose\.ya?ml$/i
+
+export interface NodePosition {
+  /** The environments and versions that the path names, such as `staging 4.1`. */
+  readonly variant: string
+  /** Nodes that share one of these keys are siblings: `db1/` and `db2/`, or `cassandra.yaml` and `cassandra2.yaml`. */
+  readonly siblingKeys: readonly string[]
+  /** Nodes that share one of these keys are at most cousins: `east/db1/` and `west/db4/`. */
+  readonly cousinKeys: readonly string[]
+  /** The part of the path that names the host, or an empty string. */
+  readonly hostSegment: string
+  /** The folder of the declaring file, without generic folders and those of datacenters and racks. */
+  readonly project: string
+}
+
+/** Positions of nodes. Folders named after any datacenter or rack of these nodes do not separate them. */
+export function locateNodes(nodes: readonly Node[]): ReadonlyMap<Node, NodePosition> {
+  const locations = new Set<string | undefined>()
+  for (const { location } of nodes)
+    locations.add(knownValue(location.datacenter)?.toLowerCase()).add(knownValue(location.rack)?.toLowerCase())
+  const isLocation = (segment: string) => locations.has(segment.toLowerCase()) || numberedLocation.test(segment)
+  return new Map(nodes.map(node => [node, locateNode(node, isLocation)]))
+}
+
+function locateNode(node: Node, isLocation: (segment: string) => boolean): NodePosition {
+  const path = declaringPath(node)
+  const folders = path
+    .split('/')
+    .slice(0, -1)
+    .filter(folder => !isLocation(folder) && !isGenericFolder(folder))
+  const fileSegment = defaultComposeFile.test(baseName(path)) ? undefined : hostInFileName(path)
+  const segments = fileSegment === undefined ? folders : [...folders, fileSegment]
+  const ancestors = [0, 1, 2].map(levels => segments.slice(0, Math.max(0, segments.length - levels)).join('/'))
+  return {
+    variant: segments.flatMap(findVariants).join(' '),
+    siblingKeys: ancestors.slice(0, 2),
+    cousinKeys: ancestors,
+    hostSegment: segments.at(-1) ?? '',
+    project: folders.join('/'),
+  }
+}
+
+function findVariants(segment: string): readonly string[] {
+  const version = ipv4Address.test(segment) ? undefined : versionSuffix.exec(segment)?.[1]
+  return [...splitWords(segment).filter(word => variantWords.has(word)), ...(version === undefined ? [] : [version])]
+}
+
+/** Whether a folder or the file is named after the node's datacenter: `east/` or `compose.east.yml` for `us-east`. */
+export function isNamedAfterDatacenter(node: Node): boolean {
+  const datacenter = knownValue(node.location.datacenter)
+  if (datacenter === undefined) return false
+  const parts = new Set(datacenter.toLowerCase().match(/[a-z]{2,99}\d{0,9}/g))
+  parts.delete('dc')
+  const pathParts = declaringPath(node)
+    .toLowerCase()
+    .split(/[-_./]/)
+  return pathParts.some(part => parts.has(part) || part === datacenter.toLowerCase())
+}

@@ -1,0 +1,40 @@
+/** Indexes from the entries of a seed list to the nodes that they name. */
+import { addTo } from '../../text/groups.ts'
+import type { Node } from '../node/node.ts'
+
+/** The nodes that have each address. Loopback addresses are not indexed. */
+export function nodesByAddress(nodes: readonly Node[]): ReadonlyMap<string, readonly Node[]> {
+  const byAddress = new Map<string, Node[]>()
+  for (const node of nodes) for (const address of node.knownAs) addTo(byAddress, address, node)
+  return byAddress
+}
+
+/** The lowercase names of a node: its service, pod or inventory host, and the host name that it announces. */
+export function listHostNames({ deployed, broadcastHostName }: Node): ReadonlySet<string> {
+  const names = new Set(deployed ? [deployed.name.toLowerCase(), ...(deployed.hostNames ?? [])] : [])
+  return broadcastHostName === undefined ? names : names.add(broadcastHostName)
+}
+
+/**
+ * Resolves host names among the nodes of one cluster. A name means a node of the same deployment if there is one, and
+ * otherwise the nodes of the only other deployment that has the name.
+ */
+export function nodesByHostName(nodes: readonly Node[]): (from: Node, host: string) => readonly Node[] {
+  const byName = new Map<string, Map<string | undefined, Node[]>>()
+  for (const node of nodes) {
+    // A single file with a host name is often copied to several containers, so it does not prove a one-node cluster.
+    if (!node.deployed && nodes.length === 1) continue
+    for (const name of listHostNames(node)) {
+      const byScope = byName.get(name) ?? new Map<string | undefined, Node[]>()
+      byName.set(name, byScope)
+      addTo(byScope, node.deployment?.scope, node)
+    }
+  }
+  return ({ deployment }, host) => {
+    const byScope = byName.get(host.toLowerCase())
+    const onlyScope = byScope?.size === 1 ? [...byScope.values()][0] : undefined
+    return byScope?.get(deployment?.scope) ?? onlyScope ?? noNodes
+  }
+}
+
+const noNodes: readonly Node[] = []

@@ -1,0 +1,30 @@
+/** Nodes whose seed list names only the local host, as the default `127.0.0.1:7000` does. */
+import { knownValue } from '../../text/fact.ts'
+import { isLoopback } from '../../text/ip-network.ts'
+import type { Node, SeedEntry } from './node.ts'
+
+/** The address or lowercase host name of a seed. `localhost` is 127.0.0.1. */
+export function seedHost({ address, host }: SeedEntry): string {
+  const name = address ?? host.toLowerCase()
+  return name === 'localhost' ? '127.0.0.1' : name
+}
+
+export function hasOnlyLoopbackSeeds({ seeds }: Node): boolean {
+  const entries = (knownValue(seeds) ?? []).filter(({ value }) => value.text !== '')
+  return entries.length > 0 && entries.every(({ value }) => isLoopback(seedHost(value)))
+}
+
+export function announcesLoopback({ addresses }: Node): boolean {
+  return isLoopback(knownValue(addresses.effectiveBroadcast) ?? '')
+}
+
+/** A development node: it listens on a loopback address and looks for seeds only there. */
+export function isLocalOnly(node: Node): boolean {
+  return announcesLoopback(node) && hasOnlyLoopbackSeeds(node)
+}
+
+/** The node's files state an address or host name at which other hosts can reach it. */
+export function hasNetworkEndpoint(node: Node): boolean {
+  const isLiteral = node.addresses.effectiveBroadcast.kind === 'known'
+  return isLiteral ? !announcesLoopback(node) : node.broadcastHostName !== undefined
+}

@@ -1,0 +1,180 @@
+/** Finds cassandra.yaml files that look like nodes but that no node reads. */
+import { knownValue } from '../../text/fact.ts'
+import { addTo } from '../../text/groups.ts'
+import { baseName, commonFolder, folderOf } from '../../text/source-file.ts'
+import { customClusterName } from '../cluster/cluster-name.ts'
+import { declaringPath, locateNodes, nodePath, splitWords } from '../cluster/node-layout.ts'
+import { hasNetworkEndpoint, isLocalOnly, seedHost } from './loopback-seeds.ts'
+import type { Node } from './node.ts'
+import { homeOf, hostInFileName, isGenericFolder } from './node-draft.ts'
+
+/** A file that is not a node, as `foretell nodes` lists it. */
+export interface UnusedFile {
+  readonly name: string
+  readonly file: string
+  readonly why: string
+}
+
+type Detector = (candidate: Node) => Omit<UnusedFile, 'file'> | undefined
+
+/** Of the counted nodes, those that are not nodes after all. */
+export function findUnusedFiles(nodes: readonly Node[]): ReadonlyMap<Node, UnusedFile> {
+  const unused = new Map<Node, UnusedFile>()
+  const candidates = nodes.filter(isCandidate)
+  if (candidates.length === 0 || nodes.length === 1) return unused
+  for (const createDetector of [detectEmptyFiles, detectUnmountedCopies, detectLeftovers, detectRetiredCopies]) {
+    const detect = createDetector(nodes)
+    for (const node of candidates) {
+      const found = unused.has(node) ? undefined : detect(node)
+      if (found) unused.set(node, { name: found.name, file: nodePath(node), why: found.why })
+    }
+  }
+  return unused
+}
+
+/** A node that has an entry in foretell.yaml is always a node. */
+function isCandidate({ deployed, yaml, yamlIsShared, declared }: Node): boolean {
+  return !deployed && yaml !== undefined && !yamlIsShared && declared.span === undefined
+}
+
+const detectNothing: Detector = () => undefined
+
+/** An empty file in a workspace that has real nodes. Among per-node files, it is a node whose settings are missing. */
+function detectEmptyFiles(nodes: readonly Node[]): Detector {
+  if (!nodes.some(isEmpty) || nodes.every(isEmpty)) return detectNothing
+  const positions = locateNodes(nodes)
+  const parents = new Set(
+    nodes.filter(node => !node.deployed && !isEmpty(node)).map(node => positions.get(node)!.siblingKeys.at(-1)),
+  )
+  return node => {
+    const [own, parent] = positions.get(node)!.siblingKeys
+    const isSibling = parents.has(parent) && !parents.has(own)
+    return isEmpty(node) && !isSibling ? { name: node.name, why: 'is empty, and no node reads it' } : undefined
+  }
+}
+
+function isEmpty({ yaml }: Node): boolean {
+  return yaml !== undefined && !yaml.root && yaml.problems.length === 0 && !yaml.keysMayBeElsewhere
+}
+
+/** A cassandra.yaml next to a compose file or manifest that does not mount it, often copied out of a container. */
+function detectUnmountedCopies(nodes: readonly Node[]): Detector {
+  const containersByHome = new Map<string, Node[]>()
+  for (const node of nodes.filter(runsInContainer)) addTo(containersByHome, homeOf(declaringPath(node)), node)
+  if (containersByHome.size === 0) return detectNothing
+  const isLinked = indexSeedLinks(nodes.filter(node => !node.deployed))
+  const containerSeeds = new Set(nodes.filter(runsInContainer).flatMap(listSeeds))
+  return node => {
+    const path = nodePath(node)
+    const containers = containersByHome.get(homeOf(path))
+    if (!containers || !/^cassandra\.ya?ml$/i.test(baseName(path)) || isLinked(node)) return undefined
+    if (hasNetworkEndpoint(node) && listEndpoints(node).some(host => containerSeeds.has(host))) return undefined
+    const name = knownValue(node.clusterName)
+    const namesake = containers.find(other => name !== undefined && knownValue(other.clusterName) === name)
+    const isCopy = namesake && (folderOf(declaringPath(namesake)) === folderOf(path) || !hasNetworkEndpoint(node))
+    const isDefault = customClusterName(node) === undefined && isLocalOnly(node)
+    const isIncomplete = node.seeds.kind === 'absent' && node.yaml?.root !== undefined && !hasNetworkEndpoint(node)
+    if (!isCopy && !isDefault && !isIncomplete) return undefined
+    const container = namesake ?? containers[0]!
+    const unit = container.deployment?.form === 'compose' ? 'service' : 'pod'
+    return { name: baseName(path), why: `is in no ${unit} of ${baseName(declaringPath(container))}` }
+  }
+}
+
+/** Whether a node has an address or a seed in common with another one. Being on 127.0.0.1 alone links nothing. */
+function indexSeedLinks(nodes: readonly Node[]): (node: Node) => boolean {
+  const listHosts = (node: Node) => new Set([...listEndpoints(node), ...listSeeds(node)])
+  const isStandalone = (node: Node) => isLocalOnly(node) && knownValue(node.addresses.listen) === '127.0.0.1'
+  const counts = new Map<string, number>()
+  for (const node of nodes)
+    if (!isStandalone(node)) for (const host of listHosts(node)) counts.set(host, (counts.get(host) ?? 0) + 1)
+  return node => [...listHosts(node)].some(host => (counts.get(host) ?? 0) > (isStandalone(node) ? 0 : 1))
+}
+
+/** The file of a node that was removed from a stack whose other nodes mount the files next to it. */
+function detectLeftovers(nodes: readonly Node[]): Detector {
+  const containersBySeries = new Map<string, Node[]>()
+  for (const node of nodes.filter(runsInContainer)) {
+    const path = mountedPath(node)
+    if (path !== undefined) addTo(containersBySeries, seriesKey(path), node)
+  }
+  if (containersBySeries.size === 0) return detectNothing
+  const stacks = new Map([...containersBySeries].map(([key, containers]) => [key, summarizeStack(containers)]))
+  return node => {
+    const stack = stacks.get(seriesKey(nodePath(node)))
+    const name = customClusterName(node)
+    if (!stack || (name !== undefined && !stack.clusterNames.has(name))) return undefined
+    // A seed outside of the stack's own network runs somewhere else. A seed inside of it is a stale entry.
+    const isExternalSeed = listEndpoints(node).some(host => stack.seeds.has(host) && !stack.subnets.has(subnet(host)))
+    if (isExternalSeed) return undefined
+    return { name: node.name, why: `${stack.fileName} mounts the files of the nodes next to it, but not this one` }
+  }
+}
+
+/** The path with a wildcard for the part that names the host. */
+function seriesKey(path: string): string {
+  if (hostInFileName(path) !== undefined) return `${folderOf(path)}/*`
+  const segments = path.split('/')
+  const hostFolder = segments.slice(0, -1).findLastIndex(folder => !isGenericFolder(folder))
+  return (hostFolder < 0 ? segments : segments.with(hostFolder, '*')).join('/')
+}
+
+/** Undefined if no stack mounts several files of the series, as with one compose file per host. */
+function summarizeStack(containers: readonly Node[]) {
+  const lastPaths = new Map(containers.map(node => [node.deployment, mountedPath(node)]))
+  const container = containers.find(node => lastPaths.get(node.deployment) !== mountedPath(node))
+  return (
+    container && {
+      fileName: baseName(declaringPath(container)),
+      clusterNames: new Set(containers.map(({ clusterName }) => knownValue(clusterName))),
+      seeds: new Set(containers.flatMap(listSeeds)),
+      subnets: new Set(containers.flatMap(({ deployed }) => (deployed?.addresses ?? []).map(subnet))),
+    }
+  )
+}
+
+const retiredWords: ReadonlySet<string> = new Set(['decommissioned', 'retired', 'removed', 'unused'])
+/** These are also names of real hosts and datacenters, so they count only for a duplicate of a live node. */
+const backupWords: ReadonlySet<string> = new Set(['old', 'bak', 'backup', 'backups', 'orig', 'archive', 'copy'])
+
+/** A file in a folder such as `db2.bak/` or `decommissioned/`, next to the live files of the same cluster. */
+function detectRetiredCopies(nodes: readonly Node[]): Detector {
+  const paths = nodes.map(declaringPath)
+  const root = commonFolder(paths)
+  const isMarker = (word: string) => retiredWords.has(word) || backupWords.has(word)
+  const markers = new Map(nodes.map((node, i) => [node, splitWords(paths[i]!.slice(root.length)).find(isMarker)]))
+  const live = nodes.filter(node => markers.get(node) === undefined)
+  if (live.length === nodes.length) return detectNothing
+  const liveNames = new Set(live.flatMap(node => knownValue(node.clusterName) ?? []))
+  const listKeys = (node: Node) => listEndpoints(node).map(host => `${knownValue(node.clusterName)}\n${host}`)
+  const liveEndpoints = new Set(live.flatMap(listKeys))
+  return node => {
+    const marker = markers.get(node)
+    if (marker === undefined || !liveNames.has(knownValue(node.clusterName) ?? '')) return undefined
+    if (retiredWords.has(marker)) return { name: node.name, why: `its path marks it as ${marker}` }
+    const isDuplicate = listKeys(node).some(key => liveEndpoints.has(key))
+    return isDuplicate ? { name: node.name, why: 'is a backup of a node with the same address' } : undefined
+  }
+}
+
+function runsInContainer({ deployment }: Node): boolean {
+  return deployment?.form === 'compose' || deployment?.form === 'kubernetes'
+}
+
+function mountedPath({ deployed }: Node): string | undefined {
+  return deployed?.settingsHome?.kind === 'file' ? deployed.settingsHome.path : undefined
+}
+
+function listEndpoints(node: Node): readonly string[] {
+  const endpoint = node.broadcastHostName ?? knownValue(node.addresses.effectiveBroadcast)
+  return endpoint !== undefined && hasNetworkEndpoint(node) ? [endpoint] : []
+}
+
+function listSeeds({ seeds }: Node): readonly string[] {
+  return (knownValue(seeds) ?? []).map(({ value }) => seedHost(value))
+}
+
+/** The /24 network of an IPv4 address. */
+function subnet(address: string): string {
+  return address.slice(0, address.lastIndexOf('.'))
+}
