@@ -36,7 +36,7 @@ const otherLanguage = new RegExp(
 const tellingLength = 200_000
 
 /** Its tokens, without comments and without what is in quotes; line breaks stay. */
-function bareWords(text: string): string {
+export function bareWords(text: string): string {
   let words = ''
   let last = 0
   for (const { kind, start, end } of tokenizeCql(text, 0, Math.min(text.length, tellingLength))) {

@@ -1,0 +1,38 @@
+/**
+ * Files that may hold a schema although their names do not say so: `.sql`, `.txt` and source code. A repository can
+ * have a hundred thousand of them, so the tests here are cheap and come before any parsing.
+ */
+import { detectLanguage } from '../source-code/languages.ts'
+
+/** Only this much of a candidate is searched. A schema is at the start of a dump, and no source file is longer. */
+export const candidatePrefixLength = 2 ** 20
+
+export function isSqlOrText(path: string): boolean {
+  const extension = path.slice(-4).toLowerCase()
+  return extension === '.sql' || extension === '.txt'
+}
+
+export function hasCandidateExtension(path: string): boolean {
+  return isSqlOrText(path) || detectLanguage(path) !== undefined
+}
+
+const keyspaceStatement = /(?:create|alter)\s{1,99}keyspace/i
+const keyspaceOrTableOption = /keyspace|gc_grace_seconds|clustering\s{1,99}order|default_time_to_live|compaction/i
+const tableOption =
+  /\b(?:with|and)\s{1,99}(?:(?:gc_grace_seconds|default_time_to_live)\s{0,99}=|compaction\s{0,99}=\s{0,99}\{|clustering\s{1,99}order\s{1,99}by\b)/i
+
+/** Whether a text sets a table option that no SQL dialect has. */
+export function hasCqlTableOption(text: string): boolean {
+  return tableOption.test(text)
+}
+
+export function mentionsKeyspaceStatement(text: string): boolean {
+  return keyspaceStatement.test(text)
+}
+
+/** Whether a candidate is worth parsing. */
+export function mentionsSchema(path: string, text: string): boolean {
+  const prefix = text.slice(0, candidatePrefixLength)
+  if (!isSqlOrText(path)) return keyspaceStatement.test(prefix)
+  return keyspaceOrTableOption.test(prefix) && (keyspaceStatement.test(prefix) || tableOption.test(prefix))
+}

@@ -1,0 +1,96 @@
+/** The programming languages that are searched for CQL, and how each of them writes string literals. */
+
+export type Language = 'python' | 'java' | 'kotlin' | 'scala' | 'go' | 'javascript' | 'csharp'
+
+const languageByExtension: ReadonlyMap<string, Language> = new Map([
+  ['py', 'python'],
+  ['java', 'java'],
+  ['kt', 'kotlin'],
+  ['kts', 'kotlin'],
+  ['scala', 'scala'],
+  ['sc', 'scala'],
+  ['go', 'go'],
+  ['cs', 'csharp'],
+  ...['js', 'mjs', 'cjs', 'jsx', 'ts', 'mts', 'cts', 'tsx'].map(extension => [extension, 'javascript'] as const),
+])
+
+export const sourceExtensions: readonly string[] = [...languageByExtension.keys()]
+
+export function detectLanguage(path: string): Language | undefined {
+  return languageByExtension.get(path.slice(path.lastIndexOf('.') + 1))
+}
+
+export interface StringSyntax {
+  /** The closing delimiter, which equals the opening one. */
+  readonly quote: string
+  readonly isMultiline: boolean
+  /**
+   * `backslash`: escape sequences. `raw-backslash`: a backslash protects a quote but stays in the value (Python's
+   * `r"…"`). `doubled-quote`: `""` is a quote (C#'s `@"…"`).
+   */
+  readonly escapes: 'backslash' | 'raw-backslash' | 'doubled-quote' | 'none'
+  /** What starts an interpolated expression: `{`, `{{` (C#'s `$$"""`), `${`, or `$` for both `$name` and `${…}`. */
+  readonly interpolation: '{' | '{{' | '${' | '$' | undefined
+}
+
+/**
+ * The syntax of the string literal whose opening quote is at `offset`, or undefined if none starts there. `prefix` is
+ * the word directly before the quote, such as `f` or `$@`.
+ */
+export function detectStringSyntax(
+  language: Language,
+  text: string,
+  offset: number,
+  prefix: string,
+): StringSyntax | undefined {
+  const character = text[offset]!
+  if (character === '`') return backtickSyntax(language)
+  const hasSingleQuotedStrings = language === 'python' || language === 'javascript'
+  if (character !== '"' && !(character === "'" && hasSingleQuotedStrings)) return undefined
+  const isTriple = language !== 'go' && language !== 'javascript' && text.startsWith(character.repeat(3), offset)
+  const plain: StringSyntax = {
+    quote: isTriple ? character.repeat(3) : character,
+    isMultiline: isTriple,
+    escapes: 'backslash',
+    interpolation: undefined,
+  }
+  switch (language) {
+    case 'python':
+      return pythonSyntax(plain, prefix)
+    case 'kotlin':
+      return { ...plain, escapes: isTriple ? 'none' : 'backslash', interpolation: '$' }
+    case 'scala':
+      return scalaSyntax(plain, prefix)
+    case 'csharp':
+      return csharpSyntax(plain, prefix)
+    default:
+      return plain
+  }
+}
+
+function backtickSyntax(language: Language): StringSyntax | undefined {
+  if (language === 'go') return { quote: '`', isMultiline: true, escapes: 'none', interpolation: undefined }
+  if (language === 'javascript') return { quote: '`', isMultiline: true, escapes: 'backslash', interpolation: '${' }
+  return undefined
+}
+
+function pythonSyntax(plain: StringSyntax, prefix: string): StringSyntax {
+  const flags = /^[rbuf]{1,2}$/i.test(prefix) ? prefix.toLowerCase() : ''
+  return {
+    ...plain,
+    escapes: flags.includes('r') ? 'raw-backslash' : 'backslash',
+    interpolation: flags.includes('f') ? '{' : undefined,
+  }
+}
+
+function scalaSyntax(plain: StringSyntax, prefix: string): StringSyntax {
+  const isRaw = prefix === 'raw' || (plain.isMultiline && prefix === '')
+  return { ...plain, escapes: isRaw ? 'none' : 'backslash', interpolation: prefix === '' ? undefined : '$' }
+}
+
+function csharpSyntax(plain: StringSyntax, prefix: string): StringSyntax {
+  const singleBrace = prefix.includes('$') ? '{' : undefined
+  const interpolation = prefix.includes('$$') ? '{{' : singleBrace
+  if (prefix.includes('@')) return { quote: '"', isMultiline: true, escapes: 'doubled-quote', interpolation }
+  return { ...plain, escapes: plain.isMultiline ? 'none' : 'backslash', interpolation }
+}

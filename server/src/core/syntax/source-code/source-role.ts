@@ -1,0 +1,56 @@
+/** Test, third-party and generated code, by the conventions of each language. Its schema is not the cluster's. */
+import { baseName, type SourceFile } from '../../text/source-file.ts'
+
+export type SourceRole = 'application' | 'test' | 'vendored' | 'generated'
+
+const testFolder =
+  /^(?:tests?|testing|specs?|e2e|cypress|__tests?__|__mocks__|__fixtures__|fixtures|test[-_]?(?:data|utils?|kit|helpers?))$/i
+const testProject = /(?:\.|unit[-_]?|integration[-_]?|e2e[-_]?|acceptance[-_]?|functional[-_]?)tests?$/i
+const testSourceSet = /^(?:it|test\w*|\w+Tests?)$/
+const vendorFolder =
+  /^(?:_?vendor|vendored|third[-_]?party|node_modules|bower_components|(?:site|dist)-packages|\.?venv)$/
+const outputFolder = /^(?:dist|target|obj|generated|generated-sources|__generated__|\.next|\.nuxt)$/
+
+const testNames: readonly RegExp[] = [
+  /^(?:test_.*|tests?|conftest)\.py$/,
+  /_tests?\.(?:py|go)$/,
+  /(?:Tests?|TestCase|TestBase|[a-z]IT|ITCase)\.(?:java|kt|scala|cs)$/,
+  /(?:Spec|Suite)\.(?:kt|scala)$/,
+  /^Test[A-Z]\w*\.(?:java|kt|scala|cs)$/,
+  /(?:^|[._-])(?:test|spec|cy)\.[cm]?[jt]sx?$/,
+]
+const generatedName =
+  /(?:[.-](?:min|bundle)\.[cm]?js|\.d\.[cm]?ts|\.pb\.go|_pb2\.py|\.(?:g|[Dd]esigner|generated)\.cs)$/
+const generatedHeader = /@generated\b|<auto-?generated|\bCode generated\b|\bDO NOT EDIT\b/
+const headerLength = 2000
+/** Minifiers write few, very long lines. */
+const minMinifiedLineLength = 1000
+
+/** `base` is the folder of the governing foretell.yaml. Folders above it say nothing about the file. */
+export function classifySource({ path, text }: SourceFile, base: string): SourceRole {
+  const name = baseName(path)
+  const folders = listLayoutFolders(base === '' ? path : path.slice(base.length + 1))
+  if (folders.some(folder => vendorFolder.test(folder))) return 'vendored'
+  const isInTestFolder = folders.some(
+    (folder, i) =>
+      testFolder.test(folder) || testProject.test(folder) || (folders[i - 1] === 'src' && testSourceSet.test(folder)),
+  )
+  if (isInTestFolder || testNames.some(pattern => pattern.test(name))) return 'test'
+  const isGenerated =
+    folders.some(folder => outputFolder.test(folder)) ||
+    generatedName.test(name) ||
+    generatedHeader.test(text.slice(0, headerLength)) ||
+    (name.endsWith('js') && text.length / text.split('\n').length > minMinifiedLineLength)
+  return isGenerated ? 'generated' : 'application'
+}
+
+export function isVendored(path: string): boolean {
+  return listLayoutFolders(path).some(folder => vendorFolder.test(folder))
+}
+
+/** Folders below `src/main` are Java packages, which may have any name. */
+function listLayoutFolders(path: string): readonly string[] {
+  const folders = path.split('/').slice(0, -1)
+  const main = folders.findIndex((folder, i) => folder === 'main' && folders[i - 1] === 'src')
+  return main < 0 ? folders : folders.slice(0, main)
+}

@@ -1,0 +1,221 @@
+/**
+ * String expressions in source code: literals together with what is concatenated or appended to them. Only code that
+ * directly follows a literal is considered. Variables are not resolved, and control flow ends an expression.
+ */
+import type { Language } from './languages.ts'
+import { type SourceRange, type SourceToken, type StringPart, tokenizeSource } from './source-lexer.ts'
+
+export interface StringExpression extends SourceRange {
+  readonly parts: readonly StringPart[]
+  /** The function that receives the string, such as `logger.info`. Formatting functions are looked through. */
+  readonly callee: string | undefined
+  readonly isDocstring: boolean
+}
+
+interface Parser {
+  readonly text: string
+  readonly language: Language
+  readonly tokens: readonly SourceToken[]
+  /** For each opening bracket, the index of its closing bracket. */
+  readonly closing: ReadonlyMap<number, number>
+  /** For each token, the index of the innermost open bracket, or -1. */
+  readonly enclosing: readonly number[]
+  index: number
+  parts: StringPart[]
+}
+
+export function findStringExpressions(text: string, language: Language): readonly StringExpression[] {
+  const tokens = tokenizeSource(text, language)
+  const parser: Parser = { text, language, tokens, ...matchBrackets(tokens), index: 0, parts: [] }
+  const expressions: StringExpression[] = []
+  const consumed = new Set<number>()
+  for (const [index, token] of tokens.entries()) {
+    if (token.kind !== 'string' || consumed.has(token.parts[0]!.start)) continue
+    const expression = parseExpression(parser, index)
+    for (const part of expression.parts) consumed.add(part.start)
+    expressions.push(expression)
+  }
+  return expressions
+}
+
+const isOpening = (text: string): boolean => text === '(' || text === '[' || text === '{'
+const isClosing = (text: string): boolean => text === ')' || text === ']' || text === '}'
+
+function matchBrackets(tokens: readonly SourceToken[]): Pick<Parser, 'closing' | 'enclosing'> {
+  const closing = new Map<number, number>()
+  const open: number[] = []
+  const enclosing = tokens.map(({ text }, index) => {
+    if (isClosing(text) && open.length > 0) closing.set(open.pop()!, index)
+    const innermost = open.at(-1) ?? -1
+    if (isOpening(text)) open.push(index)
+    return innermost
+  })
+  return { closing, enclosing }
+}
+
+const textOfToken = ({ tokens }: Parser, index: number): string => tokens[index]?.text ?? ''
+
+function parseExpression(parser: Parser, first: number): StringExpression {
+  const { tokens, language, enclosing } = parser
+  parser.index = first
+  parser.parts = []
+  parseConcatenation(parser)
+  if (isJoinedList(parser, first)) parseListItems(parser)
+  const callee = findCallee(parser, first)
+  parseAppends(parser, findTarget(parser, first), callee)
+  const { start, startsLine } = tokens[first]!
+  return {
+    start,
+    end: tokens[parser.index - 1]!.end,
+    parts: parser.parts,
+    callee,
+    isDocstring: language === 'python' && startsLine && enclosing[first] === -1,
+  }
+}
+
+/** `a + b + …`, and Python's adjacent literals. */
+function parseConcatenation(parser: Parser): void {
+  const { tokens, language, enclosing } = parser
+  parseOperand(parser)
+  for (let token = tokens[parser.index]; token; token = tokens[parser.index]) {
+    const isSameStatement = !token.startsLine || enclosing[parser.index] !== -1
+    const isAdjacentLiteral = language === 'python' && token.kind === 'string' && isSameStatement
+    if (token.text === '+') parser.index++
+    else if (!isAdjacentLiteral) return
+    parseOperand(parser)
+  }
+}
+
+/** A literal contributes its parts. Anything else, such as `config.name()` or `(a ? b : c)`, is one unknown part. */
+function parseOperand(parser: Parser): void {
+  const { tokens } = parser
+  const first = tokens[parser.index]
+  if (!first || (first.kind === 'symbol' && !isOpening(first.text))) return
+  if (first.kind === 'string') {
+    for (const part of first.parts) parser.parts.push(part)
+    parser.index++
+    // `"a {}".format(x) + "b"` continues after the call.
+    if (/^(?:format|formatted|stripMargin|trimIndent)$/.test(textOfToken(parser, parser.index + 1))) skipPostfix(parser)
+    return
+  }
+  skipTokenOrGroup(parser)
+  skipPostfix(parser)
+  const range = { start: first.start, end: tokens[parser.index - 1]!.end }
+  const isLineBreak = /(?:NewLine|lineSeparator\(\)|linesep|EOL)$/.test(parser.text.slice(range.end - 15, range.end))
+  parser.parts.push(isLineBreak ? { kind: 'escape', value: '\n', ...range } : { kind: 'expression', ...range })
+}
+
+function skipTokenOrGroup(parser: Parser): void {
+  parser.index = (parser.closing.get(parser.index) ?? parser.index) + 1
+}
+
+/** Member access, calls and subscripts. */
+function skipPostfix(parser: Parser): void {
+  const { tokens } = parser
+  for (let token = tokens[parser.index]; token; token = tokens[parser.index]) {
+    const isNullCheck = token.text === '!' || (token.text === '?' && textOfToken(parser, parser.index + 1) === '.')
+    const isCallOrSubscript = (token.text === '(' || token.text === '[') && !token.startsLine
+    if (token.text === '.' && tokens[parser.index + 1]?.kind === 'word') parser.index += 2
+    else if (isNullCheck || isCallOrSubscript) skipTokenOrGroup(parser)
+    else return
+  }
+}
+
+/** `[a, b].join(' ')`, `' '.join([a, b])` and `String.join(" ", a, b)`. */
+function isJoinedList(parser: Parser, first: number): boolean {
+  const open = parser.enclosing[first]!
+  const close = parser.closing.get(open)
+  if (close === undefined) return false
+  const isArgumentList = textOfToken(parser, open) === '(' && /^join$/i.test(textOfToken(parser, open - 1))
+  const neighbors = [open - 2, close + 2].map(index => textOfToken(parser, index))
+  return isArgumentList || neighbors.some(word => /^(?:join|mkString|joinToString)$/.test(word))
+}
+
+/** The separator is taken to be whitespace. An item that starts another statement starts another expression. */
+function parseListItems(parser: Parser): void {
+  for (let comma = parser.tokens[parser.index]; comma?.text === ','; comma = parser.tokens[parser.index]) {
+    const start = parser.tokens[parser.index + 1]?.parts[0]?.start ?? comma.end
+    if (/^\s*(?:create|alter|drop|use|insert)\s/i.test(parser.text.slice(start, start + 40))) return
+    parser.parts.push({ kind: 'escape', value: '\n', start: comma.start, end: comma.end })
+    parser.index++
+    parseConcatenation(parser)
+  }
+}
+
+const maxNameTokens = 12
+
+/** The dotted name that ends at a token, such as `this.logger.info`. */
+function readNameBefore(parser: Parser, last: number): string | undefined {
+  const { tokens } = parser
+  if (tokens[last]?.kind !== 'word') return undefined
+  let name = tokens[last].text
+  for (let i = last; i > last - maxNameTokens && textOfToken(parser, i - 1) === '.'; i -= 2) {
+    if (tokens[i - 2]?.kind !== 'word') break
+    name = `${tokens[i - 2]!.text}.${name}`
+  }
+  return name
+}
+
+const formattingFunction = /(?:^|\.)(?:format|Format|Sprintf|sprintf|dedent|_)$/
+const maxWrappers = 3
+
+function findCallee(parser: Parser, first: number): string | undefined {
+  // Python 2 has a print statement.
+  if (textOfToken(parser, first - 1) === 'print') return 'print'
+  let open = parser.enclosing[first]!
+  for (let wrappers = 0; wrappers <= maxWrappers && textOfToken(parser, open) === '('; wrappers++) {
+    const name = readNameBefore(parser, open - 1)
+    if (name !== undefined && !formattingFunction.test(name)) return name
+    open = parser.enclosing[open]!
+  }
+  return undefined
+}
+
+const appendMethod = /^(?:append|appendLine|appendFormat|concat|WriteString)$/i
+
+/** The variable that holds the string: `query` in `query = "…"`, `query += "…"` and `query.append("…")`. */
+function findTarget(parser: Parser, first: number): string | undefined {
+  for (let i = first - 1; i > first - maxNameTokens && i > 0; i--) {
+    const text = textOfToken(parser, i)
+    if (text === ';' || text === ',' || text === '{' || text === '}') break
+    const isAppendToVariable = appendMethod.test(text) && parser.tokens[i - 2]?.kind === 'word'
+    if (isAppendToVariable) return textOfToken(parser, i - 2)
+    if (text === '=') return textOfToken(parser, parser.tokens[i - 1]!.kind === 'word' ? i - 1 : i - 2)
+  }
+  return undefined
+}
+
+/** `.append(x)` calls chained to the string, and following statements that append to its variable. */
+function parseAppends(parser: Parser, target: string | undefined, firstCallee: string | undefined): void {
+  let callee = firstCallee ?? ''
+  for (;;) {
+    const { end } = parser.tokens[parser.index - 1]!
+    const next = findNextAppend(parser, target, callee)
+    if (!next) return
+    if (/appendLine$/i.test(callee)) parser.parts.push({ kind: 'escape', value: '\n', start: end, end })
+    callee = next.method
+    parser.index = next.operand
+    parseConcatenation(parser)
+  }
+}
+
+interface Append {
+  /** The index of the first token that is appended. */
+  readonly operand: number
+  /** Empty for `+=`. */
+  readonly method: string
+}
+
+function findNextAppend(parser: Parser, target: string | undefined, callee: string): Append | undefined {
+  const at = (index: number): string => textOfToken(parser, index)
+  let i = parser.index
+  if (at(i) === ',' && /appendFormat$/i.test(callee)) i = parser.closing.get(parser.enclosing[i]!) ?? i
+  if (at(i) === ')') i++
+  if (at(i) === ';') i++
+  const isTarget = target !== undefined && at(i) === target
+  if (isTarget) i++
+  if (at(i) === '.' && appendMethod.test(at(i + 1)) && at(i + 2) === '(') return { operand: i + 3, method: at(i + 1) }
+  if (isTarget && at(i) === '+' && at(i + 1) === '=') return { operand: i + 2, method: '' }
+  if (isTarget && at(i) === '=' && at(i + 1) === target && at(i + 2) === '+') return { operand: i + 3, method: '' }
+  return undefined
+}
