@@ -66,7 +66,7 @@ describe('watching', () => {
 
   test('is asked for where the client can, folders that go included', async () => {
     const it = await talk(twoDatacenters(), { capabilities })
-    expect(watched(it)).toEqual([expect.stringContaining('*cassandra*'), '**/*'])
+    expect(watched(it)).toEqual([expect.stringContaining('*cassandra*'), expect.stringContaining('java'), '**/*'])
   })
   test('follows what foretell.yaml names, whatever its name means in a glob', async () => {
     const files = { ...twoDatacenters(), 'ring[1].log': '', 'foretell.yaml': naming('ring[1].log') }

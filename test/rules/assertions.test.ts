@@ -217,7 +217,7 @@ assertions:
   })
 
   test('with another cluster that may have it, nobody can tell', () => {
-    const other = `#- other/n1/cassandra.yaml\ncluster_name: other\nlisten_address: 10.77.0.1\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.77.0.1"\n`
+    const other = `#- other/n1/cassandra.yaml\ncluster_name: other\nendpoint_snitch: SimpleSnitch\nlisten_address: 10.77.0.1\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.77.0.1"\n`
     expect(said(`${both}${other}${promise('shpo survives any 1 node')}`)).toEqual([
       expect.stringMatching(/^info.*no keyspace "shpo" is in these files/),
     ])

@@ -2,10 +2,12 @@
  * `foretell check`: findings in the files, in the format that is asked for, with an exit status that scripts rely on.
  * The whole workspace is judged, and what concerns the named paths is shown.
  */
+
 import { applyBaseline, baselineProblem, writeBaseline } from '../core/findings/baseline.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { needlessBaselineFindings } from '../core/findings/suppressions.ts'
 import { textWithoutCommands } from '../core/text/names-as-data.ts'
+import { writtenAt } from '../core/text/rendered-file.ts'
 import { folderOf, type SourceFile } from '../core/text/source-file.ts'
 import { count } from '../core/text/words.ts'
 import { failedRuleId } from '../core/workspace/failed-rule.ts'
@@ -96,7 +98,7 @@ function pathsOfClusters(snapshot: Snapshot, name: string): ReadonlySet<string> 
   return new Set(
     clustersNamed(snapshot, name).flatMap(cluster => [
       ...cluster.nodes.flatMap(node => node.files.map(file => file.path)),
-      ...cluster.keyspaces.map(keyspace => keyspace.statement.file.path),
+      ...cluster.keyspaces.map(keyspace => writtenAt(keyspace.statement).file.path),
       ...(cluster.mesh?.ends.map(end => end.file.file.path) ?? []),
     ]),
   )

@@ -5,11 +5,12 @@
 import { lstatSync, readdirSync, type Stats, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import type { FilesRead, Unopened } from '../cli/host.ts'
-import { isIdle, isNameOfConfiguration, isRead } from '../core/syntax/file-kind.ts'
+import { isIdle, isNameOfConfiguration, isRead, isSchemaCandidate } from '../core/syntax/file-kind.ts'
 import { type SourceFile, whyNotThere } from '../core/text/source-file.ts'
 import { compareTexts } from '../core/text/text-order.ts'
 import { readBytes, textOfBytes } from './file-text.ts'
 import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
+import { fileMentionsSchema } from './schema-scan.ts'
 
 const neverEntered = new Set(['.git', 'node_modules'])
 
@@ -137,10 +138,18 @@ type Entry = Pick<Stats, 'isDirectory' | 'isFile'> & { readonly name: string }
 function whyNotMet(entry: Entry, folder: string, ignoring: readonly IgnoreFile[]): string | undefined {
   const { name } = entry
   const isFolder = entry.isDirectory()
-  if (isFolder ? neverEntered.has(name) : !entry.isFile() || !isRead(slashes(pathIn(folder, name))))
+  if (isFolder ? neverEntered.has(name) : !entry.isFile() || !isWorthReading(name, pathIn(folder, name)))
     return 'of no matter'
   if (!isFolder && isNameOfConfiguration(name)) return undefined
   return isIgnored(slashes(pathIn(folder, name)), isFolder, ignoring) ? 'git ignores it' : undefined
+}
+
+/**
+ * Source files are searched before .gitignore is applied. Searching is the cheaper test, and an ignored file is then
+ * reported only if it mentions a schema.
+ */
+function isWorthReading(name: string, path: string): boolean {
+  return isSchemaCandidate(name) ? fileMentionsSchema(path) : isRead(slashes(path))
 }
 
 function entryNamed(folder: string, name: string): Entry | undefined {

@@ -4,10 +4,11 @@
  */
 import { join, resolve } from 'node:path'
 import type { ComparedHosts, Host, Unopened } from '../cli/host.ts'
-import { isIdle, isRead } from '../core/syntax/file-kind.ts'
+import { isIdle, isRead, isSchemaCandidate } from '../core/syntax/file-kind.ts'
 import { isInFolder, type SourceFile, whyNotThere } from '../core/text/source-file.ts'
 import { ignoredIn, isPassedOver, listFiles, readText, relativePath } from './disk-files.ts'
 import { type GitRevision, gitRevision } from './git-revision.ts'
+import { fileMentionsSchema } from './schema-scan.ts'
 
 /** What a revision has below a folder, and what git ignores there now. */
 interface RevisionBelow {
@@ -25,11 +26,26 @@ function readRevision(name: string, folder: string): RevisionBelow | string {
   const wanted = [...revision.objects.keys()].filter(
     path => isInFolder(path, top) && isRead(path) && !isPassedOver(path, ignoredPart),
   )
+  const texts = [
+    ...revision.read(wanted.filter(path => !isSchemaCandidate(path))),
+    ...readSchemaCandidates(revision, wanted.filter(isSchemaCandidate)),
+  ]
   return {
     revision,
-    texts: new Map(revision.read(wanted).map(read => [read.path, read])),
+    texts: new Map(texts.map(read => [read.path, read])),
     ignored: ignoredFiles(folder, revision, ignoredPart),
   }
+}
+
+const candidatesPerBatch = 2000
+
+/** In batches, so that the source code of a large repository is never in memory at once. */
+function* readSchemaCandidates(revision: GitRevision, paths: readonly string[]): Generator<SourceFile | Unopened> {
+  for (let start = 0; start < paths.length; start += candidatesPerBatch)
+    for (const read of revision.read(paths.slice(start, start + candidatesPerBatch))) {
+      // A file that a partial clone lacks matters only if it has a schema now.
+      if ('why' in read ? fileMentionsSchema(join(revision.root, read.path)) : !isIdle(read)) yield read
+    }
 }
 
 /** Files by absolute path; a text says why there are none. */

@@ -26,7 +26,7 @@ import { type InitializationOptions, statusNotification } from './custom-request
 import { answerDiagnostics, asksForDiagnostics } from './diagnostics-on-request.ts'
 import { fromInitializationOptions } from './from-lsp.ts'
 import type { Host } from './host.ts'
-import { interestingFiles } from './interesting-files.ts'
+import { interestingFiles, schemaCandidateFiles } from './interesting-files.ts'
 import { answerLanguageFeatures } from './language-features.ts'
 import { answerOwnRequests } from './own-requests.ts'
 import { answerIn, type ColumnUnits, documentsIn, unitsFor } from './position-units.ts'
@@ -217,6 +217,7 @@ async function start(server: Server): Promise<void> {
     const watching = connection.client.register(DidChangeWatchedFilesNotification.type, {
       watchers: [
         { globPattern: interestingFiles, kind: WatchKind.Change },
+        { globPattern: schemaCandidateFiles, kind: WatchKind.Change },
         // Of a folder that comes or goes only its own name is reported.
         { globPattern: '**/*', kind: WatchKind.Create | WatchKind.Delete },
       ],

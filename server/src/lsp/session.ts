@@ -10,7 +10,7 @@ import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import type { SourceFile } from '../core/text/source-file.ts'
 import { namedFiles } from '../core/workspace/declared-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { createWorkspace, type Workspace } from '../core/workspace/workspace.ts'
+import { createWorkspace, isUnrelatedCandidate, type Workspace } from '../core/workspace/workspace.ts'
 import { type ClientSettings, defaultSettings, releaseOptions, type SettingsByFolder } from './client-settings.ts'
 import { diagnosticsByUri, diagnosticsOf } from './diagnostics.ts'
 import type { FileText, Host } from './host.ts'
@@ -357,6 +357,7 @@ async function readAll(session: Session, uris: readonly string[], folderChange: 
       const found = await readOne(session, uri)
       const path = pathUnderRoots(session.roots, uri)
       if (path === undefined || folderChange !== session.folderChange) continue
+      if (found && !session.named.has(path) && isUnrelatedCandidate({ path, ...found })) continue
       setOnDisk(session.inside.files, path, uri, found)
       // Files are parsed while they are read, and their texts forgotten.
       if (session.inside.files.touched.size >= parsedAtOnce) applyChanges(session)

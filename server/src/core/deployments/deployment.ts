@@ -17,6 +17,7 @@ export type DeploymentForm =
   | 'ansible'
   | 'image'
   | 'shell'
+  | 'source'
 
 /** Where a setting of cassandra.yaml is written that nobody has written yet. */
 export type SettingsHome =

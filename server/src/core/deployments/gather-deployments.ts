@@ -5,6 +5,7 @@ import { isInFolder, type SourceFile } from '../text/source-file.ts'
 import { spanOf } from '../text/span.ts'
 import { ansibleDeployments } from './ansible/ansible-deployments.ts'
 import { composeDeployments } from './compose/compose-deployments.ts'
+import { findEmbeddedSchemas } from './cql-inside/embedded-schemas.ts'
 import { scriptDeployments } from './cql-inside/schemas-in-scripts.ts'
 import type { Deployment, DeploymentSources } from './deployment.ts'
 import { kubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
@@ -15,6 +16,7 @@ const readers = [
   { form: 'kubernetes', scope: 'manifests', read: kubernetesDeployments },
   { form: 'ansible', scope: 'inventories', read: ansibleDeployments },
   { form: 'shell', scope: 'scripts', read: scriptDeployments },
+  { form: 'source', scope: 'source files', read: findEmbeddedSchemas },
 ] as const
 
 /** A reader that throws costs its own deployments, and leaves one with its `failure`. */

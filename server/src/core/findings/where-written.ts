@@ -5,6 +5,7 @@
 import type { Node } from '../model/node/node.ts'
 import type { Fix, RelatedPlace } from '../rules/rule.ts'
 import { isInOpenBranch } from '../text/open-branches.ts'
+import { redactAround } from '../text/redacted-source.ts'
 import { isRendered, isShipped, writtenAt, writtenEdit } from '../text/rendered-file.ts'
 import { say, sentences } from '../text/say.ts'
 import type { Span } from '../text/span.ts'
@@ -94,6 +95,7 @@ const keyOf = ({ file, start, end }: Span) => `${start} ${end} ${file.path}`
 
 /** What is shipped is shown where the node is declared. */
 function placeOf(span: Span): Span {
+  if (isRendered(span.file) && span.file.embedding) return { ...writtenAt(span), file: redactAround(span.file) }
   return writtenAt(isRendered(span.file) && isShipped(span) ? span.file.declaration : span)
 }
 

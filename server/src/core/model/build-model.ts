@@ -12,7 +12,7 @@ import { takePlaceOf } from '../text/lasting-answers.ts'
 import { memo } from '../text/memo.ts'
 import { createRecall, type Recall } from '../text/recall.ts'
 import { isRendered } from '../text/rendered-file.ts'
-import { baseName, folderOf } from '../text/source-file.ts'
+import { baseName, folderOf, type SourceFile } from '../text/source-file.ts'
 import { textBefore } from '../text/text-ends.ts'
 import { inferRelease, narrowRelease } from '../verdicts/cassandra-yaml/infer-release.ts'
 import { assembleCluster, clustersOfFile, nameClusters } from './cluster/assemble-cluster.ts'
@@ -25,7 +25,12 @@ import type { ForetellSubject } from './foretell-subject.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import type { Keyspace } from './keyspace/keyspace.ts'
 import { keyspaceSettingsOfNode } from './keyspace/keyspace-settings.ts'
-import { schemasByCluster } from './keyspace/schemas-of-clusters.ts'
+import {
+  mergeSchemaAssignments,
+  type SchemaAssignment,
+  schemasByCluster,
+  type UnassignedKeyspace,
+} from './keyspace/schemas-of-clusters.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import { tieWireGuardByAddress } from './mesh/wireguard-addresses.ts'
@@ -47,6 +52,11 @@ export interface Model {
   /** Files that no node reads. Only rules about the syntax of a file apply to them. */
   readonly unusedFiles: readonly UnusedFile[]
   readonly keyspaces: readonly Keyspace[]
+  /** Keyspaces that were found and fit no cluster. */
+  readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
+  readonly leftOutSchemas: SchemaAssignment['leftOut']
+  /** For a schema that several clusters share, those whose findings in it are reported, the main one first. */
+  readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
   readonly meshes: readonly Mesh[]
   readonly declared: DeclaredFolders
   readonly deployments: readonly Deployment[]
@@ -147,6 +157,7 @@ export function buildModel(
       ...models.flatMap(model => model.clusters.flatMap(cluster => cluster.keyspaces)),
       ...models.flatMap(model => model.homeless),
     ],
+    ...mergeSchemaAssignments(models),
     meshes: models.flatMap(model => model.meshes),
     declared,
     deployments: parts.flatMap(part => part.deployments),
@@ -289,7 +300,8 @@ function modelOfPart(
   const meshes = memory.meshes.recall(`meshes ${declared.file?.path ?? ''}`, [declared, ...ends, ...nodes], () =>
     buildMeshes(ends, nodes, declared),
   )
-  const { schemasOf, homeless } = schemasByCluster(files, settled, base)
+  const assignment = schemasByCluster(files, settled, base)
+  const { schemasOf, homeless } = assignment
   const clusters = settled.map((group, i) => {
     const schemas = schemasOf.get(i) ?? []
     const own = stands.filter(template => clustersOfFile(template.yaml, settled).includes(i))
@@ -309,6 +321,7 @@ function modelOfPart(
     nodes,
     templates,
     meshes,
+    assignment,
     homeless: gatherKeyspaces(homeless, undefined, rest),
     releaseOfOthers: clusters.length === 1 ? clusters[0]!.release : rest,
   }

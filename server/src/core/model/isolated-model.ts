@@ -3,6 +3,7 @@
  * are unknown.
  */
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { getEmbedding } from '../text/rendered-file.ts'
 import { buildModel, emptyModelMemory, type Model, type StatedRelease, unstatedRelease } from './build-model.ts'
 import type { Declared } from './declared/declared.ts'
 import { declaredEverywhere } from './declared/declared-folders.ts'
@@ -12,18 +13,22 @@ export function isolatedModel(files: readonly ParsedFile[], declared: Declared, 
   const folders = declaredEverywhere(declared)
   const alone = files.map(file => buildModel([file], folders, stated, emptyModelMemory()))
   const releaseOfOthers = (path: string) => stated(path) ?? declared.release ?? unstatedRelease
+  const rendered = alone.flatMap(model => model.rendered)
   return {
     clusters: [],
     nodes: alone.flatMap(model => model.nodes),
     templates: alone.flatMap(model => model.templates),
     unusedFiles: [],
-    keyspaces: files.flatMap(file =>
+    keyspaces: [...files, ...rendered.filter(({ file }) => getEmbedding(file))].flatMap(file =>
       file.kind === 'cql' ? gatherKeyspaces([file], undefined, releaseOfOthers(file.file.path)) : [],
     ),
+    unassignedKeyspaces: [],
+    leftOutSchemas: [],
+    reportingClusters: new Map(),
     meshes: [],
     declared: folders,
     deployments: [],
-    rendered: alone.flatMap(model => model.rendered),
+    rendered,
     foretells: [],
     releaseOfOthers,
   }

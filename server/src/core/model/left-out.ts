@@ -9,6 +9,7 @@ import { hasTemplateSuffix, withoutTemplateSuffix } from '../text/placeholder.ts
 import { writtenAt } from '../text/rendered-file.ts'
 import { baseName } from '../text/source-file.ts'
 import type { Model } from './build-model.ts'
+import { listLeftOutSchemas } from './keyspace/left-out-schemas.ts'
 import type { Node } from './node/node.ts'
 import { reasonOf } from './node/standing.ts'
 
@@ -33,11 +34,8 @@ export interface LeftOut {
 }
 
 /** Of a model; `excluded` is what foretell.yaml takes out. */
-export function leftOutOf(
-  { templates: uncounted, deployments, unusedFiles }: Pick<Model, 'templates' | 'deployments' | 'unusedFiles'>,
-  files: readonly ParsedFile[],
-  excluded: readonly ParsedFile[],
-): LeftOut {
+export function leftOutOf(model: Model, files: readonly ParsedFile[], excluded: readonly ParsedFile[]): LeftOut {
+  const { templates: uncounted, deployments, unusedFiles } = model
   const notNodes = uncounted.flatMap(({ name, standing, yaml }) =>
     standing === 'node' || standing === 'template' || !yaml
       ? []
@@ -68,6 +66,7 @@ export function leftOutOf(
       : [],
   )
   const skipped = [
+    ...listLeftOutSchemas(model, files),
     ...excluded.map(({ file }) => ({ file: file.path, why: 'foretell.yaml excludes it' })),
     ...files.flatMap(({ kind, file }) => {
       const why = kind === 'unrecognised' && !named.has(file.path) ? whyUnrecognised(file.path, file.text) : undefined

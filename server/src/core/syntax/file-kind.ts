@@ -4,6 +4,8 @@ import { withoutTemplateSuffix } from '../text/placeholder.ts'
 import { baseName, type SourceFile } from '../text/source-file.ts'
 import { parseCql } from './cql/parser.ts'
 import { looksLikeCql } from './cql/recognition.ts'
+import { candidatePrefixLength, hasCandidateExtension, isSqlOrText, mentionsSchema } from './cql/schema-candidates.ts'
+import { isCqlScript } from './cql/script-recognition.ts'
 import { hasToDoWithNodes, mayDeclareNodes } from './declaring-file.ts'
 import { type Encryption, encryptionOf, isCertainByName } from './encrypted-file.ts'
 import { mayBeImageScript, parseImageScript } from './image-script.ts'
@@ -12,11 +14,14 @@ import { parseJvmOptions } from './jvm/jvm-options.ts'
 import { isOtherProgramsOptions } from './jvm/recognition.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseProperties } from './properties/properties.ts'
+import { isVendored } from './source-code/source-role.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
 import { looksLikeWireGuard } from './wireguard/recognition.ts'
 import { parseCassandraYaml, parseForetellYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-recognition.ts'
 import type { KnownBlocks } from './yaml/known-blocks.ts'
+
+export { candidatePrefixLength, mentionsSchema }
 
 export type FileKind = ParsedFile['kind']
 
@@ -38,12 +43,19 @@ export function kindByName(path: string): FileKind | undefined {
 
 /** Whether a host has to read a file, by its path. */
 export function isRead(path: string): boolean {
-  return kindByName(path) !== undefined || mayDeclareNodes(path)
+  return hasCandidateExtension(path) || kindByName(path) !== undefined || mayDeclareNodes(path)
+}
+
+/** Whether a file is read only because it may hold a schema. Hosts drop it unless it mentions one. */
+export function isSchemaCandidate(path: string): boolean {
+  // `Dockerfile.txt` and `Dockerfile.py` are read for their own sake.
+  return hasCandidateExtension(path) && !mayBeImageScript(baseName(path))
 }
 
 /** Whether a file that was read only for what it may declare has nothing to declare. */
 export function isIdle(file: SourceFile): boolean {
   const { path } = file
+  if (isSchemaCandidate(path)) return !mentionsSchema(path, file.text)
   const kind = kindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
   return isUndecided && !hasToDoWithNodes(path, file.text)
@@ -123,10 +135,18 @@ function parseReadable(file: SourceFile, known: KnownBlocks | undefined): Parsed
     case 'cql':
       if (looksLikeCql(file.text)) return parseCql(file)
       break
+    case undefined:
+      if (isCqlScriptByContent(file)) return parseCql(file)
+      break
     case 'image-script': {
       const script = parseImageScript(file)
       if (script) return script
     }
   }
   return { kind: 'unrecognised', file, problems: [] }
+}
+
+function isCqlScriptByContent(file: SourceFile): boolean {
+  const path = withoutTemplateSuffix(file.path)
+  return isSqlOrText(path) && !isVendored(path) && mentionsSchema(path, file.text) && isCqlScript(file.text)
 }

@@ -27,10 +27,19 @@ export interface RenderedFile extends SourceFile {
   readonly pieces: readonly RenderedPiece[]
   /** What it is made for: the service, the resource, the host. */
   readonly declaration: Span
+  /** Set for a CQL statement that was extracted from a file that is not a script. */
+  readonly embedding?: Embedding
 }
+
+/** `program`: a string in source code. `notes`: prose, a terminal transcript, or a script for another product. */
+export type Embedding = 'program' | 'notes'
 
 export function isRendered(file: SourceFile): file is RenderedFile {
   return 'pieces' in file
+}
+
+export function getEmbedding(file: SourceFile): Embedding | undefined {
+  return isRendered(file) ? file.embedding : undefined
 }
 
 /** A rendered text while it is put together. */
@@ -149,6 +158,8 @@ export function isShipped(span: Span): boolean {
 export function writtenEdit(edit: TextEdit): TextEdit | undefined {
   const { file } = edit.at
   if (!isRendered(file)) return edit
+  // New text would need the quoting and escaping of the string that it goes into.
+  if (file.embedding) return undefined
   const written =
     edit.newText.includes('\n') || textAt(edit.at).includes('\n') ? linesEdit(edit, file) : wordsEdit(edit, file)
   return written && writtenEdit(written)

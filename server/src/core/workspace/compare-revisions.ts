@@ -6,6 +6,7 @@ import { type Comparison, compareModels } from '../changes/comparison.ts'
 import { movedFiles } from '../changes/moved-files.ts'
 import type { Finding } from '../findings/finding.ts'
 import { findingsMissingIn } from '../findings/known-findings.ts'
+import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { type CalledNames, namesOfModel } from '../findings/thing-names.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { pathsOfNode } from '../model/node/node.ts'
@@ -29,7 +30,11 @@ export function compareRevisions(before: Snapshot, after: Snapshot, today: strin
   const is = { findings: after.findings, names }
   const joined = new Set(comparison.clusters.flatMap(cluster => cluster.added.flatMap(node => [...pathsOfNode(node)])))
   const ofState = findingsMissingIn(was, is, ({ span }) => joined.has(span.file.path))
-  const ofChange = [...comparison.clusters.flatMap(checkChange), ...comparison.templates.flatMap(checkTemplateEdit)]
+  const findingsByCluster = comparison.clusters.map(change => [change.after, checkChange(change)] as const)
+  const ofChange = [
+    ...mergeClusterFindings(findingsByCluster, after.reportingClusters),
+    ...comparison.templates.flatMap(checkTemplateEdit),
+  ]
   const files = [...after.parsed.values()]
   const { declared } = after
   return {

@@ -7,6 +7,7 @@ import type { Finding, UnnamedFinding } from '../findings/finding.ts'
 import { nameFindings, namesOfFinding } from '../findings/finding-of-report.ts'
 import { onePerCause } from '../findings/one-per-cause.ts'
 import { leaveSilenced } from '../findings/precedence.ts'
+import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { applyDeclaredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
 import type { ThingNames } from '../findings/thing-names.ts'
 import { whereWritten } from '../findings/where-written.ts'
@@ -16,6 +17,7 @@ import { isTestResource } from '../model/node/standing.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { memo } from '../text/memo.ts'
+import { getEmbedding } from '../text/rendered-file.ts'
 import { folderOf } from '../text/source-file.ts'
 import { failuresOnce } from './failed-rule.ts'
 import { compareByPlace } from './finding-order.ts'
@@ -46,7 +48,7 @@ export interface Circumstances {
 export function conclude(found: readonly UnnamedFinding[], circumstances: Circumstances): Judgement {
   const { files, declared, names, today, isolated, hasRendered, assumedFiles } = circumstances
   const { found: all, failed } = failuresOnce(found)
-  const weighty = all.filter(finding => isWeighty(finding, declared))
+  const weighty = filterUnexecutedSchemas(all, files).filter(finding => isWeighty(finding, declared))
   const readable = hideBehindUnreadable(weighty)
   const written = hasRendered ? asWritten(readable, assumedFiles) : readable
   const first = leaveSilenced(withoutRepeats(written), names)
@@ -84,7 +86,8 @@ export function concludeChanges(
 ): readonly Finding[] {
   const rules = new Set(found.map(({ rule }) => rule))
   const left = new Set<UnnamedFinding>(leaveSilenced([...found, ...ofState.flatMap(({ places }) => places)], names))
-  const written = found.filter(finding => left.has(finding)).flatMap(finding => whereWritten(finding, true))
+  const remaining = found.filter(finding => left.has(finding) && getEmbedding(finding.span.file) !== 'notes')
+  const written = remaining.flatMap(finding => whereWritten(finding, true))
   const first = written.filter(finding => isWeighty(finding, declared))
   const context = { today, isolated: false, namesOf: (one: UnnamedFinding) => namesOfFinding(one, names) }
   const shown = foldersOf(files, declared)

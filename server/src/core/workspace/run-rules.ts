@@ -1,8 +1,10 @@
 /** All that rules report of a model, and what is shown of it: in slices, as many nodes take long. */
 
 import type { UnnamedFinding } from '../findings/finding.ts'
+import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { namesOfModel, type ThingNames } from '../findings/thing-names.ts'
 import type { Model } from '../model/build-model.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import { answerForOthers } from '../model/node/fact-of-node.ts'
 import type { Node } from '../model/node/node.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -50,7 +52,9 @@ export function* judgeModel(
   for (const node of model.nodes) if (add(judgeNode(node))) yield 'judging nodes'
   for (const node of model.templates) add([...checkNode(node), ...checkTemplate(node)])
   const ofOne = found.length
-  if (!isolated) for (const cluster of model.clusters) add(yield* checkCluster(cluster))
+  const findingsByCluster: [Cluster, readonly UnnamedFinding[]][] = []
+  if (!isolated) for (const cluster of model.clusters) findingsByCluster.push([cluster, yield* checkCluster(cluster)])
+  add(mergeClusterFindings(findingsByCluster, model.reportingClusters))
   for (const keyspace of model.keyspaces) if (isolated || !keyspace.cluster) add(checkKeyspace(keyspace))
   if (!isolated) {
     for (const mesh of model.meshes) add(checkMesh(mesh))

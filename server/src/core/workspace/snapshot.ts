@@ -5,6 +5,7 @@ import type { Deployment } from '../deployments/deployment.ts'
 import { pathsBehind } from '../deployments/paths-behind.ts'
 import type { Finding, FindingHere } from '../findings/finding.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
+import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { DeclaredFolders } from '../model/declared/declared-folders.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
@@ -47,6 +48,8 @@ export interface Snapshot {
   /** What no cluster has, and why: for people who miss a file. */
   readonly leftOut: LeftOut
   readonly keyspaces: readonly Keyspace[]
+  readonly unassignedKeyspaces: Model['unassignedKeyspaces']
+  readonly reportingClusters: Model['reportingClusters']
   readonly meshes: readonly Mesh[]
   readonly declared: DeclaredFolders
   /** What compose files, manifests, resources of operators and inventories declare. */

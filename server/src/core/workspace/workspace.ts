@@ -19,7 +19,7 @@ import { declarationsOf, nothingDeclared } from '../model/declared/foretell-yaml
 import { isolatedModel } from '../model/isolated-model.ts'
 import { leftOutOf } from '../model/left-out.ts'
 import { lookAt } from '../model/look-at.ts'
-import { isIdle, parseFile } from '../syntax/file-kind.ts'
+import { isIdle, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
 import { type KnownBlocks, noBlocks } from '../syntax/yaml/known-blocks.ts'
@@ -92,7 +92,7 @@ export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false
       for (const path of change.remove ?? []) files.delete(path)
       if (change.options) options = change.options
       for (const file of change.set ?? []) {
-        if (isIdle(file) && !options.neverExcluded?.has(file.path)) files.delete(file.path)
+        if (isIdle(file) && !options.neverExcluded?.has(file.path) && !mayBeTokenFile(file)) files.delete(file.path)
         else {
           files.set(file.path, file)
           // While its text is at hand: of many files it is put together anew when it is read again.
@@ -113,6 +113,14 @@ export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false
     judgeEdits: () => sinceLastPass.judge(memory.parse),
   }
 }
+
+/** Source code, SQL or text that mentions no schema. A host need not keep it. */
+export function isUnrelatedCandidate(file: SourceFile): boolean {
+  return isSchemaCandidate(file.path) && isIdle(file)
+}
+
+/** foretell.yaml can name a `.txt` file. Hosts drop the ones that it does not name and that hold no schema. */
+const mayBeTokenFile = ({ path }: SourceFile): boolean => path.toLowerCase().endsWith('.txt')
 
 /** What was judged last, and what happened since. */
 function editsSinceLastPass() {
@@ -204,6 +212,8 @@ function takeSnapshot(
       return leftOut()
     },
     keyspaces: model.keyspaces,
+    unassignedKeyspaces: model.unassignedKeyspaces,
+    reportingClusters: model.reportingClusters,
     meshes: model.meshes,
     declared: model.declared,
     deployments: model.deployments,

@@ -1,4 +1,6 @@
 /** CQL inside of manifests: texts of ConfigMaps, scripts, and commands of containers that hand it to cqlsh. */
+import { isSqlOrText } from '../../syntax/cql/schema-candidates.ts'
+import { isCqlScript } from '../../syntax/cql/script-recognition.ts'
 import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { type PlacedText, placeOf, renderedFrom } from '../../text/placed-text.ts'
@@ -27,7 +29,10 @@ export function schemasOf(manifests: readonly Manifest[]): readonly RenderedFile
 
 /** By their names or by what calls them: any other text that looks like CQL may be another program's. */
 function textsOfData(object: KubernetesObject): readonly PlacedText[] {
-  return [...dataOf(object)].flatMap(([name, { value }]) => (/\.cql$/i.test(name) ? [value] : cqlInShell(value)))
+  return [...dataOf(object)].flatMap(([name, { value }]) => {
+    const isScript = /\.cql$/i.test(name) || (isSqlOrText(name) && isCqlScript(value.text))
+    return isScript ? [value] : cqlInShell(value)
+  })
 }
 
 function textsOfCommands(object: KubernetesObject): readonly PlacedText[] {

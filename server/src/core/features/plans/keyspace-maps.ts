@@ -2,6 +2,8 @@
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { networkTopologyMap, writtenMap } from '../../rules/replication/replication-words.ts'
+import { getEmbedding, writtenAt } from '../../text/rendered-file.ts'
+import { folderOf, joinPath } from '../../text/source-file.ts'
 import type { Drafts } from './file-drafts.ts'
 import { cqlName } from './operator-commands.ts'
 import type { Action, Situation } from './procedure.ts'
@@ -21,6 +23,10 @@ export function writeCopies(
   wanted: ReadonlyMap<Keyspace, ReadonlyMap<string, number>>,
 ): void {
   const maps = [...wanted].flatMap(([keyspace, copies]) => {
+    if (getEmbedding(keyspace.statement.file)) {
+      writeAlterScript(drafts, keyspace, copies)
+      return []
+    }
     const map = writtenMap(keyspace)
     return map && snapshot.fileAt(map.span.file.path) ? [{ map, text: networkTopologyMap(copies) }] : []
   })
@@ -29,6 +35,13 @@ export function writeCopies(
     const before = drafts.textOf(path)
     drafts.write(path, before.slice(0, map.span.start) + text + before.slice(map.span.end))
   }
+}
+
+/** Source code is never edited. The new replication goes into a script beside it, which takes precedence. */
+function writeAlterScript(drafts: Drafts, { name, statement }: Keyspace, copies: ReadonlyMap<string, number>): void {
+  const path = joinPath(folderOf(writtenAt(statement).file.path), `alter-keyspace-${name.replace(/\W/g, '')}.cql`)
+  const alter = `ALTER KEYSPACE ${cqlName(name)} WITH replication = ${networkTopologyMap(copies)};\n`
+  drafts.write(path, drafts.textOf(path) + alter)
 }
 
 /** What the running cluster is told, as the keyspace stands after the step. */

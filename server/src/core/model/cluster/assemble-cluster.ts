@@ -172,7 +172,7 @@ function isOtherLoopback(address: string, nodes: readonly Node[]): boolean {
  * Some seed belongs to no node of the cluster. Lists that a container's entry point writes say nothing when the cluster
  * has several nodes.
  */
-function mayHaveNodesElsewhere(nodes: readonly Node[]): boolean {
+export function mayHaveNodesElsewhere(nodes: readonly Node[]): boolean {
   const byAddress = nodesByAddress(nodes)
   const byHostName = nodesByHostName(nodes)
   return nodes.some(node => {

@@ -1,19 +1,30 @@
 /**
  * Schema files run in the order of their names: what keyspaces and tables they leave, and which statement made each.
  */
-import { defaultGcGraceSeconds, falseWords, systemKeyspaceOf, trueWords } from '../../catalog/cql-replication.ts'
+import {
+  defaultGcGraceSeconds,
+  falseWords,
+  replicatedSystemKeyspaces,
+  systemKeyspaceOf,
+  trueWords,
+} from '../../catalog/cql-replication.ts'
 import type { Release } from '../../catalog/release.ts'
 import {
   type CqlConstant,
   type CqlDropOrUse,
   type CqlKeyspaceStatement,
   type CqlName,
+  type CqlProperty,
   type CqlStatement,
   type CqlTableStatement,
   isTableStatement,
   type ParsedCql,
 } from '../../syntax/cql/file.ts'
+import { isInternalKeyspace } from '../../syntax/cql/schema-record.ts'
 import { type Fact, known, unknown } from '../../text/fact.ts'
+import { nameWithoutKeys } from '../../text/hidden-secret.ts'
+import { memo } from '../../text/memo.ts'
+import { getEmbedding } from '../../text/rendered-file.ts'
 import { baseName } from '../../text/source-file.ts'
 import { type Located, located, type Span, textAt } from '../../text/span.ts'
 import { statementStands } from '../../verdicts/cql/keyspace-statement.ts'
@@ -22,6 +33,7 @@ import { propertyOf, readReplication, settleReplication } from '../../verdicts/c
 import { type FeatureUse, featureOf } from '../../verdicts/cql/switched-feature.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { keyspaceName } from '../names.ts'
+import { resolveCompetition } from './competing-definitions.ts'
 import type { Keyspace, RunStatement, Table } from './keyspace.ts'
 import { keyspaceSettings } from './keyspace-settings.ts'
 
@@ -62,6 +74,9 @@ interface TableDraft {
 
 /** Files that undo: they are no part of the sequence that leads to the schema. */
 const undoing = /(?:^|[._-])(?:down|rollback|undo|teardown|drop|cleanup|clean|destroy|delete)(?:[._-]|$)/i
+const flywayUndo = /^U\d[\d._]{0,40}?__/
+/** dbmate, goose and sql-migrate keep the rollback in the same file, below this comment. */
+const rollbackSection = /^--[ \t]{0,9}(?:migrate:down|\+goose down|\+migrate down)\b/im
 
 const naturally = (a: string, b: string): number => {
   const pattern = /\d+|\D+/g
@@ -79,17 +94,34 @@ const naturally = (a: string, b: string): number => {
 
 /**
  * Schema files as they run: by path, numbers as numbers (V2 before V10); files that undo are left out when others are
- * there.
+ * there. Statements in programs and notes come first, since a script can only alter what they have created.
  */
 export function inRunningOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
-  const doing = files.filter(({ file }) => !undoing.test(baseName(file.path)))
-  return [...(doing.length > 0 ? doing : files)].sort((a, b) => naturally(a.file.path, b.file.path))
+  const sorted = files.toSorted((a, b) => naturally(a.file.path, b.file.path))
+  const scripts = sorted.filter(({ file }) => !getEmbedding(file))
+  const doing = scripts.filter(({ file }) => ![undoing, flywayUndo].some(pattern => pattern.test(baseName(file.path))))
+  return [...sorted.filter(({ file }) => getEmbedding(file)), ...(doing.length > 0 ? doing : scripts)]
 }
+
+/**
+ * The statements that shape the schema. Of the server's own keyspaces in a record or transcript, only the replication
+ * that an operator controls matters.
+ */
+const listEffectiveStatements = memo(({ file, statements, isRecord }: ParsedCql): readonly CqlStatement[] => {
+  const rollback = statements.findIndex(({ from, span }) => rollbackSection.test(file.text.slice(from, span.start)))
+  const forward = rollback < 0 ? statements : statements.slice(0, rollback)
+  if (!isRecord && getEmbedding(file) !== 'notes') return forward
+  return forward.filter(statement => {
+    if (isTableStatement(statement)) return !isInternalKeyspace(statement.keyspace?.text ?? '')
+    const name = statement.kind === 'create-keyspace' ? (statement.name?.text ?? '') : ''
+    return !isInternalKeyspace(name) || replicatedSystemKeyspaces.includes(name)
+  })
+})
 
 /** Names of datacenters that a file's keyspaces put copies in. */
 export function datacentersNamedIn(parsed: ParsedCql): readonly string[] {
   const names = new Set<string>()
-  for (const statement of parsed.statements) {
+  for (const statement of listEffectiveStatements(parsed)) {
     if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') continue
     const replication = readReplication(propertyOf(statement.properties, 'replication'), '4.0')
     if (replication?.kind !== 'network-topology') continue
@@ -107,12 +139,12 @@ export function gatherKeyspaces(
 ): readonly Keyspace[] {
   const drafts = new Map<string, Draft>()
   const settings = keyspaceSettings(cluster)
-  for (const { statements } of inRunningOrder(files)) {
+  for (const parsed of inRunningOrder(files)) {
     let current: string | undefined
-    for (const statement of statements) {
+    for (const statement of listEffectiveStatements(parsed)) {
       if (statement.kind === 'use') current = statement.name?.text
       else if (statement.kind === 'create-keyspace' || statement.kind === 'alter-keyspace')
-        runKeyspace(drafts, statement, release, settings.defaultFactor)
+        runKeyspace(drafts, statement, { release, defaultFactor: settings.defaultFactor, isRecord: parsed.isRecord })
       else if (statement.kind === 'drop-keyspace') dropKeyspace(drafts, statement, release)
       else runTable(drafts, statement, current)
       const use = featureOf(statement)
@@ -122,11 +154,17 @@ export function gatherKeyspaces(
   return [...drafts.values()].filter(draft => draft.exists).map(draft => finish(draft, cluster, release))
 }
 
+interface RunContext {
+  readonly release: Release
+  readonly defaultFactor: Fact<number>
+  /** The statement describes a keyspace that exists, so it is not validated. */
+  readonly isRecord: boolean
+}
+
 function runKeyspace(
   drafts: Map<string, Draft>,
   statement: CqlKeyspaceStatement,
-  release: Release,
-  defaultFactor: Fact<number>,
+  { release, defaultFactor, isRecord }: RunContext,
 ): void {
   const { name } = statement
   if (!name) return
@@ -134,8 +172,9 @@ function runKeyspace(
   const creates = statement.kind === 'create-keyspace'
   const before = earlier?.exists ? earlier.replication : creates ? 'none' : undefined
   const exists = earlier?.exists && earlier.statements.some(({ applied }) => applied)
-  const applied = statementStands(statement, release.line) && !(creates && exists)
-  const written = readReplication(propertyOf(statement.properties, 'replication'), release.line)
+  const applied = (isRecord || statementStands(statement, release.line)) && !(creates && exists)
+  const property = propertyOf(statement.properties, 'replication')
+  const written = readReplication(property, release.line) ?? readPlaceholderReplication(property)
   const draft = earlier?.exists === true ? earlier : newDraft(name, statement.span)
   drafts.set(name.text, draft)
   const replaces = applied || !draft.statements.some(run => run.applied)
@@ -154,6 +193,13 @@ function runKeyspace(
   }
   const durable = propertyOf(statement.properties, 'durable_writes')
   if (durable?.value?.kind === 'constant') draft.durableWrites = durability(durable.value)
+}
+
+/** `replication = ${settings}`: the statement sets the replication, but not even the strategy is known. */
+function readPlaceholderReplication(property: CqlProperty | undefined): Replication | undefined {
+  const value = property?.value
+  if (value?.kind !== 'constant' || !value.placeholder) return undefined
+  return { kind: 'unrecognised', className: nameWithoutKeys(value.text), span: value.span }
 }
 
 function durability({ text, placeholder, span }: CqlConstant): Fact<boolean> {
@@ -211,12 +257,13 @@ function finishTable({ name, statements, options }: TableDraft): Table {
 }
 
 function finish(draft: Draft, cluster: Cluster | undefined, release: Release): Keyspace {
+  const replication = draft.replication ?? { kind: 'unrecognised', className: '', span: draft.statement }
   return {
     kind: 'keyspace',
     name: keyspaceName(draft.name.text),
     nameSpan: draft.nameSpan,
     statement: draft.statement,
-    replication: draft.replication ?? { kind: 'unrecognised', className: '', span: draft.statement },
+    replication: resolveCompetition(replication, draft.statements, draft.statement),
     durableWrites: draft.durableWrites,
     tables: [...draft.tables.values()].map(finishTable),
     isSystem: systemKeyspaceOf(draft.name.text, release.line) !== undefined,

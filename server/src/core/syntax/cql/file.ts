@@ -146,6 +146,8 @@ export interface ParsedCql {
   /** Extents of the data statements as triples of offsets: from, first word, end. A dump holds tens of thousands. */
   readonly dataExtents: readonly number[]
   readonly template: boolean
+  /** Output of DESCRIBE FULL SCHEMA: it states what a cluster has, and nobody runs it. */
+  readonly isRecord: boolean
   /** Unresolved merge conflicts; whether a statement is refused is a release's matter (verdicts/cql/grammar). */
   readonly problems: readonly MergeConflict[]
 }

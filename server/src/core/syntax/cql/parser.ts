@@ -4,6 +4,7 @@ import type { SourceFile } from '../../text/source-file.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCql } from './file.ts'
 import { readStatement } from './reader.ts'
+import { isSchemaRecord } from './schema-record.ts'
 import { cutStatements } from './statements.ts'
 
 /** What opens and what closes a control structure; without a pair of them a dump is not searched for the rest. */
@@ -25,10 +26,12 @@ function isTemplate({ path, text }: SourceFile): boolean {
 export function parseCql(file: SourceFile): ParsedCql {
   const { statements, dataExtents } = cutStatements(file.text)
   const conflict = findMergeConflict(file)
+  const parsed = statements.map(extent => readStatement(file, extent))
   return {
     kind: 'cql',
     file,
-    statements: statements.map(extent => readStatement(file, extent)),
+    statements: parsed,
+    isRecord: isSchemaRecord(parsed),
     dataExtents,
     template: isTemplate(file),
     problems: conflict ? [conflict] : [],

@@ -1,0 +1,30 @@
+/** Keyspace statements in `.sql` and `.txt` files that are not CQL scripts: notes, tutorials and cqlsh transcripts. */
+
+import { candidatePrefixLength } from '../../syntax/cql/schema-candidates.ts'
+import { cut, noText, type PlacedText, wholeFile } from '../../text/placed-text.ts'
+import type { SourceFile } from '../../text/source-file.ts'
+import { cutKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
+import { replaceMatches } from './placeholders.ts'
+
+/** cqlsh prints `...` before each further line of a statement. */
+const continuationPrompt = /^[ \t]{0,99}\.\.\. /gm
+const commentStart = /^[ \t]*(?:--|\/\/|#)/
+
+export function findStatementsInNotes(file: SourceFile): readonly PlacedText[] {
+  const prefix = cut(wholeFile(file), 0, Math.min(file.text.length, candidatePrefixLength))
+  const notes = replaceMatches(prefix, continuationPrompt, () => noText)
+  const { text } = notes
+  const statements: PlacedText[] = []
+  let isInBlockComment = false
+  let attempts = 0
+  // `/*` after other text is more likely a path such as `data/*` than a comment.
+  for (const { 0: match, index } of text.matchAll(/(?<!\S)\/\*|\*\/|\b(?:create|alter)[ \t]{1,9}keyspace\b/gi)) {
+    if (match.length === 2) isInBlockComment = match === '/*'
+    if (match.length === 2 || isInBlockComment) continue
+    if (++attempts > maxStatementsPerFile) break
+    const lineBefore = text.slice(text.lastIndexOf('\n', index) + 1, index)
+    const statement = commentStart.test(lineBefore) ? undefined : cutKeyspaceStatement(notes, index)
+    if (statement) statements.push(statement)
+  }
+  return statements
+}

@@ -1,0 +1,63 @@
+/** Findings that do not hold, or would be repeated, because of the kind of schema file that they are in. */
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { addTo } from '../text/groups.ts'
+import { getEmbedding } from '../text/rendered-file.ts'
+import type { SourceFile } from '../text/source-file.ts'
+import type { UnnamedFinding } from './finding.ts'
+
+/**
+ * Notes are too weak a source for any finding. A schema record is never executed, so Cassandra rejects nothing in
+ * it and editing it changes nothing.
+ */
+export function filterUnexecutedSchemas(
+  findings: readonly UnnamedFinding[],
+  files: readonly ParsedFile[],
+): readonly UnnamedFinding[] {
+  const records = new Set(files.flatMap(parsed => (parsed.kind === 'cql' && parsed.isRecord ? parsed.file : [])))
+  return findings.flatMap(finding => {
+    const { rule, effect, span } = finding
+    if (getEmbedding(span.file) === 'notes') return []
+    if (!records.has(span.file) || rule === 'syntax/merge-conflict') return finding
+    const isAboutExecution = effect === 'refuses' || rule === 'migration/refused-after-upgrade'
+    return isAboutExecution ? [] : { ...finding, fixes: () => [] }
+  })
+}
+
+/**
+ * Merges the findings of all clusters. In a schema that several clusters share, only the findings of its reporting
+ * clusters are kept, and each only once.
+ */
+export function mergeClusterFindings(
+  findingsByCluster: readonly (readonly [Cluster, readonly UnnamedFinding[]])[],
+  reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>,
+): readonly UnnamedFinding[] {
+  const merged: UnnamedFinding[] = []
+  const shared = new Map<string, { readonly rank: number; readonly finding: UnnamedFinding }[]>()
+  for (const [cluster, findings] of findingsByCluster)
+    for (const finding of findings) {
+      if (isAboutBorrowedKeyspace(finding, cluster, reportingClusters)) continue
+      const { file, start } = finding.span
+      const rank = reportingClusters.get(file)?.indexOf(cluster)
+      if (rank === undefined) merged.push(finding)
+      else if (rank >= 0) addTo(shared, `${finding.rule} ${start} ${file.path}`, { rank, finding })
+    }
+  for (const repeats of shared.values()) {
+    const best = repeats.reduce((min, { rank }) => Math.min(min, rank), Number.POSITIVE_INFINITY)
+    for (const { rank, finding } of repeats) if (rank === best) merged.push(finding)
+  }
+  return merged
+}
+
+/** The assertions and workloads of foretell.yaml are not meant for a single node that shares the real schema. */
+function isAboutBorrowedKeyspace(
+  { about, concerns }: UnnamedFinding,
+  cluster: Cluster,
+  reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>,
+): boolean {
+  if (cluster.nodes.length > 1) return false
+  return [...about, ...concerns].some(thing => {
+    const keyspace = thing.kind === 'use' || thing.kind === 'table' ? thing.keyspace : thing
+    return keyspace.kind === 'keyspace' && reportingClusters.get(keyspace.statement.file)?.includes(cluster) === false
+  })
+}

@@ -1,0 +1,30 @@
+/** Keyspace statements that were found and are not used, for the list that `foretell nodes` prints. */
+import { extractStatements } from '../../deployments/cql-inside/embedded-schemas.ts'
+import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { classifySource, isVendored } from '../../syntax/source-code/source-role.ts'
+import { folderOf } from '../../text/source-file.ts'
+import type { Model } from '../build-model.ts'
+import { findCompetingFiles } from './competing-definitions.ts'
+import type { SchemaAssignment } from './schemas-of-clusters.ts'
+
+export function listLeftOutSchemas(
+  { leftOutSchemas, keyspaces, declared }: Pick<Model, 'leftOutSchemas' | 'keyspaces' | 'declared'>,
+  files: readonly ParsedFile[],
+): SchemaAssignment['leftOut'] {
+  const outsideApplication = files.flatMap(({ kind, file }) => {
+    if (kind !== 'unrecognised') return []
+    const isVendoredScript = isSqlOrText(file.path) && isVendored(file.path) && mentionsKeyspaceStatement(file.text)
+    if (!isVendoredScript && extractStatements(file).length === 0) return []
+    const role = classifySource(file, folderOf(declared.declaredFor(file.path).file?.path ?? ''))
+    return role === 'application' ? [] : { file: file.path, why: `the keyspace statement is in ${role} code` }
+  })
+  const competing = keyspaces.flatMap(({ name, statements, statement }) =>
+    findCompetingFiles(statements, statement).map(file => ({
+      file,
+      why: `the replication of keyspace \`${name}\` is unknown because another statement sets it differently`,
+    })),
+  )
+  const all = [...leftOutSchemas, ...outsideApplication, ...competing]
+  return [...new Map(all.map(entry => [`${entry.file} ${entry.why}`, entry])).values()]
+}

@@ -1,0 +1,103 @@
+/** Which clusters a schema can be meant for, judging by its location, its datacenter names and its file name. */
+import type { ParsedCql } from '../../syntax/cql/file.ts'
+import { knownValue } from '../../text/fact.ts'
+import { getEmbedding } from '../../text/rendered-file.ts'
+import { propertyOf, readReplication } from '../../verdicts/cql/replication-map.ts'
+import { commonDepth, nodePath } from '../cluster/gather-clusters.ts'
+import type { Node } from '../node/node.ts'
+import { datacentersNamedIn } from './gather-keyspaces.ts'
+
+type Environment = 'development' | 'staging' | 'production'
+
+/** What schemas are matched against. The cluster itself is assembled later, from its nodes and its schemas. */
+export interface ClusterProfile {
+  readonly index: number
+  readonly nodes: readonly Node[]
+  readonly datacenters: ReadonlySet<string>
+  readonly hasUnknownDatacenter: boolean
+  /** Some seed is not a node of the cluster, so there can be more datacenters. */
+  readonly mayHaveOtherNodes: boolean
+  readonly environment: Environment | undefined
+}
+
+export interface SchemaFit {
+  readonly clusters: readonly ClusterProfile[]
+  /** Nothing points to these clusters; the schema merely does not contradict them. */
+  readonly isGuess: boolean
+}
+
+export function profileCluster(nodes: readonly Node[], index: number, mayHaveOtherNodes: boolean): ClusterProfile {
+  const datacenters = nodes.map(node => knownValue(node.location.datacenter))
+  const named = detectEnvironment(`${nodePath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`)
+  return {
+    index,
+    nodes,
+    datacenters: new Set(datacenters.filter(name => name !== undefined)),
+    hasUnknownDatacenter: datacenters.includes(undefined),
+    mayHaveOtherNodes,
+    environment: named ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
+  }
+}
+
+function detectEnvironment(name: string): Environment | undefined {
+  const words = new Set(name.toLowerCase().split(/[^a-z]+/))
+  if (words.has('prod') || words.has('production')) return 'production'
+  if (words.has('staging') || words.has('stage')) return 'staging'
+  return ['dev', 'development', 'local', 'ci'].some(word => words.has(word)) ? 'development' : undefined
+}
+
+/** No clusters if the schema fits none. */
+export function fitSchema(schema: ParsedCql, clusters: readonly ClusterProfile[]): SchemaFit {
+  const nearest = findNearest(schema, clusters)
+  const [obvious] = nearest.length === 1 ? nearest : []
+  // A wrong datacenter is a finding in a script or a program, but notes may well describe some other cluster.
+  if (obvious && getEmbedding(schema.file) !== 'notes') return { clusters: [obvious], isGuess: false }
+  const fittingNearby = filterByDatacenters(schema, nearest)
+  const fitting = fittingNearby.length > 0 ? fittingNearby : filterByDatacenters(schema, clusters)
+  const environment = detectEnvironment(schema.file.path)
+  const sameEnvironment = fitting.filter(cluster => environment && cluster.environment === environment)
+  if (sameEnvironment.length > 0) return { clusters: sameEnvironment, isGuess: false }
+  const unlabeled = fitting.filter(cluster => environment && cluster.environment === undefined)
+  const isIdentified = fitting.length === 1 && (obvious !== undefined || datacentersNamedIn(schema).length > 0)
+  return { clusters: unlabeled.length > 0 ? unlabeled : fitting, isGuess: !isIdentified && !namesOwnDatacenter(schema) }
+}
+
+/** Every cluster without a configured datacenter has `datacenter1`, so that name identifies none of them. */
+export function namesOwnDatacenter(schema: ParsedCql): boolean {
+  return datacentersNamedIn(schema).some(name => name !== 'datacenter1')
+}
+
+/** The clusters that share the most leading folders with the schema; all of them if none shares any. */
+function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
+  const depths = clusters.map(({ nodes }) =>
+    nodes.reduce((max, node) => Math.max(max, commonDepth(file.path, nodePath(node))), 0),
+  )
+  const maxDepth = Math.max(...depths)
+  return clusters.filter((_, i) => depths[i] === maxDepth)
+}
+
+/** A cluster that has none of the named datacenters, but may have other nodes, is only a last resort. */
+export function filterByDatacenters(schema: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
+  const names = datacentersNamedIn(schema)
+  const matching = clusters.filter(
+    ({ datacenters, hasUnknownDatacenter, mayHaveOtherNodes }) =>
+      hasUnknownDatacenter ||
+      names.every(name => datacenters.has(name)) ||
+      (mayHaveOtherNodes && names.some(name => datacenters.has(name))),
+  )
+  if (matching.length > 0) return matching
+  // With SimpleSnitch, the other nodes are in `datacenter1` too.
+  return clusters.filter(({ mayHaveOtherNodes, datacenters }) => mayHaveOtherNodes && !datacenters.has('datacenter1'))
+}
+
+/** Whether some keyspace has more than one replica, so that the schema was not written for a single node. */
+export function needsSeveralNodes({ statements }: ParsedCql): boolean {
+  return statements.some(statement => {
+    if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') return false
+    const replication = readReplication(propertyOf(statement.properties, 'replication'), '4.0')
+    if (replication?.kind === 'simple') return (knownValue(replication.factor)?.total ?? 0) > 1
+    if (replication?.kind !== 'network-topology') return false
+    const factors = [replication.otherDatacenters, ...replication.factors.map(({ factor }) => factor)]
+    return factors.reduce((sum, factor) => sum + (knownValue(factor)?.total ?? 0), 0) > 1
+  })
+}

@@ -1,0 +1,80 @@
+/**
+ * Which definition counts when several files create the same keyspace. Only the first CREATE KEYSPACE to run has an
+ * effect. A script is assumed to run before the application, whose `IF NOT EXISTS` is then a fallback for development.
+ */
+import type { CqlName, ParsedCql } from '../../syntax/cql/file.ts'
+import { isInternalKeyspace } from '../../syntax/cql/schema-record.ts'
+import { nameWithoutKeys } from '../../text/hidden-secret.ts'
+import { memo } from '../../text/memo.ts'
+import { filesBehind, getEmbedding } from '../../text/rendered-file.ts'
+
+export interface SchemaCandidate {
+  readonly schema: ParsedCql
+  readonly isGuess: boolean
+}
+
+/** The keyspaces that a file creates, without Cassandra's own. */
+export const listCreatedKeyspaces = memo(({ statements }: ParsedCql): readonly CqlName[] =>
+  statements.flatMap(statement =>
+    statement.kind === 'create-keyspace' && statement.name && !isInternalKeyspace(statement.name.text)
+      ? statement.name
+      : [],
+  ),
+)
+
+export function listAlteredKeyspaces({ statements }: ParsedCql): readonly CqlName[] {
+  return statements.flatMap(statement => (statement.kind === 'alter-keyspace' && statement.name) || [])
+}
+
+/** The path of the workspace file in which a schema is written. */
+export function getSourcePath({ file }: ParsedCql): string {
+  return filesBehind(file)[0]!.path
+}
+
+/** Scripts, then `.txt` scripts, then programs, then notes. */
+export function rankSource({ file }: ParsedCql): number {
+  const embedding = getEmbedding(file)
+  if (embedding) return embedding === 'program' ? 2 : 3
+  return file.path.toLowerCase().endsWith('.txt') ? 1 : 0
+}
+
+function rank({ schema, isGuess }: SchemaCandidate): number {
+  const isEmbedded = getEmbedding(schema.file) !== undefined
+  return 2 * rankSource(schema) + Number(isGuess && !isEmbedded)
+}
+
+/** The schemas of one cluster that another one supersedes, each with the reason. */
+export function findSuperseded(candidates: readonly SchemaCandidate[]): ReadonlyMap<ParsedCql, string> {
+  const superseded = new Map<ParsedCql, string>()
+  const creators = new Map<string, SchemaCandidate>()
+  const altersLast = (candidate: SchemaCandidate) => Number(listCreatedKeyspaces(candidate.schema).length === 0)
+  for (const candidate of candidates.toSorted((a, b) => rank(a) - rank(b) || altersLast(a) - altersLast(b))) {
+    const reason = explainSupersession(candidate, creators)
+    if (reason !== undefined) superseded.set(candidate.schema, reason)
+    else
+      for (const { text } of listCreatedKeyspaces(candidate.schema)) creators.set(text, creators.get(text) ?? candidate)
+  }
+  return superseded
+}
+
+function explainSupersession(
+  candidate: SchemaCandidate,
+  creators: ReadonlyMap<string, SchemaCandidate>,
+): string | undefined {
+  const { schema } = candidate
+  const isEmbedded = getEmbedding(schema.file) !== undefined
+  const outranks = (other: SchemaCandidate | undefined): other is SchemaCandidate =>
+    other !== undefined && rank(other) < rank(candidate)
+  for (const { text, placeholder } of listCreatedKeyspaces(schema)) {
+    const creator = creators.get(text)
+    if (outranks(creator))
+      return `${getSourcePath(creator.schema)} also creates keyspace \`${nameWithoutKeys(text)}\` and takes precedence`
+    const [best] = creators.values()
+    if (placeholder && isEmbedded && outranks(best))
+      return `the keyspace name is not a literal, and is assumed to be one that ${getSourcePath(best.schema)} creates`
+  }
+  // An ALTER next to the CREATE makes the replication unknown (see gatherKeyspaces). Any other may never be executed.
+  const [altered] = isEmbedded ? listAlteredKeyspaces(schema) : []
+  if (!altered || (creators.has(altered.text) && !outranks(creators.get(altered.text)))) return undefined
+  return `ALTER KEYSPACE \`${nameWithoutKeys(altered.text)}\` is not in a script, so it may never be executed`
+}

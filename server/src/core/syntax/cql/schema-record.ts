@@ -1,0 +1,33 @@
+/**
+ * Recognizes the output of DESCRIBE FULL SCHEMA by the keyspaces of the server that it lists. Plain DESCRIBE SCHEMA
+ * omits them, and its output is a script like any other.
+ */
+import { systemKeyspaces } from '../../catalog/cql-replication.ts'
+import { type CqlKeyspaceStatement, type CqlStatement, isTableStatement } from './file.ts'
+
+const otherInternalKeyspace =
+  /^(?:system_(?:distributed_everywhere|replicated_keys|backups|accord\w*)|dse_\w+|dsefs|cfs|cfs_archive|solr_admin|OpsCenter|HiveMetaStore)$/
+
+/** Whether Cassandra, DataStax Enterprise or ScyllaDB creates the keyspace itself. */
+export function isInternalKeyspace(name: string): boolean {
+  return Object.hasOwn(systemKeyspaces, name) || otherInternalKeyspace.test(name)
+}
+
+export function isSchemaRecord(statements: readonly CqlStatement[]): boolean {
+  const described = statements.filter(isDescribedInternalKeyspace)
+  const [only] = described
+  if (!only || described.length > 1) return only !== undefined
+  // A single `CREATE KEYSPACE system_auth` is more likely a mistake in a script, unless its tables are there too.
+  const hasTables = statements.some(other => isTableStatement(other) && other.keyspace?.text === only.name?.text)
+  return hasTables || /(?:Local|Everywhere)Strategy/.test(only.span.file.text.slice(only.span.start, only.span.end))
+}
+
+/** DESCRIBE always prints `durable_writes`, and never IF NOT EXISTS. */
+function isDescribedInternalKeyspace(statement: CqlStatement): statement is CqlKeyspaceStatement {
+  return (
+    statement.kind === 'create-keyspace' &&
+    !statement.conditional &&
+    isInternalKeyspace(statement.name?.text ?? '') &&
+    statement.properties.some(({ name }) => name.value === 'durable_writes')
+  )
+}

@@ -1,0 +1,21 @@
+/** Searches a file on disk for a schema with one read into a shared buffer. This runs for every source file. */
+import { closeSync, openSync, readSync } from 'node:fs'
+import { candidatePrefixLength, mentionsSchema } from '../core/syntax/file-kind.ts'
+import { once } from '../core/text/memo.ts'
+
+const getBuffer = once(() => Buffer.allocUnsafe(candidatePrefixLength))
+
+/** False for a file that cannot be read: nothing suggests that it has to do with Cassandra. */
+export function fileMentionsSchema(path: string): boolean {
+  let descriptor: number | undefined
+  try {
+    descriptor = openSync(path, 'r')
+    const buffer = getBuffer()
+    // The keywords are ASCII, so the text need not be decoded as UTF-8.
+    return mentionsSchema(path, buffer.toString('latin1', 0, readSync(descriptor, buffer)))
+  } catch {
+    return false
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor)
+  }
+}
