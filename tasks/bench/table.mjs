@@ -366,5 +366,8 @@ export async function printTable() {
   const bySize = await costBySize()
   const text = textOf({ ...found, ...besideThousand(bySize) }, bySize, hostileRows())
   console.log(text)
-  if (process.env.UPDATE) writeFileSync(join(root, page), text)
+  if (!process.env.UPDATE) return
+  // test/bench/source-scan.bench.ts writes the last section.
+  const [sourceScan = ''] = /\n## Scanning source code\n.*/s.exec(readFileSync(join(root, page), 'utf8')) ?? []
+  writeFileSync(join(root, page), text + sourceScan)
 }
