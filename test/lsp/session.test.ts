@@ -157,7 +157,7 @@ describe('answers', () => {
       textDocument: { uri: it.uri('schema.cql') },
       position: positionOf(text, 'shop', 1),
     })
-    expect(hover?.contents.value).toContain('| LOCAL_QUORUM | 2 of 3 | 1 |')
+    expect(hover?.contents.value).toContain('| LOCAL_QUORUM | 2 of 3 in local DC | 1 |')
     expect(hover?.contents.value).toContain('**dc1** RF 3 on 3 nodes in 3 racks')
   })
 

@@ -115,7 +115,7 @@ test('a schema that fits no cluster is listed', async () => {
   expect(listSchemaProblems(files)).toEqual([])
   const { output } = await runCommand(['nodes'], Object.entries(files))
   expect(output).toContain(
-    'db/schema.cql  the schema of `shop` is not applied because no cluster has datacenter `tokyo`',
+    'db/schema.cql: the schema of `shop` is not applied because no cluster has',
   )
 })
 

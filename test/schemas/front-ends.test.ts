@@ -28,7 +28,7 @@ test('the disk scan returns only source files that mention a schema', () => {
 test('an ignored source file is listed only if it mentions a schema', async () => {
   const { foretell } = folderWith({ ...cluster, '.gitignore': '*.js\n', 'db.js': program('dc1'), 'main.js': 'run()\n' })
   const { all } = await foretell('nodes')
-  expect(all).toContain('db.js  git ignores it')
+  expect(all).toContain('db.js: git ignores it')
   expect(all).not.toContain('main.js')
 })
 

@@ -150,7 +150,7 @@ test('a lens says the worst of all datacenters in one line', () => {
       ],
       factors: [3, 3],
     }),
-  ).toBe('LOCAL_QUORUM tolerates one node or remote datacenter down')
+  ).toBe('LOCAL_QUORUM fails with one rack down, but tolerates one node or remote datacenter down')
   expect(line({ datacenters: [[1, 1, 1]], factors: [2] })).toBe('LOCAL_QUORUM fails with one node down')
   expect(line({ datacenters: [[1], [1, 1]], factors: [3, 2] })).toBe('LOCAL_QUORUM fails in dc0 even with all nodes up')
 })

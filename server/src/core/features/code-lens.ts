@@ -21,8 +21,13 @@ export function codeLensesOf(snapshot: Snapshot, path: string): readonly CodeLen
   if (parsed.kind === 'wireguard') return wireguardLensesOf(snapshot, path)
   const lenses: CodeLens[] = []
   for (const keyspace of snapshot.keyspaces)
-    if (writtenAt(keyspace.nameSpan).file.path === path && !isShipped(keyspace.nameSpan))
-      lenses.push(...keyspaceLenses(keyspace))
+    if (writtenAt(keyspace.nameSpan).file.path === path && !isShipped(keyspace.nameSpan)) {
+      // A schema that several clusters share has lenses for those whose findings it shows.
+      const clusters = snapshot.reportingClusters.get(keyspace.nameSpan.file)
+      if (!clusters) lenses.push(...keyspaceLenses(keyspace, ''))
+      else if (clusters.includes(keyspace.cluster!))
+        lenses.push(...keyspaceLenses(keyspace, `${keyspace.cluster!.name}: `))
+    }
   for (const cluster of snapshot.clusters) lenses.push(...declaredLenses(cluster, path))
   if (parsed.kind === 'rackdc' || parsed.kind === 'cassandra-yaml') {
     const nodes = snapshot.nodes.filter(node => node.files.some(file => file.path === path))
@@ -31,7 +36,7 @@ export function codeLensesOf(snapshot: Snapshot, path: string): readonly CodeLen
   return lenses.sort((a, b) => a.span.start - b.span.start)
 }
 
-function keyspaceLenses(keyspace: Keyspace): readonly CodeLens[] {
+function keyspaceLenses(keyspace: Keyspace, prefix: string): readonly CodeLens[] {
   const { cluster, name } = keyspace
   const span = writtenAt(keyspace.nameSpan)
   const lenses: CodeLens[] = []
@@ -40,7 +45,7 @@ function keyspaceLenses(keyspace: Keyspace): readonly CodeLens[] {
       span,
       // It takes a while in a big cluster: editors that can ask once the lens is on the screen.
       get title() {
-        return survivalInOneLine(keyspace) ?? 'Show failure tolerance…'
+        return prefix + (survivalInOneLine(keyspace) ?? 'Show failure tolerance…')
       },
       command: { name: 'foretell.showKeyspace', arguments: [{ keyspace: name, cluster: cluster.name }] },
     })

@@ -63,8 +63,12 @@ function hoverIn(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover 
 }
 
 /** The page of the keyspace that is meant; of one that only another schema makes, that one's. */
-function keyspacePage({ keyspaces }: Snapshot, { name, thing }: Mention): string | undefined {
-  if (thing.kind === 'keyspace') return keyspaceMarkdown(thing)
+function keyspacePage({ keyspaces, reportingClusters }: Snapshot, { name, thing }: Mention): string | undefined {
+  if (thing.kind === 'keyspace') {
+    // A schema that several clusters share is shown for the main one.
+    const main = reportingClusters.get(thing.nameSpan.file)?.[0]
+    return keyspaceMarkdown(main?.keyspaces.find(keyspace => keyspace.name === thing.name) ?? thing)
+  }
   if (thing.kind !== 'missing' || thing.of !== 'keyspace') return undefined
   const elsewhere = keyspaces.find(keyspace => keyspace.name === name)
   return elsewhere && keyspaceMarkdown(elsewhere)

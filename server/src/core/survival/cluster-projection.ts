@@ -25,6 +25,7 @@ import { numberSetting, textSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../text/fact.ts'
 import { memoOfData } from '../text/lasting-answers.ts'
 import { memo } from '../text/memo.ts'
+import { writtenAt } from '../text/rendered-file.ts'
 import { say } from '../text/say.ts'
 import { joiningNodes } from './joining-nodes.ts'
 import { sayNetworkNote } from './network-words.ts'
@@ -168,7 +169,11 @@ function viewsOfKeyspaces(cluster: Cluster): {
   for (const keyspace of cluster.keyspaces) {
     const replication = replicationView(keyspace)
     if (typeof replication === 'string')
-      unread.push({ fact: `replication of ${keyspace.name}`, why: replication, file: keyspace.statement.file.path })
+      unread.push({
+        fact: `replication of ${keyspace.name}`,
+        why: replication,
+        file: writtenAt(keyspace.statement).file.path,
+      })
     else keyspaces.push({ name: keyspace.name, replication })
   }
   return { keyspaces, unread }

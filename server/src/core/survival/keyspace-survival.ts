@@ -79,7 +79,10 @@ function placedReplicationOf(
   if (replication.kind === 'unrecognised')
     return {
       kind: 'cannot tell',
-      why: replication.name === '' ? 'no file states its replication' : `strategy ${replication.name} is not supported`,
+      why:
+        replication.name === ''
+          ? 'no file states its replication'
+          : `its strategy (${replication.name}) is unknown or not supported`,
     }
   return replication
 }

@@ -190,7 +190,7 @@ function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefine
   if (replication.kind === 'unrecognised')
     return replication.name === ''
       ? 'no file states its replication'
-      : `its strategy ${replication.name} is not supported`
+      : `its strategy (${replication.name}) is unknown or not supported`
   if (!placedReplication(keyspace)) return 'its replication depends on the Cassandra version, which is unknown'
   return needsUnplacedNodes(keyspace, cluster) ? 'its replicas are on nodes whose datacenter is unknown' : undefined
 }
@@ -214,7 +214,7 @@ function describeChange(
   if (!isAssumed) return `These results assume the replication you entered (${text}). It is not read from a file.`
   if (names.includes(authKeyspaceName)) return describeDefaultAuthReplication(replication)
   const hasSchema = original.keyspaces.some(({ isSystem }) => !isSystem)
-  const problem = hasSchema ? 'No keyspace in the files can be simulated' : 'No schema was found'
+  const problem = hasSchema ? 'No keyspace in the files can be simulated' : 'No schema was found for this cluster'
   const subject = names.includes(assumedKeyspaceName)
     ? `these results are for an assumed keyspace (${text})`
     : say`the replication of [keyspace|keyspaces] ${names} is assumed (${text})`

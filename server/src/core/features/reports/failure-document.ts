@@ -7,7 +7,7 @@ import { count, list } from '../../text/words.ts'
 import { type Block, listBlock, noClusterText, statusBlock } from './document.ts'
 import type { ClusterFailure, FailurePage, FailureReport } from './failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
-import { describeCluster, describeMissingFacts } from './scenario-lines.ts'
+import { describeCluster, describeMissingFacts, largestFirst } from './scenario-lines.ts'
 import { buildFootnote } from './table-selection.ts'
 
 /** Limits that keep a cluster with dozens of keyspaces on about one screen. `--verbose` lifts them. */
@@ -19,7 +19,7 @@ export function buildFailureDocument(
   verbose: boolean,
 ): readonly Block[] {
   if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
-  return pages.flatMap((page, index) => buildClusterBlocks(report.clusters[index]!, page, verbose))
+  return largestFirst(pages).flatMap(page => buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose))
 }
 
 function buildClusterBlocks(failure: ClusterFailure, page: FailurePage, verbose: boolean): readonly Block[] {

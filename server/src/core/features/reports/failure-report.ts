@@ -33,7 +33,7 @@ import { say } from '../../text/say.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { noClusterText } from './document.ts'
 import { describeScenario } from './scenario-lines.ts'
-import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
+import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
 /** Without `cluster`, every cluster in which something of `lose` exists is simulated. */
 export interface FailureRequest extends ScenarioRequest {
@@ -135,10 +135,10 @@ export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): S
     if (typeof target !== 'string') return target
     if (!targets.includes(target)) targets.push(target)
   }
-  const candidates = selected.map(({ scenario }) => {
+  const candidates = selected.map(({ scenario, unassigned }) => {
     const { named, unknownWords } = readLoss(targets, projectCluster(scenario.cluster))
     const own = targets.filter(target => !unknownWords.includes(target))
-    return { scenario, filter, named, targets: own, forSeconds: request.forSeconds }
+    return { scenario, unassigned, filter, named, targets: own, forSeconds: request.forSeconds }
   })
   const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
   if (missing !== undefined) return { problem: describeUnknownTarget(missing, knownTargets()) }
@@ -152,7 +152,9 @@ export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): S
   return { report: { version: 1, clusters }, pages }
 }
 
-interface ClusterRequest extends Pick<FailurePage, 'scenario' | 'filter' | 'targets' | 'forSeconds'> {
+interface ClusterRequest
+  extends Pick<FailurePage, 'scenario' | 'filter' | 'targets' | 'forSeconds'>,
+    Pick<SelectedScenario, 'unassigned'> {
   readonly named: NamedLoss
 }
 
@@ -213,12 +215,10 @@ function hasPartition({ view, shape, network }: ClusterProjection, loss: Loss): 
   )
 }
 
-function addScenarioLines(
-  { scenario, filter, named: { idleTunnels } }: ClusterRequest,
-  summary: readonly SummaryLine[],
-): readonly SummaryLine[] {
+function addScenarioLines(request: ClusterRequest, summary: readonly SummaryLine[]): readonly SummaryLine[] {
+  const { idleTunnels } = request.named
   const lines: SummaryLine[] = [
-    ...describeScenario(scenario, filter).map(
+    ...describeScenario(request, request.filter).map(
       ({ status, text }): SummaryLine => ({ kind: 'unknown', status, says: text, results: [] }),
     ),
     ...summary,

@@ -4,7 +4,7 @@
  */
 
 import { type ConsistencyLevel, readSeesWrite } from '../../analysis/requests/consistency-level.ts'
-import { commonLevels } from '../../analysis/requests/level-order.ts'
+import { commonLevels, levelOrder } from '../../analysis/requests/level-order.ts'
 import { totalFactor } from '../../analysis/ring/cluster-shape.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { levelsInUse } from '../../model/keyspace/workload.ts'
@@ -67,7 +67,9 @@ function usedLevels({ levels, joining }: KeyspaceSurvival): readonly LevelSurviv
 function levelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
   const inUse = new Set(levelsInUse(keyspace))
   const common = commonLevels(survival.datacenters.length)
-  const levels = usedLevels(survival).filter(({ level }) => inUse.has(level) || common.includes(level))
+  const levels = usedLevels(survival)
+    .filter(({ level }) => inUse.has(level) || common.includes(level))
+    .sort((a, b) => levelOrder.indexOf(a.level) - levelOrder.indexOf(b.level))
   const withDatacenters = levels.some(row => row.datacenter !== 'does not apply')
   // Only where the loss of one does harm.
   const withTunnels = levels.some(row => row.tunnel === 'fails' && row.node !== 'fails')
@@ -92,7 +94,7 @@ function levelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
         ({ needed, of, datacenter }) =>
           `${needed} of ${of}${datacenter === null ? '' : ` in ${markdownWords(datacenter)}`}`,
       )
-      .join(', '),
+      .join(', ') + (row.clients.length > 1 ? ' in local DC' : ''),
     row.tolerated < 0 ? '**too few replicas**' : String(row.tolerated),
     sign(row.node),
     sign(row.rack),
@@ -221,7 +223,11 @@ export function survivalInOneLine(keyspace: Keyspace): string | undefined {
     rows.every(row => row[unit] === 'survives'),
   )
   if (tolerated.length === 0) return undefined
-  const fatal = (['gateway', 'tunnel'] as const).find(unit => rows.some(row => row[unit] === 'fails'))
+  // With a single rack per datacenter, its failure is that of the datacenter.
+  const hasRacks = survival.datacenters.every(({ factor, racks = 0 }) => factor === 0 || racks > 1)
+  const fatal = (['gateway', 'tunnel', 'rack'] as const).find(
+    unit => (unit !== 'rack' || hasRacks) && rows.some(row => row[unit] === 'fails'),
+  )
   const tolerates = `tolerates one ${listAlternatives(tolerated.map(unit => names[unit]))} down`
   return `${level} ${fatal ? `fails with one ${names[fatal]} down, but ` : ''}${tolerates}`
 }

@@ -35,7 +35,7 @@ export function buildNodesDocument(
       : report.clusters.flatMap(cluster => buildClusterBlocks(cluster, verbose))),
     ...leftOut('Templates for an unknown number of nodes', report.templates),
     ...leftOut('Not counted as nodes', report.notNodes),
-    ...leftOut('Not analyzed', report.skipped),
+    ...leftOut('Not used', report.skipped),
   ]
 }
 

@@ -11,7 +11,7 @@ import { capitalize, count, list, listFirst } from '../../text/words.ts'
 import { type Block, listBlock, noClusterText, type StatusLine, statusBlock } from './document.ts'
 import type { ResiliencePage } from './resilience-report.ts'
 import { type ClusterRestartPlan, type InterruptedWorkload, restartPlanOf } from './restart-plan.ts'
-import { describeCluster, describeMissingFacts, describeScenario } from './scenario-lines.ts'
+import { describeCluster, describeMissingFacts, describeScenario, largestFirst } from './scenario-lines.ts'
 import { buildFootnote, selectRows } from './table-selection.ts'
 import { buildToleranceTables } from './tolerance-tables.ts'
 
@@ -22,11 +22,11 @@ const maxNodesPerBatch = 12
 
 export function buildResilienceDocument(pages: readonly ResiliencePage[], verbose: boolean): readonly Block[] {
   if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
-  return pages.flatMap(page => {
+  return largestFirst(pages).flatMap(page => {
     const { scenario, filter, restartPlan } = page
     const { cluster } = scenario
     const weaknesses = findWeaknesses(page)
-    const lines = [...describeScenario(scenario, filter), ...describeWeaknesses(weaknesses, cluster)]
+    const lines = [...describeScenario(page, filter), ...describeWeaknesses(weaknesses, cluster)]
     const unreported = restartPlan.unserved.filter(({ keyspace, level, login }) =>
       login
         ? !weaknesses.some(each => each.login)

@@ -10,7 +10,6 @@ import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { projectCluster } from '../../survival/cluster-projection.ts'
 import { ofEveryKeyspace, type PlacedAs, placedAsOf } from '../../survival/placed-alike.ts'
-import type { Scenario } from '../../survival/scenario.ts'
 import { requestFloor } from '../../survival/time/request-floors.ts'
 import { timedRequest } from '../../survival/time/slower-requests.ts'
 import { listLoginRequests } from '../../survival/workloads-in-use.ts'
@@ -36,8 +35,7 @@ export interface ClusterResilience {
 }
 
 /** What the text report of one cluster needs besides the JSON. */
-export interface ResiliencePage extends Pick<ClusterResilience, 'workloads' | 'assuming'> {
-  readonly scenario: Scenario
+export interface ResiliencePage extends Pick<ClusterResilience, 'workloads' | 'assuming'>, SelectedScenario {
   readonly filter: SimulationFilter
   /** Only for the first keyspace of each replication. */
   readonly rows: readonly TimedRow[]
@@ -76,7 +74,8 @@ export function resilienceReport(snapshot: Snapshot, request: ResilienceRequest)
   return { report: { version: 1, clusters }, pages }
 }
 
-function analyzeCluster({ original, scenario }: SelectedScenario, filter: SimulationFilter): ResiliencePage {
+function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResiliencePage {
+  const { original, scenario } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = projectCluster(cluster)
   const keyspaces = projection.keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
@@ -94,7 +93,7 @@ function analyzeCluster({ original, scenario }: SelectedScenario, filter: Simula
     : []
   const assuming = [notices, projection.network?.assuming ?? [], projection.assuming, logins?.assuming ?? []].flat()
   return {
-    scenario,
+    ...selected,
     filter,
     rows,
     placedAs,

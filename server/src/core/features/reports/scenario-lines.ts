@@ -9,21 +9,33 @@ import { describeKeyspaces } from '../../survival/summary-lines.ts'
 import { groupBy } from '../../text/groups.ts'
 import { capitalize, count } from '../../text/words.ts'
 import type { StatusLine } from './document.ts'
+import type { SelectedScenario } from './select-scenarios.ts'
+
+/** The production cluster should not scroll away behind a one-node development cluster. */
+export function largestFirst<T extends { readonly scenario: Scenario }>(pages: readonly T[]): readonly T[] {
+  return pages.toSorted((a, b) => b.scenario.cluster.nodes.length - a.scenario.cluster.nodes.length)
+}
 
 /** `Cluster orders (Cassandra 5.0)`. */
 export function describeCluster({ name, release }: Scenario['cluster']): string {
   return `Cluster ${name} (Cassandra ${release.line}${release.stated ? '' : ' assumed'})`
 }
 
-export function describeScenario(scenario: Scenario, filter: SimulationFilter): readonly StatusLine[] {
+export function describeScenario(
+  { scenario, unassigned }: Pick<SelectedScenario, 'scenario' | 'unassigned'>,
+  filter: SimulationFilter,
+): readonly StatusLine[] {
   const { cluster, notices, skippedKeyspaces } = scenario
   const isRelevant = (name: string) =>
     name === authKeyspaceName
       ? findLogins(cluster) !== undefined
       : (filter.keyspaces?.includes(name) ??
         !cluster.keyspaces.some(each => each.name === name && (each.isSystem || each.replication.kind === 'local')))
+  const unfitting = unassigned
+    .filter(({ name }) => !cluster.keyspaces.some(keyspace => keyspace.name === name))
+    .map(({ name, file }) => [name, `${file} fits no cluster (see \`foretell nodes\`)`] as const)
   const skipped = groupBy(
-    [...skippedKeyspaces].filter(([name]) => isRelevant(name)),
+    [...[...skippedKeyspaces].filter(([name]) => isRelevant(name)), ...unfitting],
     ([, reason]) => reason,
   )
   const mayHaveMoreNodes = !isComplete({ ...cluster, nodesWithoutDatacenter: [] })

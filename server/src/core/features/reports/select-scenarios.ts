@@ -6,6 +6,7 @@ import { consistencyLevels, isConsistencyLevel, operations } from '../../analysi
 import { unknownDatacenter } from '../../analysis/ring/cluster-shape.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import type { UnassignedKeyspace } from '../../model/keyspace/schemas-of-clusters.ts'
 import { parseReplication } from '../../survival/replication-option.ts'
 import { buildScenario, type Scenario } from '../../survival/scenario.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -25,6 +26,8 @@ export interface SelectedScenario {
   /** As the files describe it. */
   readonly original: Cluster
   readonly scenario: Scenario
+  /** Keyspaces in the workspace that fit no cluster. They may still be meant for this one. */
+  readonly unassigned: readonly UnassignedKeyspace[]
 }
 
 export interface Problem {
@@ -44,7 +47,8 @@ export function selectScenarios(
   if ('problem' in clusters) return clusters
   const keyspace = checkKeyspace(clusters, request)
   if (keyspace) return keyspace
-  const selected = clusters.map(original => ({ original, scenario: buildScenario(original, request) }))
+  const unassigned = request.keyspace === undefined ? snapshot.unassignedKeyspaces : []
+  const selected = clusters.map(original => ({ original, scenario: buildScenario(original, request), unassigned }))
   const filter = readFilter(request, selected)
   return 'problem' in filter ? filter : { selected, filter }
 }

@@ -7,7 +7,7 @@ import { nameWithoutKeys } from '../../text/hidden-secret.ts'
 import { holds, type IpPrefix, isLoopback, readAddress, widthOf } from '../../text/ip-network.ts'
 import { commonFolder } from '../../text/source-file.ts'
 import type { Declared } from '../declared/declared.ts'
-import { datacentersNamedIn, gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
+import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
@@ -101,10 +101,7 @@ function replaceDuplicates(names: readonly string[], rename: (index: number) => 
   return names.map((name, i) => (counts.get(name) === 1 ? name : rename(i)))
 }
 
-/**
- * Indexes of the clusters a file is for: those with the longest common folder; else the only one; else each that has
- * all datacenters it names.
- */
+/** The index of the cluster that shares the most leading folders with the file. Empty if several do. */
 export function clustersOfFile(file: ParsedFile | undefined, parts: readonly (readonly Node[])[]): readonly number[] {
   if (!file || parts.length === 0) return []
   const all = parts.map((_, i) => i)
@@ -114,13 +111,7 @@ export function clustersOfFile(file: ParsedFile | undefined, parts: readonly (re
   )
   const best = Math.max(...depths)
   const nearest = all.filter(i => depths[i] === best)
-  if (best > 0 && nearest.length === 1) return nearest
-  const named = file.kind === 'cql' ? datacentersNamedIn(file) : []
-  if (named.length === 0) return []
-  return nearest.filter(i => {
-    const names = new Set<string>(parts[i]!.flatMap(node => knownValue(node.location.datacenter) ?? []))
-    return named.every(name => names.has(name))
-  })
+  return nearest.length === 1 ? nearest : []
 }
 
 function datacentersOf(cluster: Cluster): Datacenter[] {

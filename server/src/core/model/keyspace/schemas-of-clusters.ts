@@ -129,12 +129,15 @@ function explainExclusion(
   if (isTestResource(schema.file.path, base)) return 'the schema is a test resource'
   if (clusters.length !== 1 || rankSource(schema) > 0) return undefined
   // A script far from the only cluster that repeats a keyspace of a script beside it is for some other cluster.
-  const isNear = ({ file }: ParsedCql) => clusters[0]!.nodes.some(node => commonDepth(file.path, nodePath(node)) > 0)
+  const nearness = ({ file }: ParsedCql) =>
+    clusters[0]!.nodes.reduce((max, node) => Math.max(max, commonDepth(file.path, nodePath(node))), 0)
   const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
-  if (names.size === 0 || isNear(schema)) return undefined
   const nearer = schemas.find(
     other =>
-      rankSource(other) === 0 && listCreatedKeyspaces(other).some(({ text }) => names.has(text)) && isNear(other),
+      other !== schema &&
+      rankSource(other) === 0 &&
+      listCreatedKeyspaces(other).some(({ text }) => names.has(text)) &&
+      nearness(other) > nearness(schema),
   )
   return nearer && `${getSourcePath(nearer)} creates the same keyspace and is closer to the nodes`
 }
