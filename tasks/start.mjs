@@ -1,20 +1,22 @@
-/** `npm start`: shows the tool on the samples, then what the loss of a rack does in one of them. */
+/** `npm start`: builds, then shows the findings of one sample cluster and what a node failure does to it. */
 
 import { spawnSync } from 'node:child_process'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { samples } from './samples.mjs'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
-const foretell = (folder, ...words) => {
-  console.log(`\n\u2500\u2500 samples/${folder} $ foretell ${words.join(' ')}\n`)
+const sample = 'samples/lost-quorum'
+const foretell = (...words) => {
+  console.log(`\n${sample} $ foretell ${words.join(' ')}`)
   return spawnSync(process.execPath, [join(root, 'dist/cli.cjs'), ...words], {
-    cwd: join(root, 'samples', folder),
+    cwd: join(root, sample),
     stdio: 'inherit',
   }).status
 }
 
-let broken = false
-for (const { name } of samples()) broken = ![0, 1].includes(foretell(name, 'check')) || broken
-broken = foretell('two-datacenters', 'simulate', '--lose', 'rack:amsterdam/r1') !== 0 || broken
-process.exitCode = broken ? 1 : 0
+const build = spawnSync(process.execPath, [join(root, 'tasks/build.mjs')], { stdio: ['ignore', 'ignore', 'inherit'] })
+const succeeded =
+  build.status === 0 &&
+  foretell('check', '--format', 'concise') === 0 &&
+  foretell('simulate', '--lose', 'db1', '--for', '6h', '--client-dc', 'east') === 0
+process.exitCode = succeeded ? 0 : 1

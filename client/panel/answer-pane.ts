@@ -6,7 +6,7 @@ import { commonLevels } from '../../server/src/core/analysis/requests/level-orde
 import type { ClusterFailure, ComparedOutcome } from '../../server/src/core/features/reports/failure-report.ts'
 import { capitalize } from '../../server/src/core/text/words.ts'
 import type { SmallestLossParams } from '../../server/src/lsp/custom-requests.ts'
-import { element } from './element.ts'
+import { element, withCode } from './element.ts'
 import type { WhatIf } from './messages.ts'
 import { outageClock } from './outage-clock.ts'
 import { type ChosenCell, cellKey, isStanding, survivalMatrix } from './survival-matrix.ts'
@@ -126,5 +126,5 @@ function footnotes(failure: ClusterFailure, shown: readonly ComparedOutcome[]): 
     ...failure.assuming.filter(text => !inSummary.has(text)).map(text => `Assumption: ${text}`),
     ...failure.unknown.map(({ fact, why }) => (fact === 'tokens' ? `${capitalize(why)}.` : `Unknown ${fact}: ${why}.`)),
   ]
-  return element('footer', {}, ...notes.map(note => element('p', { class: 'note' }, note)))
+  return element('footer', {}, ...notes.map(note => element('p', { class: 'note' }, ...withCode(note))))
 }

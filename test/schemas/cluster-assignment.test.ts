@@ -114,9 +114,7 @@ test('a schema that fits no cluster is listed', async () => {
   expect(analyze(files).unassignedKeyspaces).toEqual([{ name: 'shop', file: 'db/schema.cql' }])
   expect(listSchemaProblems(files)).toEqual([])
   const { output } = await runCommand(['nodes'], Object.entries(files))
-  expect(output).toContain(
-    'db/schema.cql: the schema of `shop` is not applied because no cluster has',
-  )
+  expect(output).toContain('db/schema.cql: the schema of `shop` is not applied because no cluster has')
 })
 
 test('a wrong datacenter is a finding when the folder identifies the cluster', () => {

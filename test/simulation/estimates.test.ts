@@ -10,6 +10,7 @@ test.each(['', allocated])('two of 12 nodes in different racks make about 6 %% u
   const output = await text(files, 'simulate --lose east1 --lose east2')
   expect(output).toContain('FAIL  Keyspace shop: about 6 % of the data is unavailable for LOCAL_QUORUM and QUORUM')
   expect(output).toMatch(/LOCAL_QUORUM +2 +1 +about 6 % unavailable/)
+  expect(output).toMatch(/ALL +3 of 3 +1 +about 44 % unavailable/)
 })
 
 test.each(['', allocated])('identical nodes get identical estimates (%s)', async settings => {

@@ -393,6 +393,6 @@ describe('simulation', () => {
       )
     expect(run(7)).toEqual(run(7))
     expect(run(7).outcomes[0]!.ring.lower).not.toBe(run(8).outcomes[0]!.ring.lower)
-    expect(run(7).unknown[0]!.why).toContain('the tokens of db1, db2, db3, db4, db5 and db6 are unknown')
+    expect(run(7).unknown[0]!.why).toContain('the tokens of db1, db2 and 4 more are unknown')
   })
 })

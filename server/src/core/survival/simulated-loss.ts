@@ -115,13 +115,15 @@ const unknownWidth: UnknownFact = {
   why: 'the partitioner is not Murmur3Partitioner or RandomPartitioner, so percentages of the data cannot be computed',
 }
 
+const howToAddTokens = 'point `tokens` in foretell.yaml to the saved output of `nodetool ring`'
+
 function missingTokens({ shape }: ClusterView): readonly UnknownFact[] {
   const names = shape.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)
   if (names.length === 0) return []
   return [
     {
       fact: 'tokens',
-      why: `the tokens of ${list(names, 6)} are unknown; add nodetool ring output for exact results`,
+      why: `the tokens of ${list(names)} are unknown; for exact results, ${howToAddTokens}`,
     },
   ]
 }

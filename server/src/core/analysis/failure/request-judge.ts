@@ -15,7 +15,13 @@ import {
 import { partsToldApart, placementParts } from '../replicas/replica-placement.ts'
 import { condensedRanges, fewCoordinators } from '../requests/condensed-ranges.ts'
 import { isPassedOn } from '../requests/request-checks.ts'
-import { type CoordinatorClass, type Judgement, judge, worstRequirement } from '../requests/verdict-of-ranges.ts'
+import {
+  type CoordinatorClass,
+  type Judgement,
+  judge,
+  type Requirement,
+  worstRequirement,
+} from '../requests/verdict-of-ranges.ts'
 import { type ClusterShape, type PlacedReplication, replicationKey } from '../ring/cluster-shape.ts'
 import { drawnRings } from '../ring/drawn-rings.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
@@ -265,12 +271,15 @@ function expected(judgements: readonly RingJudgement[], hasWidth: boolean, compu
     lower: Math.min(mean, fractions[cut]!),
     upper: Math.max(mean, fractions[fractions.length - 1 - cut]!),
   }
-  const worst = judgements.reduce((a, b) => (b.fraction < a.fraction ? b : a))
+  const slack = (required: readonly Requirement[]) => Math.min(...required.map(({ alive, needed }) => alive - needed))
+  const required = [...new Set(judgements.map(({ judgement }) => judgement))]
+    .map(worstRequirement)
+    .reduce((a, b) => (slack(b) < slack(a) ? b : a))
   const ring = hasWidth ? share : unknownShare
   return {
     verdict: judgements.every(({ judgement }) => judgement.verdict === 'partial') ? 'partial' : 'unknown',
     ring,
-    required: worstRequirement(worst.judgement),
+    required,
     dependsOnCoordinator: judgements.some(({ judgement }) => judgement.dependsOnCoordinator),
     reason: { kind: 'expected', rings: judgements.length, ring },
   }

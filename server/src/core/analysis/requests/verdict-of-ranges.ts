@@ -90,7 +90,6 @@ export function judge(
     isServed,
     dependsOnCoordinator: differ !== undefined,
     differ,
-    // Of many drawn rings one alone is asked for it.
     get worst() {
       worst ??= findWorstRange(shape, states, groups, request)
       return worst

@@ -117,16 +117,20 @@ function describeWeaknesses(all: readonly Weakness[], cluster: Cluster): readonl
     const clients = [...new Set(same.map(({ clientDatacenter }) => clientDatacenter))]
     return { ...same[0]!, clients: cluster.datacenters.length > 1 ? list(clients, 5) : '' }
   })
-  const merged = groupBy(described, ({ level, fails, login, clients }) =>
+  const byLevel = groupBy(described, ({ level, fails, login, clients }) =>
     JSON.stringify([level, fails, login, clients]),
   )
+  const withKeyspaces = [...byLevel.values()].map(same => ({ ...same[0]!, keyspaces: same.map(each => each.keyspace) }))
+  const merged = groupBy(withKeyspaces, ({ keyspaces, fails, login, clients }) =>
+    JSON.stringify([keyspaces, fails, login, clients]),
+  )
   return [...merged.values()].map(same => {
-    const { level, fails, login, clients } = same[0]!
+    const { keyspaces, fails, login, clients } = same[0]!
     const condition = conditions[fails ?? 'restart']
     const status = fails === 'always' && login !== 'assumed' ? 'FAIL' : 'WARN'
     if (!login) {
-      const subject = describeKeyspaces(same.map(({ keyspace }) => keyspace)) + (clients && `, clients in ${clients}`)
-      return { status, text: `${subject}: ${level} ${condition}.` }
+      const subject = describeKeyspaces(keyspaces) + (clients && `, clients in ${clients}`)
+      return { status, text: `${subject}: ${list(same.map(({ level }) => level))} ${condition}.` }
     }
     const text = `logins${clients && ` in ${clients}`} ${condition}.`
     return {
