@@ -170,6 +170,7 @@ import seedsPortMismatch from './seeds/port-mismatch.ts'
 import seedsSeedIsNoNode from './seeds/seed-is-no-node.ts'
 import seedsSeedsShareARack from './seeds/seeds-share-a-rack.ts'
 import seedsTooFew from './seeds/too-few.ts'
+import seedsWrongSeparator from './seeds/wrong-separator.ts'
 import settingsDeprecatedKey from './settings/deprecated-key.ts'
 import settingsKeyFromAnotherVersion from './settings/key-from-another-version.ts'
 import settingsMissingKey from './settings/missing-key.ts'
@@ -416,6 +417,7 @@ export const allRules: readonly AnyRule[] = [
   seedsSeedIsNoNode,
   seedsSeedsShareARack,
   seedsTooFew,
+  seedsWrongSeparator,
   settingsDeprecatedKey,
   settingsKeyFromAnotherVersion,
   settingsMissingKey,

@@ -8,6 +8,7 @@ import { normaliseAddress } from '../../text/ip-network.ts'
 import { holdsPlaceholder } from '../../text/placeholder.ts'
 import { answersByText } from '../../text/recent.ts'
 import { type Located, located, spanOf } from '../../text/span.ts'
+import { splitMalformedSeedEntry } from '../../verdicts/cassandra-yaml/start/addresses.ts'
 import { addressOfInterface } from '../mesh/wireguard-addresses.ts'
 import type { Addresses, SeedEntry } from './node.ts'
 import { type NodeSettings, writtenClass, writtenSetting } from './setting.ts'
@@ -58,10 +59,13 @@ function splitSeeds(scalar: YamlScalar): Located<SeedEntry>[] {
 /** Each with its offset in the list. */
 const entriesOfList = answersByText(100_000, list => {
   let offset = 0
-  return list.split(',').map(part => {
+  return list.split(',').flatMap(part => {
+    const text = part.trim()
     const from = offset + part.length - part.trimStart().length
     offset += part.length + 1
-    return { entry: seedEntry(part.trim()), from }
+    const hosts = splitMalformedSeedEntry(text)
+    if (!hosts) return [{ entry: seedEntry(text), from }]
+    return hosts.map(({ host, index }) => ({ entry: { ...seedEntry(host), malformedEntry: text }, from: from + index }))
   })
 })
 

@@ -23,6 +23,11 @@ export interface SeedEntry {
   readonly port: number | undefined
   /** A literal address, normalised (see analysis of addresses); undefined for a host name. */
   readonly address: string | undefined
+  /**
+   * Set if a space or semicolon takes the place of a comma: the whole text that Cassandra fails to resolve. The model
+   * holds the intended seeds, so that the typo causes one finding and does not split the cluster.
+   */
+  readonly malformedEntry?: string
 }
 
 export interface Location {

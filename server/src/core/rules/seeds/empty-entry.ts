@@ -21,7 +21,7 @@ export default rule({
   ),
   remedy: 'Remove the empty entry and its comma.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],
-  yieldsTo: [unlessLoopback],
+  yieldsTo: [unlessLoopback, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
   bad: () => `#- cassandra: 3.11
 ${exampleCluster('1x3', {
   'dc1/db1': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' },

@@ -43,6 +43,7 @@ export default rule({
     'Cassandra: DatabaseDescriptor, SimpleSeedProvider',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
+  yieldsTo: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
   bad: () => `#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod

@@ -119,8 +119,19 @@ function verdictOnSeed({ line }: StartConfig, entry: string): 'yes' | 'never' | 
   return old ? resolvable(entry) : seedWithPort(entry)
 }
 
+/**
+ * The hosts in an entry of a seed list that separates them with whitespace or semicolons, with their offsets. Returns
+ * undefined for any other entry. Cassandra splits the list only at commas and looks up such an entry as one host name.
+ */
+export function splitMalformedSeedEntry(entry: string): readonly { host: string; index: number }[] | undefined {
+  if (!/[\s;]/.test(entry) || /[^\w\s;.:[\]-]/.test(entry)) return undefined
+  const hosts = Array.from(entry.matchAll(/[^\s;]+/g), ({ 0: host, index }) => ({ host, index }))
+  return hosts.length > 0 && hosts.every(({ host }) => /^[\w[]|^::/.test(host)) ? hosts : undefined
+}
+
 /** Whether a host could resolve: a colon makes it an IPv6 literal, and a wrong one never resolves. */
 function resolvable(host: string): 'yes' | 'never' {
+  if (splitMalformedSeedEntry(host)) return 'never'
   if (!host.includes(':')) return 'yes'
   const bare = host.startsWith('[') && host.endsWith(']') ? host.slice(1, -1) : host
   return normaliseAddress(bare) ? 'yes' : 'never'
@@ -137,7 +148,7 @@ function seedWithPort(entry: string): 'yes' | 'never' | 'bad-port' {
   const colon = entry.indexOf(':')
   if (colon >= 0 && entry.indexOf(':', colon + 1) < 0) {
     const port = entry.slice(colon + 1)
-    return isPort(port) ? 'yes' : 'bad-port'
+    return isPort(port) ? resolvable(entry.slice(0, colon)) : 'bad-port'
   }
   return resolvable(entry)
 }

@@ -1,0 +1,158 @@
+/** Seeds separated by spaces or semicolons. Cassandra splits the list only at commas. */
+
+import { isCertainlySince } from '../../catalog/release.ts'
+import { seedsScalar } from '../../model/node/identity-settings.ts'
+import type { Node, SeedEntry } from '../../model/node/node.ts'
+import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
+import { settingOf } from '../../model/thing.ts'
+import { knownValue } from '../../text/fact.ts'
+import { writtenAt } from '../../text/rendered-file.ts'
+import { say, sentences } from '../../text/say.ts'
+import { type Located, type Span, spanOf, textAt } from '../../text/span.ts'
+import type { TextEdit } from '../../text/text-edit.ts'
+import { exampleCluster } from '../example-cluster.ts'
+import { type Fix, type Report, rule } from '../rule.ts'
+
+const fixTitle = 'Separate the seeds with commas'
+const seedsSetting = 'seed_provider.parameters.seeds'
+
+export default rule({
+  id: 'seeds/wrong-separator',
+  scope: 'node',
+  effects: ['refuses', 'breaks-later'],
+  certainty: 'proven',
+  releases: 'all',
+  title: 'seeds separated by spaces or semicolons',
+  why: sentences(
+    'Cassandra splits the seed list only at commas. It looks up the text between two commas as one host name and skips',
+    'it if the lookup fails. If no seed is left, the node will not start. The official, Bitnami and Google sample',
+    'images copy CASSANDRA_SEEDS into cassandra.yaml without changing its separators.',
+  ),
+  remedy: 'Separate the seeds with commas.',
+  sources: ['Cassandra: SimpleSeedProvider.getSeeds', 'Cassandra: DatabaseDescriptor.applySeedProvider'],
+  bad: () =>
+    exampleCluster('1x3', {
+      'dc1/db3': {
+        seeds:
+          '"10.20.1.11 10.20.1.12"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/wrong-separator]: will not start',
+      },
+    }),
+  alsoBad: () => [
+    exampleCluster('1x3', {
+      'dc1/db3': {
+        seeds:
+          '"10.20.1.11,10.20.1.12;"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/wrong-separator]: only 10.20.1.11',
+      },
+    }),
+  ],
+  good: () => exampleCluster('1x3', { 'dc1/db3': { seeds: '"10.20.1.11, 10.20.1.12"' } }),
+  *check(node) {
+    const { seeds } = node
+    if (seeds.kind === 'absent' || !seeds.span) return
+    const problem = seeds.kind === 'known' ? checkList(node, seeds.value) : checkTemplateText(seeds.span)
+    if (!problem) return
+    yield {
+      ...problem,
+      at: seeds.span,
+      about: [settingOf(node, 'seed_provider')],
+      concerns: [node, settingOf(node, seedsSetting)],
+      // Seed names in the message must not be taken for the node that the finding is about.
+      cause: problem.message,
+    }
+  },
+})
+
+type Problem = Pick<Report, 'effect' | 'message' | 'fixes'>
+
+function checkList(node: Node, seeds: readonly Located<SeedEntry>[]): Problem | undefined {
+  const entries = seeds.map(({ value }) => value)
+  const malformed = new Set(entries.flatMap(({ malformedEntry }) => malformedEntry ?? []))
+  if (malformed.size === 0) return undefined
+  const quoted = [...malformed].map(text => `"${text.replace(/\s+/g, ' ')}"`)
+  const emptyEntryResolvesTo = isCertainlySince(node.release, '4.0') ? [] : ['127.0.0.1']
+  const usable = entries.filter(entry => !entry.malformedEntry).flatMap(({ text }) => text || emptyEntryResolvesTo)
+  const hasInvalidPort = startRefusalsOf(node).some(({ check }) => check === 'seed-port')
+  let outcome = say`The node will use only ${usable} as [a seed|seeds].`
+  if (hasInvalidPort) outcome = 'The node will not start because the list has an invalid port.'
+  else if (usable.length === 0) outcome = 'The node will not start ("The seed provider lists no seeds").'
+  return {
+    effect: hasInvalidPort || usable.length === 0 ? 'refuses' : 'breaks-later',
+    message: sentences(
+      say`Cassandra splits the seed list only at commas, so it cannot resolve the [entry|entries] ${quoted}.`,
+      outcome,
+      'Separate the seeds with commas.',
+    ),
+    fixes: () => separateWithCommas(node),
+  }
+}
+
+/** Separators that are wrong whatever a template fills in: in a final `join`, or between two expressions. */
+const templateSeparator =
+  /(?<=\| ?join\(["'])[ ;]{1,3}(?=["']\) ?\}\})|(?<=\}) ?; ?(?=\{\{|\$\{)|(?<=address(?:["']\])? ?\}\}) (?=\{\{)/g
+
+function checkTemplateText(list: Span): Problem | undefined {
+  const edits = Array.from(textAt(list).matchAll(templateSeparator), ({ 0: separator, index }) => ({
+    at: spanOf(list.file, list.start + index, list.start + index + separator.length),
+    newText: ',',
+  }))
+  if (edits.length === 0) return undefined
+  const editsBySource = new Map(edits.map(edit => [sourceKey(edit.at), edit]))
+  return {
+    effect: 'breaks-later',
+    message: sentences(
+      say`This template separates the seeds with "${textAt(edits[0]!.at)}", but Cassandra splits the list only at commas.`,
+      'It cannot resolve seeds that are joined this way, and a node without a usable seed will not start.',
+      'Separate the seeds with commas.',
+    ),
+    fixes: () => [{ title: fixTitle, safe: false, edits: [...editsBySource.values()] }],
+  }
+}
+
+/** Identifies the location in the workspace that a rendered span comes from. A loop renders one location many times. */
+function sourceKey(span: Span): string {
+  const { start, file } = writtenAt(span)
+  return `${start} ${file.path}`
+}
+
+function separateWithCommas(node: Node): readonly Fix[] {
+  const { span, style } = seedsScalar(node.yaml)!
+  const seeds = knownValue(node.seeds)!.filter(({ value }) => value.text !== '')
+  const isQuoted = /^["']/.test(textAt(span))
+  const isLiteralText = (isQuoted || style === 'plain') && !textAt(span).includes('\\')
+  const edits = isLiteralText
+    ? replaceSeparators(isQuoted ? spanOf(span.file, span.start + 1, span.end - 1) : span)
+    : [
+        {
+          at: span,
+          newText: `"${seeds.map(({ value }) => value.text).join(',')}"${/\n$/.test(textAt(span)) ? '\n' : ''}`,
+        },
+      ]
+  // Words between addresses may not be host names at all.
+  const safe = seeds.every(({ value }) => value.address !== undefined)
+  return edits.length > 0 ? [{ title: fixTitle, safe, edits }] : []
+}
+
+/** Edits only the separators, so that the fix also applies where a template assembles the list from variables. */
+function replaceSeparators(list: Span): readonly TextEdit[] {
+  const editsBySource = new Map<string, TextEdit>()
+  for (const { 0: separator, index } of textAt(list).matchAll(/[\s;,]+/g)) {
+    const at = spanOf(list.file, list.start + index, list.start + index + separator.length)
+    const isAtEdge = at.start === list.start || at.end === list.end
+    const isHarmless = separator.trim() === (isAtEdge ? '' : ',')
+    const replacement = isAtEdge ? '' : ','
+    const newText = isHarmless ? separator : replacement
+    const key = sourceKey(at)
+    // A template loop that also emits its separator after the last seed needs more than a comma.
+    if ((editsBySource.get(key)?.newText ?? newText) !== newText || isUnquotedInFlowCollection(writtenAt(at))) return []
+    editsBySource.set(key, { at, newText })
+  }
+  return [...editsBySource.values()].filter(({ at, newText }) => textAt(at) !== newText)
+}
+
+/** In `[CASSANDRA_SEEDS=a b]` or `{seeds: a b}`, a comma would end the YAML value. */
+function isUnquotedInFlowCollection({ file, start }: Span): boolean {
+  const before = file.text.slice(file.text.lastIndexOf('\n', start - 1) + 1, start)
+  const last = (...characters: string[]) => Math.max(...characters.map(character => before.lastIndexOf(character)))
+  const isInQuotes = before.split(/["']/).length % 2 === 0
+  return last('[', '{') > last(']', '}') && !isInQuotes
+}
