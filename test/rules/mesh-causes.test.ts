@@ -116,7 +116,7 @@ describe('endpoints', () => {
   test('of another datacenter’s private network are out of reach', () => {
     const text = acrossDatacenters({ 1: { peers: { 4: { Endpoint: '172.19.0.1:51822' } } } })
     expect(rulesOf('mesh', text)).toEqual(['warning mesh/endpoint-out-of-reach'])
-    expect(fixesOf('mesh/endpoint-out-of-reach', text)).toEqual(['Write 192.0.2.4:51820'])
+    expect(fixesOf('mesh/endpoint-out-of-reach', text)).toEqual(['Set Endpoint = 192.0.2.4:51820'])
   })
 
   test('of a container bridge lead to the caller itself, whoever writes them', () => {

@@ -129,18 +129,25 @@ export function likelyEndpointOf(mesh: Mesh, end: MeshEnd): string | undefined {
   const hosts = [...(diallersOf(mesh).get(end) ?? [])].sort((a, b) => b[1].length - a[1].length)
   const host = hosts[0]?.[0] ?? end.node?.declared.address?.value
   const port = knownValue(end.file.interface.listenPort)
-  if (host === undefined || !port) return undefined
+  return host === undefined || !port ? undefined : formatEndpoint(host, port)
+}
+
+export function formatEndpoint(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
 
 /** The block that another file needs for this end; undefined while its public key is not known. */
 export function peerBlockFor(mesh: Mesh, end: MeshEnd): readonly string[] | undefined {
+  return formatPeerBlock(mesh, end, likelyEndpointOf(mesh, end))
+}
+
+/** Like `peerBlockFor`, with an Endpoint that the caller has chosen, or without one. */
+export function formatPeerBlock(mesh: Mesh, end: MeshEnd, endpoint: string | undefined): readonly string[] | undefined {
   const key = likelyKeyOf(mesh, end)
   if (key === undefined) return undefined
   const addresses = end.addresses
     .filter(own => own.written && !isLinkLocal(own.address))
     .map(({ address }) => `${showAddress(address)}/${widthOf(address.family)}`)
-  const endpoint = likelyEndpointOf(mesh, end)
   return [
     '',
     `# ${end.host.name}`,

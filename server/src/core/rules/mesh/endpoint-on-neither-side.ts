@@ -1,12 +1,13 @@
-/** Two hosts that list each other, and neither knows where the other is. */
+/** Two hosts that list each other as peers, both without an Endpoint. */
 
+import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
-import { likelyEndpointOf, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
+import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
 import { holds } from '../../text/ip-network.ts'
 import { say, sentences } from '../../text/say.ts'
 import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
-import { insertBelow } from '../line-edits.ts'
+import { addWithKeepalive, needsKeepalive } from '../peer-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
 import { unlessLikely } from './likely-words.ts'
@@ -19,12 +20,12 @@ export default rule({
   releases: 'all',
   title: 'WireGuard tunnel without any endpoint',
   why: sentences(
-    'A host learns where its peer is from Endpoint, or from the peer’s first packet.',
-    'When neither side has an Endpoint, nobody sends the first packet; keepalive does not help.',
+    'A host learns the address of a peer from Endpoint or from the first packet that the peer sends.',
+    'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',
   ),
   remedy: sentences(
-    'Write an Endpoint on the side that can reach the other.',
-    'Where a gateway shall carry the traffic of the two, delete both blocks: they take it away from the gateway.',
+    'Add Endpoint and PersistentKeepalive = 25 on the side that can reach the other.',
+    'If a gateway should carry the traffic, delete both [Peer] sections, because they override the route to the gateway.',
   ),
   sources: [
     'Linux: drivers/net/wireguard/device.c, EDESTADDRREQ',
@@ -71,14 +72,13 @@ export default rule({
       const report = {
         at: a.peer.publicKeySpan ?? a.peer.header,
         message: sentences(
-          say`${here} and ${there} cannot call each other: neither has an Endpoint for the other.`,
-          gateway
-            ? say`Write one, or delete both blocks: then the traffic goes through ${gateway}.`
-            : 'Write one on the side that can reach the other.',
+          say`The tunnel between ${here} and ${there} will never come up because neither has an Endpoint for the other.`,
+          'Add Endpoint and PersistentKeepalive = 25 on the side that can reach the other.',
+          gateway && say`To send the traffic through ${gateway} instead, delete both [Peer] sections.`,
         ),
-        see: [{ at: b.peer.header, message: say`the block for ${here}` }],
+        see: [{ at: b.peer.header, message: say`the [Peer] section for ${here}` }],
         about: [tunnelOfEnds(a.end, b.end)],
-        fixes: () => endpointFor(mesh, a),
+        fixes: () => [...addEndpoint(mesh, a), ...addEndpoint(mesh, b)].slice(0, 1),
       }
       yield unlessLikely(report, a, b)
     }
@@ -103,10 +103,13 @@ function gatewayBetween({ end, to }: MeshPeer): string | undefined {
   return carrier && (carrier.to ? nameOfEnd(carrier.to) : (carrier.peer.name ?? 'the other peer'))
 }
 
-function endpointFor(mesh: Mesh, { peer, to }: MeshPeer): readonly Fix[] {
-  const endpoint = likelyEndpointOf(mesh, to!)
+/** The other side still has no Endpoint, so it depends on a keepalive from this side after a restart. */
+function addEndpoint(mesh: Mesh, meshPeer: MeshPeer): readonly Fix[] {
+  const { end, to } = meshPeer
+  const endpoint = chooseEndpoint(mesh, end, to!)
   if (endpoint === undefined) return []
   const line = `Endpoint = ${endpoint}`
-  const below = peer.settings.at(-1)?.lineSpan ?? peer.header
-  return [{ title: say`Write ${line}`, safe: false, edits: [insertBelow(below, line)] }]
+  const edits = addWithKeepalive(meshPeer, [line])
+  const title = say`Add ${line}${needsKeepalive(meshPeer) && ' and a keepalive'} on ${nameOfEnd(end)}`
+  return [{ title, safe: false, edits }]
 }

@@ -2,13 +2,13 @@
 
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { isShared } from '../../model/mesh/mesh-ends.ts'
-import { covers, hasOpenPrefixes, knowsAllItsPeers, nameOfEnd, peerBlockFor } from '../../model/mesh/mesh-facts.ts'
+import { covers, hasOpenPrefixes, knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
 import { knownValue } from '../../text/fact.ts'
 import { holds } from '../../text/ip-network.ts'
 import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
-import { appendLines } from '../line-edits.ts'
+import { addBothPeers } from '../peer-edits.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
 
@@ -59,20 +59,17 @@ export default rule({
       yield {
         at: end.addresses[0]?.span ?? end.span,
         message: sentences(
-          say`${nameOfEnd(end)} has no tunnel to ${missing.map(nameOfEnd)}, and no other peer carries the traffic.`,
-          'Add a [Peer] block on both sides.',
+          say`Node ${nameOfEnd(end)} has no tunnel to ${missing.map(nameOfEnd)}, and no other peer carries the traffic.`,
+          'Add a [Peer] section on both sides.',
         ),
         see: missing
           .slice(0, 20)
-          .map(other => ({ at: other.span, message: say`no block for ${nameOfEnd(end)} here either` })),
+          .map(other => ({ at: other.span, message: say`no [Peer] section for ${nameOfEnd(end)} here either` })),
         about: [hostOf(end)],
         concerns: missing.length > 50 ? [] : missing.flatMap(other => [tunnelOfEnds(end, other), hostOf(other)]),
         fixes: () => {
-          const edits = missing.slice(0, 20).flatMap(other => {
-            const [mine, theirs] = [peerBlockFor(mesh, end), peerBlockFor(mesh, other)]
-            return mine && theirs ? [appendLines(other.span, ...mine), appendLines(end.span, ...theirs)] : []
-          })
-          return edits.length > 0 ? [{ title: 'Add the blocks on both sides', safe: false, edits }] : []
+          const edits = missing.slice(0, 20).flatMap(other => addBothPeers(mesh, end, other))
+          return edits.length > 0 ? [{ title: 'Add [Peer] sections on both sides', safe: false, edits }] : []
         },
       }
     }

@@ -1,10 +1,10 @@
 /** A host that lists another, which does not list it. */
 import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { knowsAllItsPeers, nameOfEnd, peerBlockFor } from '../../model/mesh/mesh-facts.ts'
+import { knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
 import { say, sentences } from '../../text/say.ts'
 import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
-import { appendLines } from '../line-edits.ts'
+import { addReversePeer } from '../peer-edits.ts'
 import { type Report, rule } from '../rule.ts'
 import { unlessLikely } from './likely-words.ts'
 
@@ -79,22 +79,22 @@ function isAlone(mesh: Mesh, peer: MeshPeer): boolean {
   return isSure(peer) || (!end.file.linesMayBeElsewhere && to.peers.every(other => other.to))
 }
 
-function oneSided(mesh: Mesh, { end, peer }: MeshPeer, to: MeshEnd): Report {
+function oneSided(mesh: Mesh, meshPeer: MeshPeer, to: MeshEnd): Report {
+  const { end, peer } = meshPeer
   const [here, there] = [nameOfEnd(end), nameOfEnd(to)]
   const { path } = to.file.file
   return {
     at: peer.publicKeySpan ?? peer.header,
     message: sentences(
-      say`${there} does not list ${here} and ignores its handshakes: the tunnel never comes up.`,
-      say`Add a [Peer] block for ${here} to ${path}.`,
+      say`Host ${there} does not list ${here} as a peer and ignores its handshakes, so the tunnel will never come up.`,
+      say`Add a [Peer] section for ${here} to ${path}.`,
     ),
-    see: [{ at: to.span, message: say`no block for ${here} in this file` }],
+    see: [{ at: to.span, message: say`no [Peer] section for ${here} in this file` }],
     about: [tunnelOfEnds(end, to)],
     concerns: [hostOf(end), hostOf(to)],
     fixes: () => {
-      const block = peerBlockFor(mesh, end)
-      if (!block) return []
-      return [{ title: say`Add ${here} to ${path}`, safe: false, edits: [appendLines(to.span, ...block)] }]
+      const edits = addReversePeer(mesh, meshPeer)
+      return edits.length > 0 ? [{ title: say`Add ${here} to ${path}`, safe: false, edits }] : []
     },
   }
 }

@@ -29,7 +29,7 @@ export default rule({
     'Measured with two nodes behind address translation: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
     'Measured with two nodes: a restart costs 16.1 s without keepalive, 0.0 s with it',
   ],
-  yieldsTo: untilPeersMeet,
+  yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
   bad: () =>
     exampleMesh(2, {
       1: {

@@ -1,14 +1,14 @@
 /** A node whose tunnels carry nothing for another node's address. */
 
-import type { Mesh, MeshEnd } from '../../model/mesh/mesh.ts'
-import { peerBlockFor } from '../../model/mesh/mesh-facts.ts'
+import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { type MeshMember, type MissingPath, missingPaths } from '../../model/mesh/missing-paths.ts'
 import { tunnelBetween } from '../../model/thing.ts'
 import { showAddress, widthOf } from '../../text/ip-network.ts'
 import { say, sentences } from '../../text/say.ts'
 import type { TextEdit } from '../../text/text-edit.ts'
 import { exampleMesh } from '../example-mesh.ts'
-import { appendLines, insertBelow } from '../line-edits.ts'
+import { insertBelow } from '../line-edits.ts'
+import { addBothPeers, addReversePeer } from '../peer-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { unlessLoopback, untilPeersMeet } from '../yields.ts'
 
@@ -61,19 +61,19 @@ export default rule({
         at: end.addresses[0]?.span ?? end.span,
         message: isUnknown
           ? sentences(
-              say`No WireGuard peer of ${there} carries ${showAddress(address)}: [it|they] cannot reach ${node}.`,
-              say`Add the address to the blocks for ${node}, or add the blocks.`,
+              say`No WireGuard peer of ${there} has ${showAddress(address)} in AllowedIPs, so [it|they] cannot reach ${node}.`,
+              say`Add the address to the [Peer] sections for ${node}, or add those sections.`,
             )
           : sentences(
-              say`No WireGuard peer of ${node} carries ${path.others.map(other => showAddress(other.address))}:`,
-              say`${node} cannot reach ${there}.`,
-              'Add the address to the AllowedIPs of a peer, or a block for the node.',
+              say`No WireGuard peer of ${node} has ${path.others.map(other => showAddress(other.address))} in AllowedIPs,`,
+              say`so ${node} cannot reach ${there}.`,
+              'Add the address to the AllowedIPs of a peer, or add a [Peer] section for the node.',
             ),
         see: path.others.slice(0, 20).map(other => ({
           at: isUnknown ? (other.ends[0]!.addresses[0]?.span ?? other.ends[0]!.span) : other.node.span,
           message: isUnknown
             ? say`no tunnel for ${node} here`
-            : say`${other.node} is dialled at ${showAddress(other.address)}`,
+            : say`${other.node} is dialed at ${showAddress(other.address)}`,
         })),
         about: [node],
         // Two nodes that do not list each other are one cause.
@@ -94,22 +94,26 @@ function fixesOf(mesh: Mesh, { kind, of, others }: MissingPath): readonly Fix[] 
   const isBothSided = edits.some(({ length }) => length > 1)
   const added = (kind === 'unknown' ? [of] : few).map(({ node }) => node)
   const files = [...new Set(pairs.map(([{ ends }]) => ends[0]!.file.file.path))]
-  const title = isBothSided ? say`Add the blocks for ${added} on both sides` : say`Add ${added} to ${files}`
+  const title = isBothSided ? say`Add ${added} on both sides` : say`Add ${added} to ${files}`
   return [{ title, safe: false, edits: edits.flat() }]
 }
 
-/** None where the other side would not know us afterwards. */
+/** Returns no edits if the tunnel would not work afterward. */
 function editsForPair(mesh: Mesh, sender: MeshMember, target: MeshMember): readonly TextEdit[] {
-  const there = editsFor(mesh, sender.ends[0]!, target)
-  if (target.ends.some(({ peers }) => peers.some(({ to }) => to?.node === sender.node))) return there
-  const back = editsFor(mesh, target.ends[0]!, sender)
-  return there.length > 0 && back.length > 0 ? [...there, ...back] : []
+  const [forward, reverse] = [findPeer(sender.ends.slice(0, 1), target), findPeer(target.ends, sender)]
+  if (forward && reverse) return allowAddress(forward, target)
+  if (forward) {
+    const reverseEdits = addReversePeer(mesh, forward)
+    return reverseEdits.length > 0 ? [...allowAddress(forward, target), ...reverseEdits] : []
+  }
+  return reverse ? addReversePeer(mesh, reverse) : addBothPeers(mesh, sender.ends[0]!, target.ends[0]!)
 }
 
-function editsFor(mesh: Mesh, end: MeshEnd, { node, ends, address }: MeshMember): readonly TextEdit[] {
-  const existing = end.peers.find(peer => peer.to?.node === node)
-  const setting = existing?.peer.settings.findLast(({ key }) => key === 'AllowedIPs')
-  if (setting) return [insertBelow(setting.lineSpan, `AllowedIPs = ${showAddress(address)}/${widthOf(address.family)}`)]
-  const block = peerBlockFor(mesh, ends[0]!)
-  return block ? [appendLines(end.span, ...block)] : []
+function findPeer(ends: readonly MeshEnd[], { node }: MeshMember): MeshPeer | undefined {
+  return ends.flatMap(({ peers }) => peers).find(({ to }) => to?.node === node)
+}
+
+function allowAddress({ peer }: MeshPeer, { address }: MeshMember): readonly TextEdit[] {
+  const below = peer.settings.findLast(({ key }) => key === 'AllowedIPs')?.lineSpan ?? peer.header
+  return [insertBelow(below, `AllowedIPs = ${showAddress(address)}/${widthOf(address.family)}`)]
 }
