@@ -17,7 +17,7 @@ describe('level-never-met', () => {
     )
     expect(found).toHaveLength(2)
     expect(found[0]).toBe(
-      'error Reads of shop at LOCAL_QUORUM from dc2 always fail, even with every node up: 1 copy in dc2 must answer, and there are none. Place copies there, or use another level.',
+      'error Reads of shop at LOCAL_QUORUM from dc2 always fail, even with every node up: 1 replica in dc2 must respond, and there are none. Add replicas in dc2. Alternatively, use another consistency level.',
     )
   })
 
@@ -27,7 +27,7 @@ describe('level-never-met', () => {
         'level-never-met',
         `#- cluster: 1x3\n${schema("'dc1': 2")}${workload('read: THREE, write: ONE, clients: [dc1]')}`,
       ),
-    ).toEqual([expect.stringContaining('3 copies must answer, and there are only 2')])
+    ).toEqual([expect.stringContaining('3 replicas must respond, and there are only 2')])
   })
 
   test('a zero factor: EACH_QUORUM never works in 3.11, and the entry is dropped from 4.0', () => {

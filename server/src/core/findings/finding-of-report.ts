@@ -10,16 +10,18 @@ import type { OneCause } from './one-per-cause.ts'
 import { commonName, type ThingNames } from './thing-names.ts'
 
 /** What a finding has of its rule. */
-type JudgingRule = Pick<AnyRule, 'id' | 'effects' | 'certainty'>
+type JudgingRule = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
 
 /** A report with the rule's own facts beside it; about `subject` where it does not say. */
 export function findingOf(rule: JudgingRule, report: Report, subject: readonly Thing[]): UnnamedFinding {
   const effect = report.effect ?? rule.effects[0]
+  const appliesTo = report.appliesTo ?? rule.appliesTo
   return {
     rule: rule.id,
     severity: severityOf[effect],
     effect,
     certainty: report.certainty ?? rule.certainty,
+    ...(appliesTo === undefined ? {} : { appliesTo }),
     message: words(report.message),
     span: report.at,
     related: (report.see ?? []).map(({ at, message }) => ({ at, message: words(message) })),

@@ -1,6 +1,6 @@
 /** A finding as every face shows it: the report of a rule with the rule's own facts beside it. */
 import type { Thing } from '../model/thing.ts'
-import type { Certainty, Effect, Fix, Neighbourhood, RelatedPlace, Severity } from '../rules/rule.ts'
+import type { Applicability, Certainty, Effect, Fix, Neighbourhood, RelatedPlace, Severity } from '../rules/rule.ts'
 import type { Span } from '../text/span.ts'
 
 /** Before it has a name: what one rule says of one subject. */
@@ -9,6 +9,7 @@ export interface UnnamedFinding {
   readonly severity: Severity
   readonly effect: Effect
   readonly certainty: Certainty
+  readonly appliesTo?: Applicability
   readonly message: string
   readonly span: Span
   readonly related: readonly RelatedPlace[]

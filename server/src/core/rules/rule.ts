@@ -45,6 +45,13 @@ export const severityOf: { readonly [E in Effect]: Severity } = {
 export type Certainty = 'proven' | 'advice'
 
 /**
+ * The clusters for which advice is worth giving. `multi-node` advice is about redundancy and is silent on any cluster of
+ * one node. `production` advice is about hardening and tuning and is silent on a one-node development cluster. Errors
+ * are always reported.
+ */
+export type Applicability = 'all' | 'multi-node' | 'production'
+
+/**
  * What `check` is shown, and all it is shown. A rule reports only on its subject. `change` is a cluster before and
  * after an edit: asked where two revisions are compared, and about the one after.
  */
@@ -110,6 +117,8 @@ export interface Report {
   readonly effect?: Effect
   /** Where it differs from the rule's own. */
   readonly certainty?: Certainty
+  /** Overrides that of the rule. */
+  readonly appliesTo?: Applicability
   readonly see?: readonly RelatedPlace[]
   /**
    * What is wrong: the odd one out, or the two that do not fit together; never the list of all nodes. With the rule it
@@ -135,6 +144,8 @@ export interface Rule<S extends Scope> {
   readonly effects: readonly [Effect, ...Effect[]]
   readonly certainty: Certainty
   readonly releases: 'all' | readonly ReleaseLine[]
+  /** Defaults to `all`. */
+  readonly appliesTo?: Applicability
   /** Reads as "allow …": `datacenter with a single seed`. */
   readonly title: string
   readonly why: string

@@ -3,6 +3,7 @@
  * takes as long as there are findings, however many nodes there are.
  */
 
+import { isApplicable } from '../findings/applicability.ts'
 import type { Finding, UnnamedFinding } from '../findings/finding.ts'
 import { nameFindings, namesOfFinding } from '../findings/finding-of-report.ts'
 import { onePerCause } from '../findings/one-per-cause.ts'
@@ -48,7 +49,9 @@ export interface Circumstances {
 export function conclude(found: readonly UnnamedFinding[], circumstances: Circumstances): Judgement {
   const { files, declared, names, today, isolated, hasRendered, assumedFiles } = circumstances
   const { found: all, failed } = failuresOnce(found)
-  const weighty = filterUnexecutedSchemas(all, files).filter(finding => isWeighty(finding, declared))
+  const weighty = filterUnexecutedSchemas(all, files).filter(
+    finding => isWeighty(finding, declared) && isApplicable(finding, names),
+  )
   const readable = hideBehindUnreadable(weighty)
   const written = hasRendered ? asWritten(readable, assumedFiles) : readable
   const first = leaveSilenced(withoutRepeats(written), names)
@@ -88,7 +91,7 @@ export function concludeChanges(
   const left = new Set<UnnamedFinding>(leaveSilenced([...found, ...ofState.flatMap(({ places }) => places)], names))
   const remaining = found.filter(finding => left.has(finding) && getEmbedding(finding.span.file) !== 'notes')
   const written = remaining.flatMap(finding => whereWritten(finding, true))
-  const first = written.filter(finding => isWeighty(finding, declared))
+  const first = written.filter(finding => isWeighty(finding, declared) && isApplicable(finding, names))
   const context = { today, isolated: false, namesOf: (one: UnnamedFinding) => namesOfFinding(one, names) }
   const shown = foldersOf(files, declared)
     .flatMap(folder => applySuppressions(folder.own(first), { ...context, ...folder }).shown)

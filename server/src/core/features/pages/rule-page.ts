@@ -25,6 +25,12 @@ export function ruleTitles(): readonly { readonly id: string; readonly title: st
   return allRules.map(({ id, title }) => ({ id, title })).sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
+const exemptions = {
+  all: '',
+  'multi-node': ' Not reported for a cluster of one node.',
+  production: ' Not reported for a development cluster (one node in a container or on a loopback address).',
+} as const
+
 /** Markdown that starts with a heading of the first level. */
 export function rulePage(rule: AnyRule): string {
   const releases = rule.releases === 'all' ? 'every release' : `Cassandra ${rule.releases.join(', ')}`
@@ -32,7 +38,7 @@ export function rulePage(rule: AnyRule): string {
     `# ${rule.id}`,
     `**${sentence(rule.title)}** · ${severitiesOf(rule)} · ${rule.certainty} · ${releases}`,
     '## Why it matters',
-    rule.why,
+    rule.why + exemptions[rule.appliesTo ?? 'all'],
     '## What to do',
     rule.remedy,
     '## Found in',

@@ -169,7 +169,7 @@ export function mayHaveNodesElsewhere(nodes: readonly Node[]): boolean {
   return nodes.some(node => {
     if (node.seeds.kind === 'unknown') return true
     return (knownValue(node.seeds) ?? []).some(({ value }) => {
-      if (value.text === '') return false
+      if (value.text === '' || value.host === 'localhost') return false
       if (value.address === undefined) return byHostName(node, value.host).length === 0
       return isLoopback(value.address) ? isOtherLoopback(value.address, nodes) : !byAddress.has(value.address)
     })

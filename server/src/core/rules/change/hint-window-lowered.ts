@@ -16,6 +16,7 @@ export default rule({
   effects: ['informs'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'hints that are kept for a shorter time',
   why: 'A node that is down for longer than max_hint_window misses writes until it is repaired.',
   remedy:

@@ -16,6 +16,7 @@ export default rule({
   effects: ['costs'],
   certainty: 'advice',
   releases: 'all',
+  appliesTo: 'production',
   title: 'many compactors under a small limit',
   why: 'compaction_throughput is the sum over all compactors. Many of them with a few MiB/s each fall behind the writes: reads touch more and more files.',
   remedy: 'Raise the limit, or run fewer compactors.',

@@ -5,6 +5,7 @@ import { placedReplication } from '../../model/keyspace/workload.ts'
 import { datacenterNamed, useOf } from '../../model/thing.ts'
 import { isMissing, shortAtRest, type UseFromDatacenter, usesOf } from '../../survival/workload-losses.ts'
 import { say, sentences } from '../../text/say.ts'
+import { adviseOnUnmetLevel } from '../replica-advice.ts'
 import { rule } from '../rule.ts'
 import { assumedNote, capital, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
 import { untilNamesAreRight } from '../yields.ts'
@@ -19,9 +20,8 @@ ${workload}`
 /** `2 copies in dc1 must answer, and there is only 1. Lower the factor …`. */
 function sayMissing({ datacenter, needed, left }: Shortage): string {
   const where = datacenter !== null && ` in ${datacenter}`
-  const advice = left === 0 ? 'Place copies there' : 'Lower the factor to the number of nodes'
   const exist = left === 0 ? 'there are none' : say`there [is|are] only ${left}`
-  return say`${needed} [copy|copies]${where} must answer, and ${exist}. ${advice}, or use another level`
+  return say`${needed} [replica|replicas]${where} must respond, and ${exist}`
 }
 
 export default rule({
@@ -30,9 +30,10 @@ export default rule({
   effects: ['never-works', 'informs'],
   certainty: 'proven',
   releases: 'all',
-  title: 'consistency level that no copies can meet',
-  why: 'The number of copies that a level waits for follows from the configured factors, not from the nodes that exist; and LOCAL_* levels count only copies in the datacenter of the client. Where fewer are placed, every request is refused as unavailable although all nodes are up.',
-  remedy: 'Place copies where the clients are, lower the factor to the number of nodes, or use another level.',
+  title: 'consistency level that can never be met',
+  why: 'The number of replicas that a consistency level waits for depends on the configured replication factor, not on the nodes that exist. LOCAL_* levels count only replicas in the datacenter of the coordinator. If too few replicas exist, every request fails as unavailable although all nodes are up.',
+  remedy:
+    'Add replicas where the clients are, match the replication factor to the number of nodes, or use another consistency level.',
   sources: [
     'Cassandra: ConsistencyLevel.blockFor',
     'Measured on 3.11 to 6.0: a local datacenter outside the replication map answers required 1, alive 0',
@@ -79,7 +80,8 @@ export default rule({
         effect: workload.levelsAssumed ? 'informs' : 'never-works',
         message: sentences(
           say`${capital(sayUse(keyspace, use))}${sayFrom(group)} always fail, even with every node up: ${sayMissing(atRest)}.`,
-          workload.levelsAssumed && assumedNote,
+          adviseOnUnmetLevel({ cluster, replication, level: use.level }, atRest),
+          workload.levelsAssumed ? assumedNote : 'Alternatively, use another consistency level.',
         ),
         about: [keyspace],
         concerns: [

@@ -12,6 +12,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'production',
   title: 'dropped and truncated tables without a snapshot',
   why: 'Before a table is dropped or truncated Cassandra keeps a snapshot of it. With auto_snapshot: false the data is gone with the statement, on every node at once.',
   remedy: 'Take the line out, and remove old snapshots with nodetool clearsnapshot.',

@@ -17,6 +17,7 @@ export default rule({
   effects: ['costs'],
   certainty: 'advice',
   releases: 'all',
+  appliesTo: 'production',
   title: 'commit log and data on one volume',
   why: 'A write waits when the last sync of the commit log is late. On a volume that also compacts and reads data files that happens more often, and both fill up together.',
   remedy: 'Put commitlog_directory on a volume of its own; on a fast SSD this matters less.',

@@ -15,6 +15,7 @@ export default rule({
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   releases: 'all',
+  appliesTo: 'production',
   title: 'node that goes on with a failing disk',
   why: 'With disk_failure_policy ignore a node stays in the cluster although it cannot read or write its disk: requests to it fail, and the others still think it healthy. ignore also counts when the line is missing.',
   remedy: 'Write stop, as the shipped file does: the node leaves the cluster and stays for inspection.',

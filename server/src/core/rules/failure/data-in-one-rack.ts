@@ -20,6 +20,7 @@ export default rule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'data whose copies are all in one rack',
   why: 'Copies help only when not all of them are lost at once. SimpleStrategy puts copies on the next nodes of the ring, whichever racks they are in; and a keyspace that is kept in one datacenter of a single rack has nowhere else to be.',
   remedy:

@@ -1,9 +1,12 @@
-/** Levels that one lost node breaks. */
+/** Consistency levels that fail while a single node is down. */
 
+import type { Shortage } from '../../analysis/failure/single-loss.ts'
+import { placedReplication } from '../../model/keyspace/workload.ts'
 import { shortageText } from '../../survival/shortage-words.ts'
 import { usesOf } from '../../survival/workload-losses.ts'
 import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
+import { adviseOnNodeFailure, findWeakerLevel, type ReplicatedRequest } from '../replica-advice.ts'
 import { rule } from '../rule.ts'
 import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
@@ -17,9 +20,16 @@ export default rule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   releases: 'all',
-  title: 'consistency level that one lost node breaks',
-  why: 'A quorum of two copies is two: with factor 2 every restart of a node makes part of the data unavailable at QUORUM. With three copies a quorum is two as well, and one node may be away.',
-  remedy: 'Keep three copies in the datacenter, or use a level that fewer copies meet.',
+  appliesTo: 'multi-node',
+  title: 'consistency level that fails with one node down',
+  why: sentences(
+    'A request fails if its consistency level needs every replica. That is the case for ALL with any replication factor,',
+    'for a quorum with RF 1 or 2, for TWO with RF 2 and for THREE with RF 3. Even a restart of one node then causes errors.',
+  ),
+  remedy: sentences(
+    'Use RF 3 for a quorum or TWO and RF 4 for THREE, with at least that many nodes, or use a weaker consistency level.',
+    'No replication factor helps ALL.',
+  ),
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
   yieldsTo: [
     ...untilNamesAreRight,
@@ -49,6 +59,8 @@ WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
       const losses = uses.flatMap(each => each.losses[0]!.fatal)
       const worst = losses.find(loss => loss.certainty !== 'possible') ?? losses[0]!
       const places = [...new Set(losses.map(loss => loss.datacenter))]
+      const request = { cluster: keyspace.cluster!, replication: placedReplication(keyspace)!, level: use.level }
+      const shortages = losses.map(({ short }) => short)
       const possible = worst.certainty === 'possible'
       const where = places.some(name => name !== '') && ` of ${places.join(' or ')}`
       yield {
@@ -57,10 +69,16 @@ WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
         message: sentences(
           say`While any one node${where} is down, ${sayUse(keyspace, use)}${sayFrom(uses)}`,
           say`${possible ? 'may fail' : 'fail'} for part of the data: ${shortageText(worst.short)}.`,
-          workload.levelsAssumed ? assumedNote : 'Keep three copies, or use another level.',
+          workload.levelsAssumed ? assumedNote : advise(request, shortages),
         ),
         ...aboutLosses(keyspace, uses, losses),
       }
     }
   },
 })
+
+function advise(request: ReplicatedRequest, shortages: readonly Shortage[]): string {
+  const weaker = request.level === 'ALL' ? undefined : findWeakerLevel(request, shortages)
+  const caveat = weaker !== 'QUORUM' && ' if stale reads are acceptable'
+  return sentences(adviseOnNodeFailure(request, shortages), weaker && say`Alternatively, use ${weaker}${caveat}.`)
+}

@@ -28,6 +28,7 @@ export default rule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'workload that stops with one rack',
   why: 'Racks fail as a whole: a switch, a power feed, a maintenance window. Where one rack holds so many copies of some data that too few are left for the consistency level, requests for that data fail until the rack is back.',
   remedy: 'Use as many racks as copies, each with the same number of nodes, or a level that needs fewer copies.',

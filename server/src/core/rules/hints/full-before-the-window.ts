@@ -23,6 +23,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: linesSince('4.1'),
+  appliesTo: 'multi-node',
   title: 'room for hints that is used up before max_hint_window',
   why: 'max_hints_size_per_host caps the hints that a coordinator keeps for each lost node. What comes later is dropped without a word: clients are told that the write went well, and the node lacks it until a repair.',
   remedy:

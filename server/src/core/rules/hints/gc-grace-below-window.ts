@@ -19,6 +19,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'gc_grace_seconds shorter than the hint window',
   why: 'A hint is stored with the smallest gc_grace_seconds of its table as its time to live. Below max_hint_window, hints for a node that was down expire before the window ends; at 0 none is ever replayed. Only repair brings those writes back.',
   remedy:
@@ -31,7 +32,6 @@ export default rule({
     "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;\n",
   *check(keyspace) {
     const { cluster, tables, name } = keyspace
-    if (cluster && cluster.nodes.length < 2 && !cluster.mayHaveNodesElsewhere && cluster.templates.length === 0) return
     const window = cluster ? longestWindow(cluster).millis : undefined
     if (window === 0) return
     for (const table of tables) {

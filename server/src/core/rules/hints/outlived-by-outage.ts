@@ -17,6 +17,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'outage that is longer than hints are kept',
   why: 'Once a node is down for longer than max_hint_window, coordinators stop to keep writes for it. When it comes back it answers without them, and beyond gc_grace_seconds even with rows that were deleted.',
   remedy: 'Repair before the datacenter serves again, or keep hints longer: the window costs disk on the coordinators.',

@@ -21,6 +21,7 @@ export default rule({
   effects: ['informs'],
   certainty: 'proven',
   releases: linesSince('4.1'),
+  appliesTo: 'multi-node',
   title: 'second outage that is not hinted while hints of the first one wait',
   why: 'With hint_window_persistent_enabled a coordinator stores no hint for a node while a file of older hints than max_hint_window waits for it. A node that is lost again before its hints are delivered misses every write of that time, and nothing says so.',
   remedy: 'Deliver hints faster (hinted_handoff_throttle), and repair after a second outage.',

@@ -22,6 +22,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'hints that take longer to deliver than the outage lasted',
   why: 'Each coordinator sends hints to a returned node with hinted_handoff_throttle divided by the number of all other nodes, and serves only max_hints_delivery_threads nodes at a time. Until that is over the returned nodes lack writes, and reads that they answer alone are old.',
   remedy:

@@ -12,6 +12,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'production',
   title: 'system property that switches off a safety check',
   why: 'Such a property is meant for one start under supervision. In a file it acts at every start, also at the one where the check would have saved the data.',
   remedy: 'Remove the line; give the property on the command line of the one start that needs it.',
@@ -30,11 +31,12 @@ export default rule({
     ),
   *check(node) {
     const { properties } = jvmFacts(node)
-    for (const { name, acts, what } of dangerousProperties) {
+    for (const { name, acts, what, keepsNodeOffline } of dangerousProperties) {
       const flag = properties.get(`cassandra.${name}`)
       if (!flag || flag.placeholder || !acts.test(flag.value)) continue
       yield {
         at: flag.span,
+        ...(keepsNodeOffline ? { appliesTo: 'all' } : {}),
         message: `\`${flag.text}\` switches off a safety check at every start: ${what}. Remove it.`,
         about: [settingIn(node, name)],
         concerns: [node],

@@ -22,6 +22,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'nodes that cannot take the reads of a lost one',
   why: 'Reads of a lost node are answered by the other replicas of its ranges: of three nodes with three copies each one that is left answers half as many again at LOCAL_QUORUM. Nodes that are at their limit before do not bear that, and the outage spreads.',
   remedy: 'Add nodes, or read less: a cluster has to serve its load with one rack lost.',

@@ -11,6 +11,7 @@ export default rule({
   effects: ['informs'],
   certainty: 'proven',
   releases: releaseLines.filter(line => endOfSupport[line] !== undefined),
+  appliesTo: 'production',
   title: 'release without support',
   why: 'The project mends three release lines at a time. Mistakes and holes that are found later may stay in the older ones for ever.',
   remedy: 'Plan the upgrade: with upgradeTo in foretell.yaml the files are judged for the new release, too.',

@@ -29,6 +29,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'repairs that come round too late, for they take so long',
   why: 'A deletion that is written just after its range was validated is carried by the next repair of that range: after the interval and the time that a whole repair takes. Beyond gc_grace_seconds the tombstone is gone by then, and the deleted row returns.',
   remedy:

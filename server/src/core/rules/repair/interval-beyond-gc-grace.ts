@@ -15,6 +15,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'repairs further apart than tombstones live',
   why: 'A deletion leaves a tombstone for gc_grace_seconds. A replica that missed it and is not repaired in that time brings the deleted row back to all others.',
   remedy: 'Repair every table well within its gc_grace_seconds, or raise that.',

@@ -9,6 +9,7 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'production',
   title: 'durable_writes switched off',
   why: 'Without the commit log, a write is only in memory until its memtable is flushed. A crash of the process or the host loses it, on every replica that crashes.',
   remedy: 'Leave durable_writes at true.',

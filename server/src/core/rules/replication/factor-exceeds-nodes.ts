@@ -19,8 +19,8 @@ export default rule({
   certainty: 'proven',
   releases: 'all',
   title: 'replication factor above the number of nodes',
-  why: 'Cassandra keeps as many copies as there are nodes, but a quorum is computed from the factor as it is written. With two nodes and a factor of three, LOCAL_QUORUM needs both.',
-  remedy: 'Set the factor to the number of nodes, or add nodes.',
+  why: 'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor. With two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
+  remedy: 'Add nodes, or lower the replication factor to the number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy.maybeWarnOnOptions, ConsistencyLevel.blockFor'],
   yieldsTo: untilNamesAreRight,
   bad: () =>
@@ -37,12 +37,22 @@ export default rule({
       yield {
         at,
         message: sentences(
-          say`${datacenter ?? 'The cluster'} has ${count(nodes, 'node')}, and ${name} wants ${factor} copies there.`,
-          say`Only ${nodes} [exists|exist], and ${datacenter ? 'LOCAL_QUORUM' : 'QUORUM'} needs ${quorumOf(factor)}.`,
+          say`Keyspace ${name} has RF ${factor}, but ${datacenter ? `datacenter ${datacenter}` : 'the cluster'} has only ${count(nodes, 'node')}.`,
+          say`${datacenter ? 'LOCAL_QUORUM' : 'QUORUM'} needs ${quorumOf(factor)} replicas${quorumOf(factor) > nodes && ' and will always fail'}.`,
+          'Add nodes or lower the replication factor.',
         ),
         about: [keyspace, ...(datacenter ? datacenterFor(keyspace, datacenter) : [])],
+        concerns: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
         fixes: () =>
-          written ? [{ title: `Write ${nodes}`, safe: false, edits: [{ at, newText: String(nodes) }] }] : [],
+          written
+            ? [
+                {
+                  title: `Set the replication factor to ${nodes}`,
+                  safe: false,
+                  edits: [{ at, newText: String(nodes) }],
+                },
+              ]
+            : [],
       }
     }
   },

@@ -17,6 +17,7 @@ export default rule({
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
   releases: linesSince('4.0'),
+  appliesTo: 'multi-node',
   title: 'factor that expands to the datacenters of today',
   why: '`replication_factor` with NetworkTopologyStrategy is written out for the datacenters that are known when the statement runs. One that joins later gets no copy until somebody alters the keyspace, and the file does not show it.',
   remedy: 'Write every datacenter with its factor.',

@@ -14,6 +14,7 @@ export default rule({
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   releases: 'all',
+  appliesTo: 'multi-node',
   title: 'SimpleStrategy for data of users',
   why: 'SimpleStrategy takes the next nodes of the ring, wherever they stand. Copies of one row may all be in one rack or one datacenter, LOCAL_QUORUM depends on chance, and a second datacenter can only be added after a change of strategy and a full repair.',
   remedy: 'Use NetworkTopologyStrategy with a factor for each datacenter, then run a full repair of the keyspace.',

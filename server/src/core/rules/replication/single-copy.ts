@@ -1,8 +1,11 @@
-/** One copy of everything: no node may ever be lost, nor restart unnoticed. */
+/** A keyspace with replication factor 1. */
+import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
+import { placedReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../text/fact.ts'
 import { say, sentences } from '../../text/say.ts'
 import { effectiveFactors } from '../../verdicts/cql/replication-map.ts'
+import { adviseOnFactor, recommendedFactor } from '../replica-advice.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -11,12 +14,13 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'advice',
   releases: 'all',
-  title: 'keyspace with one copy',
-  why: 'With one copy a lost disk loses data for good, and every restart of a node makes its share of the data unreadable.',
-  remedy: 'Keep three copies in each datacenter, on nodes of different racks.',
+  appliesTo: 'multi-node',
+  title: 'keyspace with a single replica',
+  why: 'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
+  remedy: 'Use RF 3 in each datacenter, with at least three nodes in different racks, then run a full repair.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, replication factor'],
   bad: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};\n--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: one copy\n",
+    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};\n--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: RF 1\n",
   good: () =>
     "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
   *check(keyspace) {
@@ -34,10 +38,18 @@ export default rule({
     yield {
       at: replication.span,
       message: sentences(
-        say`${name} has one copy: a lost disk loses data for good, and while a node is down its data cannot be read.`,
-        'Keep three copies in each datacenter.',
+        say`Keyspace ${name} has RF 1, so a disk failure will lose data, and part of the data is unavailable while any node is down.`,
+        advise(keyspace),
       ),
       about: [keyspace],
     }
   },
 })
+
+function advise(keyspace: Keyspace): string {
+  const { cluster } = keyspace
+  const replication = placedReplication(keyspace)
+  if (!cluster || !replication) return 'Raise the replication factor to 3, then run a full repair.'
+  const datacenter = replication.kind === 'simple' ? undefined : [...replication.factors].find(([, { all }]) => all > 0)
+  return adviseOnFactor({ cluster, replication }, [datacenter?.[0] ?? null], recommendedFactor)
+}

@@ -14,6 +14,7 @@ export default rule({
   effects: ['informs'],
   certainty: 'advice',
   releases: 'all',
+  appliesTo: 'production',
   title: 'TLS without client certificates',
   why: 'Without require_client_auth only the side that is called shows a certificate. Whoever calls needs none, between nodes not even to pass for a node.',
   remedy: 'Set require_client_auth: true and give each side a certificate, with a truststore that holds the CA.',

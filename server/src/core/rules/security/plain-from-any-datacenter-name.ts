@@ -14,6 +14,7 @@ export default rule({
   effects: ['informs', 'exposes'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'production',
   title: 'node that takes plain connections from whoever claims to be near',
   why: 'With internode_encryption dc or rack a node accepts connections without TLS from its own datacenter or rack. Where a connection comes from, it is told by the one who connects: a stranger names an address of the same datacenter and needs no certificate.',
   remedy: 'Set internode_encryption: all on every node; while it is rolled out, with optional: true.',

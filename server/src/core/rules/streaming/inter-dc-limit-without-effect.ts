@@ -12,6 +12,7 @@ export default rule({
   effects: ['tidies'],
   certainty: 'proven',
   releases: 'all',
+  appliesTo: 'production',
   title: 'limit for streams between datacenters above the overall limit',
   why: 'Streams to another datacenter pass both limits, the overall one first. A larger limit between datacenters never acts.',
   remedy: 'Set the limit between datacenters below the overall one, or leave it out.',

@@ -13,6 +13,7 @@ export default rule({
   effects: ['informs'],
   certainty: 'proven',
   releases: linesBefore('4.0'),
+  appliesTo: 'production',
   title: 'requests dropped by the sender’s clock',
   why: 'With cross_node_timeout a replica drops a request by the time at which the sender says it was sent. When the clocks differ by more than the timeout, every request is dropped, or none ever.',
   remedy: 'Run NTP or chrony on every node, and watch the offset.',

@@ -1,0 +1,57 @@
+/** Advice for a consistency level that lacks replicas must work for that level and that number of nodes. */
+import { expect, test } from 'vitest'
+import { findingsOf } from '../check.ts'
+
+const workspace = (shape: string, factors: string, level: string) => `#- cluster: ${shape}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, ${level.includes('SERIAL') ? 'serial' : 'write'}: ${level}, clients: [dc1] }
+`
+
+const messages = (rule: string, text: string) => findingsOf(rule, text).map(({ message }) => message)
+
+test.each([
+  ['ALL', '1x3', "'dc1': 3", 'ALL needs every replica, so no replication factor helps. Use QUORUM instead.'],
+  ['ALL', '1x3', "'dc1': 2", 'which needs RF 3. Raise the replication factor to 3, then run a full repair.'],
+  ['THREE', '1x4', "'dc1': 3", 'Raise the replication factor to 4, then run a full repair. Alternatively, use QUORUM.'],
+  ['THREE', '1x3', "'dc1': 3", 'Add nodes until the cluster has at least 4, then raise the replication factor to 4'],
+  ['TWO', '1x3', "'dc1': 2", 'to 3, then run a full repair. Alternatively, use ONE if stale reads are acceptable.'],
+  ['QUORUM', '2x3', "'dc1': 1, 'dc2': 1", 'Raise the total replication factor to 3'],
+  ['LOCAL_QUORUM', '1x3', "'dc1': 2", 'in dc1 to 3, then run a full repair. Alternatively, use LOCAL_ONE'],
+  [
+    'LOCAL_QUORUM',
+    '1x2',
+    "'dc1': 2",
+    'Add nodes until dc1 has at least 3, then raise the replication factor in dc1 to 3',
+  ],
+  ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", 'Raise the replication factor in dc1 to 2'],
+  ['EACH_QUORUM', '2x3', "'dc1': 3, 'dc2': 2", 'Raise the replication factor in dc2 to 3'],
+  ['EACH_QUORUM', '2x2', "'dc1': 2, 'dc2': 2", 'Add nodes until dc1 and dc2 each have at least 3'],
+])('one node down at %s on %s nodes with %s', (level, shape, factors, advice) => {
+  expect(messages('failure/lost-with-one-node', workspace(shape, factors, level))).toEqual([
+    expect.stringContaining(advice),
+  ])
+})
+
+test.each([
+  ['LOCAL_SERIAL', "'dc1': 2, 'dc2': 2"],
+  ['LOCAL_QUORUM', "'dc1': 1, 'dc2': 1"],
+])('no weaker level is suggested for %s with %s', (level, factors) => {
+  expect(messages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
+    expect.stringMatching(/in dc1 to 3, then run a full repair\.$/),
+  ])
+})
+
+test('RF 1 on two nodes needs another node first', () => {
+  expect(messages('replication/single-copy', workspace('1x2', "'dc1': 1", 'ONE'))).toEqual([
+    expect.stringContaining('Add nodes until dc1 has at least 3'),
+  ])
+})
+
+test('THREE with RF 2 needs a higher replication factor, not a lower one', () => {
+  expect(messages('consistency/level-never-met', workspace('1x3', "'dc1': 2", 'THREE'))).toEqual([
+    expect.stringContaining('Raise the replication factor to 3'),
+  ])
+})
