@@ -95,13 +95,17 @@ describe('a development cluster', () => {
 test.each([
   ['address', cassandraYaml('10.4.0.1', '10.4.0.1')],
   ['host name', cassandraYaml('db1.corp.net', 'db1.corp.net')],
-])('a single server with its own %s gets advice about durability, but none about redundancy', (_, server) => {
-  expect(rules(server + schema)).toEqual([
-    'disk/auto-snapshot-off',
-    'disk/failures-ignored',
-    'replication/durable-writes-off',
-  ])
-})
+])(
+  'a single server with its own %s gets advice about its settings, but none about replication factors',
+  (_, server) => {
+    expect(rules(server + schema)).toEqual([
+      'disk/auto-snapshot-off',
+      'disk/failures-ignored',
+      'hints/switched-off',
+      'replication/durable-writes-off',
+    ])
+  },
+)
 
 test.each([
   ['a cassandra.yaml that names other seeds', cassandraYaml('10.4.0.1', '10.4.0.1,10.4.0.2')],

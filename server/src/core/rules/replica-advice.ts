@@ -51,10 +51,9 @@ export function findWeakerLevel(
 
 /** How to meet a level that fails with every node up. */
 export function adviseOnUnmetLevel(request: ReplicatedRequest, { datacenter, needed, left }: Shortage): string {
-  const { replication, level } = request
   if (left === 0) return say`Add replicas${datacenter !== null && ` in ${datacenter}`}.`
-  if (fixedReplicaCounts[level] !== undefined) return adviseOnFactor(request, [datacenter], needed)
-  return say`Add nodes, or lower the replication factor from ${currentFactor(replication, datacenter)} to the number of nodes.`
+  if (fixedReplicaCounts[request.level] !== undefined) return adviseOnFactor(request, [datacenter], needed)
+  return 'Add nodes, or lower the replication factor to the number of nodes.'
 }
 
 /** How to reach `factor` replicas in each of `datacenters`, where null stands for the whole cluster. */

@@ -17,7 +17,7 @@ export default rule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   releases: 'all',
-  appliesTo: 'multi-node',
+  appliesTo: 'production',
   title: 'hints switched off',
   why: 'A coordinator keeps writes for a replica that is down and replays them when it is back. Without hints every restart leaves the node without the writes of that time, until a repair.',
   remedy: 'Leave hinted_handoff_enabled at true; where hints are off on purpose, repair after every outage.',

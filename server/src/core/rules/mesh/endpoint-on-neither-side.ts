@@ -72,7 +72,8 @@ export default rule({
       const report = {
         at: a.peer.publicKeySpan ?? a.peer.header,
         message: sentences(
-          say`The tunnel between ${here} and ${there} will never come up because neither has an Endpoint for the other.`,
+          say`The tunnel between ${here} and ${there} will never come up`,
+          'because neither has an Endpoint for the other.',
           'Add Endpoint and PersistentKeepalive = 25 on the side that can reach the other.',
           gateway && say`To send the traffic through ${gateway} instead, delete both [Peer] sections.`,
         ),

@@ -47,8 +47,9 @@ export default rule({
           message: sentences(
             isContainerBridge(endpoint.address!)
               ? say`${address} is usually a container bridge, so ${local} will reach itself instead of ${remote}.`
-              : say`${address} is in the private network of ${remote}, which ${local} cannot reach from its datacenter.`,
-            say`Set Endpoint to the public address of ${remote}. Host ${other} uses ${textAt(alternative.endpoint!.span)}.`,
+              : say`${address} is in the private network of ${remote}, which ${local} cannot reach.`,
+            say`Set Endpoint to the public address of ${remote}.`,
+            say`Host ${other} uses ${textAt(alternative.endpoint!.span)}.`,
           ),
           see: [{ at: alternative.endpoint!.span, message: say`the Endpoint that ${other} uses for ${remote}` }],
           about: [tunnelOfEnds(end, to)],

@@ -59,7 +59,8 @@ export default rule({
       yield {
         at: end.addresses[0]?.span ?? end.span,
         message: sentences(
-          say`Node ${nameOfEnd(end)} has no tunnel to ${missing.map(nameOfEnd)}, and no other peer carries the traffic.`,
+          say`Node ${nameOfEnd(end)} has no tunnel to ${missing.map(nameOfEnd)},`,
+          'and no other peer carries the traffic.',
           'Add a [Peer] section on both sides.',
         ),
         see: missing

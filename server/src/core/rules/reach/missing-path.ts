@@ -61,12 +61,13 @@ export default rule({
         at: end.addresses[0]?.span ?? end.span,
         message: isUnknown
           ? sentences(
-              say`No WireGuard peer of ${there} has ${showAddress(address)} in AllowedIPs, so [it|they] cannot reach ${node}.`,
+              say`No WireGuard peer of ${there} has ${showAddress(address)} in AllowedIPs,`,
+              say`so ${there.length > 1 ? 'they' : 'it'} cannot reach ${node}.`,
               say`Add the address to the [Peer] sections for ${node}, or add those sections.`,
             )
           : sentences(
-              say`No WireGuard peer of ${node} has ${path.others.map(other => showAddress(other.address))} in AllowedIPs,`,
-              say`so ${node} cannot reach ${there}.`,
+              say`No WireGuard peer of ${node} has ${path.others.map(other => showAddress(other.address))}`,
+              say`in AllowedIPs, so ${node} cannot reach ${there}.`,
               'Add the address to the AllowedIPs of a peer, or add a [Peer] section for the node.',
             ),
         see: path.others.slice(0, 20).map(other => ({

@@ -34,11 +34,12 @@ export default rule({
     const { name } = keyspace
     for (const found of [...tooFewInAll(keyspace, known), ...tooFewIn(keyspace, known)]) {
       const { factor, nodes, datacenter, at, written } = found
+      const [scope, level] = datacenter ? [`datacenter ${datacenter}`, 'LOCAL_QUORUM'] : ['the cluster', 'QUORUM']
       yield {
         at,
         message: sentences(
-          say`Keyspace ${name} has RF ${factor}, but ${datacenter ? `datacenter ${datacenter}` : 'the cluster'} has only ${count(nodes, 'node')}.`,
-          say`${datacenter ? 'LOCAL_QUORUM' : 'QUORUM'} needs ${quorumOf(factor)} replicas${quorumOf(factor) > nodes && ' and will always fail'}.`,
+          say`Keyspace ${name} has RF ${factor}, but ${scope} has only ${count(nodes, 'node')}.`,
+          say`${level} needs ${quorumOf(factor)} replicas${quorumOf(factor) > nodes && ' and will always fail'}.`,
           'Add nodes or lower the replication factor.',
         ),
         about: [keyspace, ...(datacenter ? datacenterFor(keyspace, datacenter) : [])],

@@ -38,7 +38,8 @@ export default rule({
     yield {
       at: replication.span,
       message: sentences(
-        say`Keyspace ${name} has RF 1, so a disk failure will lose data, and part of the data is unavailable while any node is down.`,
+        say`Keyspace ${name} has RF 1, so a disk failure will lose data,`,
+        'and part of the data is unavailable while any node is down.',
         advise(keyspace),
       ),
       about: [keyspace],

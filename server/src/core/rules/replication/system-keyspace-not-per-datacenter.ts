@@ -108,8 +108,9 @@ function checkDatacenters({ cluster, replication }: ReplicatedRequest): Problem 
   }
   const missing = cluster.datacenters.filter(({ name }) => factorIn(replication, name) === 0)
   if (missing.length === 0) return undefined
-  const problem = say`Keyspace system_auth has no replicas in ${missing}, so logins there fail or depend on another datacenter.`
-  return { effect: 'breaks-later', message: sentences(problem, advice) }
+  const problem = say`Keyspace system_auth has no replicas in ${missing},`
+  const consequence = 'so logins there fail or depend on another datacenter.'
+  return { effect: 'breaks-later', message: sentences(problem, consequence, advice) }
 }
 
 function checkReads(request: ReplicatedRequest, logins: Logins, isSetByOperator: boolean): Problem | undefined {
@@ -142,7 +143,8 @@ function checkSuperuserReads({ cluster, replication }: ReplicatedRequest): Probl
   return {
     effect: 'informs',
     message: sentences(
-      say`Keyspace system_auth has ${formatFactors(replication, withNodeDown)}, and the default superuser cassandra is read at QUORUM.`,
+      say`Keyspace system_auth has ${formatFactors(replication, withNodeDown)},`,
+      'and the default superuser cassandra is read at QUORUM.',
       'One node down can block its login. Other roles are not affected.',
       adviseOnNodeFailure(request, withNodeDown),
     ),

@@ -100,7 +100,8 @@ function checkTemplateText(list: Span): Problem | undefined {
   return {
     effect: 'breaks-later',
     message: sentences(
-      say`This template separates the seeds with "${textAt(edits[0]!.at)}", but Cassandra splits the list only at commas.`,
+      say`This template separates the seeds with "${textAt(edits[0]!.at)}",`,
+      'but Cassandra splits the list only at commas.',
       'It cannot resolve seeds that are joined this way, and a node without a usable seed will not start.',
       'Separate the seeds with commas.',
     ),
