@@ -117,3 +117,9 @@ test.each([
     expect.arrayContaining(['replication/single-copy', 'replication/durable-writes-off']),
   )
 })
+
+test('a schema that a development cluster shares with a larger cluster is checked for the larger one', () => {
+  const development = compose('cassandra:5.0').replace('compose.yaml', 'dev/compose.yaml')
+  const production = statefulSet(3).replace('db.yaml', 'prod/db.yaml')
+  expect(rules(development + production + schema)).toContain('replication/single-copy')
+})

@@ -167,7 +167,7 @@ function runKeyspace(
   { release, defaultFactor, isRecord }: RunContext,
 ): void {
   const { name } = statement
-  if (!name) return
+  if (!name || (!isRecord && skipExistingSystemKeyspace(drafts, statement, release))) return
   const earlier = drafts.get(name.text)
   const creates = statement.kind === 'create-keyspace'
   const before = earlier?.exists ? earlier.replication : creates ? 'none' : undefined
@@ -193,6 +193,24 @@ function runKeyspace(
   }
   const durable = propertyOf(statement.properties, 'durable_writes')
   if (durable?.value?.kind === 'constant') draft.durableWrites = durability(durable.value)
+}
+
+/**
+ * Records a CREATE of a keyspace that Cassandra has already created as not applied, and returns whether it was one.
+ * Notes are left alone, because they quote the output of DESCRIBE.
+ */
+function skipExistingSystemKeyspace(
+  drafts: Map<string, Draft>,
+  statement: CqlKeyspaceStatement,
+  release: Release,
+): boolean {
+  const { kind, name, span } = statement
+  if (kind !== 'create-keyspace' || !name || getEmbedding(span.file) === 'notes') return false
+  if (systemKeyspaceOf(name.text, release.line)?.kind !== 'replicated') return false
+  const draft = drafts.get(name.text) ?? newDraft(name, span)
+  draft.statements.push({ statement, before: draft.replication, applied: false })
+  drafts.set(name.text, draft)
+  return true
 }
 
 /** `replication = ${settings}`: the statement sets the replication, but not even the strategy is known. */

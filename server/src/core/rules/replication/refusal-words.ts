@@ -92,7 +92,7 @@ function aboutStatement({ kind, what, of }: Refusal, keyspace: Keyspace, verb: s
     case 'system-keyspace':
       return `Cassandra refuses ${verb} ${what}: this keyspace is its own and cannot be changed.`
     case 'already-exists':
-      return `Cassandra refuses this statement: keyspace ${what} exists already. Use ALTER KEYSPACE, or IF NOT EXISTS.`
+      return `Cassandra will reject this statement because keyspace ${what} already exists. Remove the statement.`
     case 'does-not-exist':
       return `Cassandra refuses this statement: ${server} has no keyspace ${what}.`
     case 'system-auth-without-datacenter':

@@ -1,14 +1,17 @@
 /** CREATE and ALTER KEYSPACE that the server says no to, whose grammar is right. */
 
-import { falseWords, trueWords } from '../../catalog/cql-replication.ts'
+import { falseWords, replicatedSystemKeyspaces, trueWords } from '../../catalog/cql-replication.ts'
 import { isCertainlyBefore } from '../../catalog/release.ts'
 import type { Keyspace, RunStatement } from '../../model/keyspace/keyspace.ts'
-import { refusalsOf } from '../../model/keyspace/keyspace-situation.ts'
+import { refusalsOf, situationOf, stands } from '../../model/keyspace/keyspace-situation.ts'
+import { authKeyspaceName, findLogins } from '../../model/keyspace/logins.ts'
 import { say, sentences } from '../../text/say.ts'
 import { spanOf } from '../../text/span.ts'
 import { judgeSyntax } from '../../verdicts/cql/grammar/statement.ts'
-import { propertyOf } from '../../verdicts/cql/replication-map.ts'
-import { type Report, rule } from '../rule.ts'
+import { judgeKeyspaceStatement } from '../../verdicts/cql/keyspace-statement.ts'
+import { effectiveFactors, propertyOf } from '../../verdicts/cql/replication-map.ts'
+import { recommendedFactor } from '../replica-advice.ts'
+import { type Fix, type Report, rule } from '../rule.ts'
 import { refusalFixes, refusalMessage, reportedElsewhere } from './refusal-words.ts'
 
 export default rule({
@@ -17,9 +20,9 @@ export default rule({
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   releases: 'all',
-  title: 'keyspace statement that the server refuses',
-  why: 'A refused statement changes nothing: the keyspace is missing, or keeps the replication it had, and what comes after in the file fails too.',
-  remedy: 'Write the statement as the release reads it; the message says which part it refuses.',
+  title: 'keyspace statement that Cassandra rejects or ignores',
+  why: 'A rejected statement changes nothing. The keyspace is missing or keeps its previous replication, and later statements that depend on it fail too. CREATE KEYSPACE never changes system_auth, system_distributed or system_traces, because they already exist.',
+  remedy: 'Correct the part of the statement that the message names. Use ALTER KEYSPACE for a system keyspace.',
   sources: [
     'Answers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
     'Cassandra: KeyspaceAttributes, ReplicationParams, NetworkTopologyStrategy',
@@ -56,6 +59,10 @@ durable_writes = 'on';
       const repeated = repeatedName(keyspace, run)
       if (repeated) yield repeated
       if (keyspace.release.candidates.every(line => judgeSyntax(run.statement, line).accepted === false)) continue
+      if (run.statement.kind === 'create-keyspace' && replicatedSystemKeyspaces.includes(keyspace.name)) {
+        yield* checkCreateOfSystemKeyspace(keyspace, run)
+        continue
+      }
       for (const refusal of refusalsOf(keyspace, run)) {
         if (reportedElsewhere.has(refusal.kind) || (refusal.kind === 'already-exists' && !keyspace.isSystem)) continue
         yield {
@@ -70,6 +77,47 @@ durable_writes = 'on';
     }
   },
 })
+
+/** Cassandra creates these keyspaces at its first start, so only ALTER KEYSPACE can set their replication. */
+function* checkCreateOfSystemKeyspace(keyspace: Keyspace, run: RunStatement): Iterable<Report> {
+  const { statement, applied } = run
+  const isAltered = stands(keyspace)
+  // An applied CREATE is part of a schema dump. A conditional one is harmless if an ALTER sets the replication.
+  if (applied || (statement.conditional && isAltered)) return
+  yield {
+    at: statement.name!.span,
+    effect: statement.conditional ? 'breaks-later' : 'refuses',
+    message: sentences(
+      say`Keyspace ${keyspace.name} already exists because Cassandra creates it at startup.`,
+      statement.conditional
+        ? 'With IF NOT EXISTS, this statement does nothing and the keyspace keeps its default replication.'
+        : 'Cassandra will reject this statement.',
+      isAltered ? 'Remove the statement.' : 'Use ALTER KEYSPACE, then run a full repair.',
+    ),
+    about: [keyspace],
+    fixes: () => (isAltered ? [] : replaceWithAlter(keyspace, run)),
+  }
+}
+
+/** Offered only if Cassandra would accept the ALTER and it would not leave logins with too few replicas. */
+function replaceWithAlter(keyspace: Keyspace, run: RunStatement): readonly Fix[] {
+  const { cluster, release } = keyspace
+  const alter = { ...run.statement, kind: 'alter-keyspace', conditional: false } as const
+  const { refusals, replication } = judgeKeyspaceStatement(alter, situationOf(keyspace, run, release.line))
+  if (refusals.length > 0 || !replication) return []
+  const datacenters = cluster?.datacenters ?? []
+  const factors = effectiveFactors(
+    replication,
+    datacenters.map(({ name }) => name),
+    release.line,
+  )
+  const isRedundant = datacenters.every(
+    ({ name, nodes }) => Math.min(factors?.get(name)?.total ?? 0, nodes.length) >= recommendedFactor,
+  )
+  if (keyspace.name === authKeyspaceName && cluster && findLogins(cluster) && !isRedundant) return []
+  const at = spanOf(alter.span.file, alter.span.start, alter.name!.span.start)
+  return [{ title: 'Use ALTER KEYSPACE', safe: false, edits: [{ at, newText: 'ALTER KEYSPACE ' }] }]
+}
 
 /** A property or a key of the map that stands twice: the parser itself refuses it. */
 function repeatedName(keyspace: Keyspace, { statement }: RunStatement): Report | undefined {
