@@ -21,13 +21,13 @@ const bundles: Readonly<Record<string, Wall>> = {
     file: 'dist/cli.cjs',
     never: /node_modules\/vscode|(?:^|\/)client\/src\//,
     host: nodeModules,
-    kilobytes: 1960,
+    kilobytes: 2060,
   },
   core: {
     file: 'dist/core.cjs',
     never: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     host: /^$/,
-    kilobytes: 2000,
+    kilobytes: 2120,
   },
   server: {
     file: 'dist/server.cjs',

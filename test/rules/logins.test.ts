@@ -96,9 +96,9 @@ describe('stated replication', () => {
 })
 
 describe('default replication', () => {
-  test('is a warning if the schema is here and does not change it', () => {
+  test('is a note that says what is assumed, because the statement is often run by hand', () => {
     const workspace = cluster(userSchema, { version: '5.0' })
-    expect(report(workspace)).toEqual([expect.stringMatching(/^warning: .*RF 1 by default/)])
+    expect(report(workspace)).toEqual([expect.stringMatching(/^info: .*RF 1 by default/)])
     expect(applyEachFix(rule, workspace)[0]!.findings.map(finding => finding.rule)).not.toContain(rule)
   })
 
@@ -115,7 +115,7 @@ describe('default replication', () => {
       `  ${name}:\n    image: bitnami/cassandra:4.1\n    environment:\n      CASSANDRA_SEEDS: db1,db2\n`
     const schema = userSchema.replace('dc1', 'datacenter1')
     expect(report(`#- compose.yaml\nservices:\n${['db1', 'db2', 'db3'].map(service).join('')}${schema}`)).toEqual([
-      expect.stringMatching(/^warning: .*Authentication is enabled/),
+      expect.stringMatching(/^info: .*one node down blocks some logins/),
     ])
   })
 })

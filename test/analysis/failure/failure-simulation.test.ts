@@ -205,7 +205,7 @@ describe('simulation', () => {
       { kind: 'node', name: 'db2' },
     ]
     expect(ask(blind, both, 'QUORUM').because).toMatch(/with db2 and gateway gw1 down$/)
-    expect(ask(blind, [], 'QUORUM').because).toMatch(/with nothing lost$/)
+    expect(ask(blind, [], 'QUORUM').because).toMatch(/with all nodes up$/)
     expect(
       lossOf(shape, network, [
         { kind: 'tunnel', between: ['db1', 'db4'] },

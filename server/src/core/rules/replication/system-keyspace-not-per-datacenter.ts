@@ -166,11 +166,11 @@ function checkDefault(cluster: Cluster, logins: Logins | undefined): Report | un
   const consequence = toleratesNodeDown ? 'logins depend on other datacenters' : 'one node down blocks some logins'
   return {
     at: first?.nameSpan ?? placeOf(classSetting(node, 'authenticator')) ?? node.span,
-    // Without any schema in the files, the schema is managed somewhere else.
-    effect: logins && first ? 'breaks-later' : 'informs',
+    // Operators often run this one statement by hand, so the default is only an assumption.
+    effect: 'informs',
     message: sentences(
       say`Keyspace system_auth has SimpleStrategy with RF ${factor} by default, and no file here changes it.`,
-      logins ? `Authentication is enabled, so ${consequence}.` : `With authentication enabled, ${consequence}.`,
+      `${logins ? 'Unless it was changed by hand' : 'With authentication enabled'}, ${consequence}.`,
       'Use ALTER KEYSPACE to give it, system_distributed and system_traces replicas in every datacenter, then repair them.',
     ),
     fixes: () => (first ? fixReplication(cluster, logins, map => appendAlterStatements(first, map)) : []),
