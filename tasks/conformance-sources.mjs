@@ -55,7 +55,7 @@ const { nameInLine } = await loadSources('server/src/core/catalog/settings-catal
 const wrongWays = []
 const { allRules } = await loadSources('server/src/core/rules/all-rules.ts')
 const { proofsOfProse } = await loadSources('test/prose-claims.ts')
-const { sourcesOfNumbers } = await loadSources('server/src/core/survival/time/foretold-number.ts')
+const { sourcesOfNumbers } = await loadSources('server/src/core/simulation/time/foretold-number.ts')
 const cited = [
   ...new Set([
     ...allRules.flatMap(({ sources }) => sources),

@@ -19,8 +19,8 @@ const suites = [
   'cli/pages.test.ts',
   'client',
   'entry',
-  'features/cassandra-yaml',
-  'features/wireguard',
+  'editor/cassandra-yaml',
+  'editor/wireguard',
   'findings',
   'lsp/cluster-tree.test.ts',
   'lsp/conversions.test.ts',
@@ -28,8 +28,9 @@ const suites = [
   'rules/node-rules.test.ts',
   'syntax/cql',
   'syntax/properties',
-  'text',
-  'verdicts/cassandra-yaml',
+  'source',
+  'strings',
+  'validation/cassandra-yaml',
 ]
 
 const missing = suites.filter(suite => !existsSync(join(root, 'test', suite)))

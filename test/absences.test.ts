@@ -57,7 +57,7 @@ const absences: Readonly<Record<string, () => readonly string[]>> = {
   'No severity outside rules': () => linesWith(/\b(?:severity|effect): '/, outsideOf('rules')),
 
   'No sentence for people in text, syntax and analysis': () =>
-    linesWith(phrase, /^server\/src\/core\/(?:text|syntax|analysis)\//).filter(
+    linesWith(phrase, /^server\/src\/core\/(?:source|strings|ip|syntax|analysis)\//).filter(
       line => !isWordsFile.test(line) && !givesReason.test(line),
     ),
 

@@ -49,7 +49,7 @@ const bundles: Readonly<Record<string, Wall>> = {
   },
   client: {
     file: 'dist/client.cjs',
-    never: /server\/src\/core\/(?!text\/words\.ts|catalog\/releases\/release-lines\.ts)/,
+    never: /server\/src\/core\/(?!format\/words\.ts|catalog\/releases\/release-lines\.ts)/,
     host: nodeModules,
     kilobytes: 483,
   },
@@ -61,7 +61,7 @@ const bundles: Readonly<Record<string, Wall>> = {
   },
   'web-client': {
     file: 'dist/web/client.cjs',
-    never: /server\/src\/core\/(?!text\/words\.ts|catalog\/releases\/release-lines\.ts)/,
+    never: /server\/src\/core\/(?!format\/words\.ts|catalog\/releases\/release-lines\.ts)/,
     host: /^vscode$/,
     kilobytes: 446,
   },

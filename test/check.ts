@@ -4,8 +4,8 @@
  */
 import { expect } from 'vitest'
 import { type Finding, placeByPlace } from '../server/src/core/findings/finding.ts'
-import { lineStarts, lineText, positionAt } from '../server/src/core/text/line-index.ts'
-import { applyEdits } from '../server/src/core/text/text-edit.ts'
+import { lineStarts, lineText, positionAt } from '../server/src/core/source/line-index.ts'
+import { applyEdits } from '../server/src/core/source/text-edit.ts'
 import { compareRevisions } from '../server/src/core/workspace/compare-revisions.ts'
 import type { Snapshot } from '../server/src/core/workspace/snapshot.ts'
 import { createWorkspace, type WorkspaceOptions } from '../server/src/core/workspace/workspace.ts'

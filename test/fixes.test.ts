@@ -9,7 +9,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
-import type { SourceFile } from '../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { harmsInExample, harmsOfFixes } from './fix-checks.ts'
 import { corpusFolders, readCorpus, readFolder } from './read-corpus.ts'
 

@@ -9,8 +9,8 @@
  * edit and what it changes; `#- removed: path` takes away a file, or a folder with all files in it.
  */
 import { parseRelease, type Release } from '../server/src/core/catalog/release.ts'
-import { lineText, positionAt } from '../server/src/core/text/line-index.ts'
-import type { SourceFile } from '../server/src/core/text/source-file.ts'
+import { lineText, positionAt } from '../server/src/core/source/line-index.ts'
+import type { SourceFile } from '../server/src/core/source/source-file.ts'
 
 export interface Mark {
   readonly path: string

@@ -2,9 +2,9 @@
  * docs/changes.md: what `foretell diff` writes under three changes of a sample, as they stand in a pull request. Made
  * by `npm run generate`.
  */
-import { changeMarkdown } from '../server/src/core/features/reports/change-markdown.ts'
-import { changeReport } from '../server/src/core/features/reports/change-report.ts'
-import type { SourceFile } from '../server/src/core/text/source-file.ts'
+import { changeMarkdown } from '../server/src/core/change-review/change-markdown.ts'
+import { changeReport } from '../server/src/core/change-review/change-report.ts'
+import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../server/src/core/workspace/workspace.ts'
 import { readFolder } from './read-corpus.ts'
 

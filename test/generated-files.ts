@@ -1,8 +1,8 @@
 /** Files that are made from the code and committed: `npm run generate` writes them, generated.test.ts compares. */
 import { printPretty } from '../server/src/cli/print-pretty.ts'
-import { foretellSchema } from '../server/src/core/features/pages/foretell-schema.ts'
-import { exampleMarkdown } from '../server/src/core/features/pages/rule-example.ts'
-import { severitiesOf } from '../server/src/core/features/pages/rule-page.ts'
+import { foretellSchema } from '../server/src/core/help/foretell-schema.ts'
+import { exampleMarkdown } from '../server/src/core/help/rule-example.ts'
+import { severitiesOf } from '../server/src/core/help/rule-page.ts'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
 import type { AnyRule } from '../server/src/core/rules/rule.ts'
 import { judged } from './check.ts'

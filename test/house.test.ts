@@ -14,11 +14,13 @@ interface Room {
   readonly packages: readonly string[]
 }
 
+const base = ['cache', 'collections', 'control-flow', 'format', 'ip', 'source', 'strings']
+
 /** The table of ARCHITECTURE.md; a room may always import itself. */
 function readRooms(): ReadonlyMap<string, Room> {
   const page = readSource('ARCHITECTURE.md')
   const lines = page.slice(page.indexOf('| room | may import |')).split('\n')
-  const words = (cell: string) => cell.split(',').flatMap(word => word.trim() || [])
+  const words = (cell: string) => cell.split(',').flatMap(word => (word.trim() === 'base' ? base : word.trim() || []))
   const rows = lines.slice(2, lines.indexOf('')).map(line => line.slice(1, -1).split('|'))
   return new Map(
     rows.map(([room, may, types, packages]) => [

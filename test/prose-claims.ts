@@ -7,8 +7,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ReleaseLine, releaseLines } from '../server/src/core/catalog/releases/release-lines.ts'
 import { linesAccepting } from '../server/src/core/catalog/settings-catalogue.ts'
-import { knownValue } from '../server/src/core/text/fact.ts'
-import { defaultSetting } from '../server/src/core/verdicts/cassandra-yaml/setting/as-started.ts'
+import { knownValue } from '../server/src/core/source/fact.ts'
+import { defaultSetting } from '../server/src/core/validation/cassandra-yaml/setting/as-started.ts'
 import found from './conformance/sources/found.json' with { type: 'json' }
 
 const root = process.cwd()
@@ -18,8 +18,8 @@ const pages = [
   'catalog/java-options-prose.ts',
   'catalog/wireguard-keys-prose.ts',
   'catalog/rackdc-keys-prose.ts',
-  'features/cassandra-yaml/consequences.ts',
-  'features/cql/hover.ts',
+  'editor/cassandra-yaml/consequences.ts',
+  'editor/cql/hover.ts',
 ]
 
 export interface Claim {

@@ -1,7 +1,7 @@
 /** Reads folders of test/corpus as a host would read a workspace: paths relative to the folder, text as UTF-8. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import type { SourceFile } from '../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../server/src/core/source/source-file.ts'
 
 /** Tests and benchmarks run from the root of the repository. */
 export const corpusRoot = join(process.cwd(), 'test/corpus')

@@ -3,8 +3,8 @@
  */
 
 import { commonLevels } from '../../server/src/core/analysis/requests/level-order.ts'
-import type { ClusterFailure, ComparedOutcome } from '../../server/src/core/features/reports/failure-report.ts'
-import { capitalize } from '../../server/src/core/text/words.ts'
+import { capitalize } from '../../server/src/core/format/words.ts'
+import type { ClusterFailure, ComparedOutcome } from '../../server/src/core/reports/failure-report.ts'
 import type { SmallestLossParams } from '../../server/src/lsp/custom-requests.ts'
 import { element, withCode } from './element.ts'
 import type { WhatIf } from './messages.ts'

@@ -2,8 +2,9 @@
  * The map: datacenters, their racks and nodes, and the tunnels between them. Every thing is a toggle button: pressed is
  * lost. It is drawn once for a cluster; a press changes only what it changes.
  */
-import type { ClusterMap, MapLink, MapSite } from '../../server/src/core/features/reports/cluster-map.ts'
-import { count } from '../../server/src/core/text/words.ts'
+
+import { count } from '../../server/src/core/format/words.ts'
+import type { ClusterMap, MapLink, MapSite } from '../../server/src/core/reports/cluster-map.ts'
 import { moveByArrows } from './arrow-keys.ts'
 import { drawing, element } from './element.ts'
 import type { CellSize, MapLayout, PlacedRack, PlacedSite } from './map-layout.ts'

@@ -1,5 +1,5 @@
 /** Numbers on the map: more reads on the nodes that are left, and what writes take of each link. */
-import type { ClusterFailure } from '../../server/src/core/features/reports/failure-report.ts'
+import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
 import { element } from './element.ts'
 
 export type MapNumbers = Pick<ClusterFailure, 'numbers' | 'links'>

@@ -1,6 +1,6 @@
 /** The part of the page that the map lies on: it zooms, scrolls, and draws the map as it fits best. */
 
-import type { ClusterMap } from '../../server/src/core/features/reports/cluster-map.ts'
+import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import { type DrawnMap, drawMap, type MapEvents } from './cluster-map.ts'
 import { element } from './element.ts'
 import { type MapNumbers, showBadges } from './map-badges.ts'

@@ -2,7 +2,7 @@
  * Where everything on the map lies, in pixels before zooming: sites in one column or two with a gap between them, so
  * that a line between two of them crosses no third.
  */
-import type { ClusterMap, MapLink, MapRack, MapSite } from '../../server/src/core/features/reports/cluster-map.ts'
+import type { ClusterMap, MapLink, MapRack, MapSite } from '../../server/src/core/reports/cluster-map.ts'
 
 export interface Box {
   readonly x: number

@@ -1,5 +1,5 @@
 /** The map with what is beside it: search, zoom, and the list of the tunnels between two sites. */
-import type { MapLink } from '../../server/src/core/features/reports/cluster-map.ts'
+import type { MapLink } from '../../server/src/core/reports/cluster-map.ts'
 import { element } from './element.ts'
 import { type MapCanvas, mapCanvas } from './map-canvas.ts'
 

@@ -3,8 +3,8 @@
  * explanation is the same for all of them. Client datacenters share a row if their results are equal.
  */
 import { levelOrder } from '../../server/src/core/analysis/requests/level-order.ts'
-import type { ComparedOutcome as Outcome } from '../../server/src/core/features/reports/failure-report.ts'
-import { groupBy } from '../../server/src/core/text/groups.ts'
+import { groupBy } from '../../server/src/core/collections/groups.ts'
+import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
 
 export interface MatrixRow {
   readonly clients: readonly string[]

@@ -2,11 +2,11 @@
  * What the what-if page and its host say to each other; all of it JSON. The page knows no editor: a saved page, and
  * whoever else has the same data, shows the same.
  */
-import type { ClusterMap } from '../../server/src/core/features/reports/cluster-map.ts'
-import type { ClusterFailure } from '../../server/src/core/features/reports/failure-report.ts'
-import type { OutageAdvice } from '../../server/src/core/features/reports/outage-advice.ts'
-import type { PageAnswers } from '../../server/src/core/features/reports/page-answers.ts'
-import type { SmallestLoss } from '../../server/src/core/features/reports/smallest-loss.ts'
+import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
+import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
+import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
+import type { PageAnswers } from '../../server/src/core/reports/page-answers.ts'
+import type { SmallestLoss } from '../../server/src/core/reports/smallest-loss.ts'
 import type { SmallestLossParams } from '../../server/src/lsp/custom-requests.ts'
 
 /** Host → page: what has changed; what is missing is as before. */

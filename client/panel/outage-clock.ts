@@ -1,7 +1,7 @@
 /** The clock of a loss: a slider for how long it lasts, what has happened by then, and what to do afterwards. */
-import type { OutageAdvice } from '../../server/src/core/features/reports/outage-advice.ts'
-import type { TimelineEntry } from '../../server/src/core/survival/loss-timeline.ts'
-import type { ForetoldNumber } from '../../server/src/core/survival/time/foretold-number.ts'
+import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
+import type { TimelineEntry } from '../../server/src/core/simulation/loss-timeline.ts'
+import type { ForetoldNumber } from '../../server/src/core/simulation/time/foretold-number.ts'
 import { element, withCode } from './element.ts'
 
 /** Seconds at the ends of the slider; between them each step is a few percent more. */

@@ -1,5 +1,5 @@
 /** The summary above the map: what is down, and which workloads fail or succeed, failures first. */
-import { count, listFirst } from '../../server/src/core/text/words.ts'
+import { count, listFirst } from '../../server/src/core/format/words.ts'
 import { element, withCode } from './element.ts'
 import type { WhatIfAnswer } from './messages.ts'
 

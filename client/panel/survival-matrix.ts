@@ -3,9 +3,9 @@
  * one tab stop. A screen reader reads each cell as a sentence, and moving to a cell or clicking it selects it.
  */
 import { isLikelyPartial } from '../../server/src/core/analysis/failure/outcome.ts'
-import type { ComparedOutcome as Outcome } from '../../server/src/core/features/reports/failure-report.ts'
-import { formatUnavailableShare } from '../../server/src/core/text/percent.ts'
-import { listFirst } from '../../server/src/core/text/words.ts'
+import { formatUnavailableShare } from '../../server/src/core/format/percent.ts'
+import { listFirst } from '../../server/src/core/format/words.ts'
+import type { ComparedOutcome as Outcome } from '../../server/src/core/reports/failure-report.ts'
 import { moveByArrows } from './arrow-keys.ts'
 import { element } from './element.ts'
 import { columnOf, type MatrixGroup, matrixRows } from './matrix-rows.ts'

@@ -1,6 +1,6 @@
 /** How slow, how long, how much: each number opens its formula, what went into it, and where it is read. */
-import type { ClusterFailure } from '../../server/src/core/features/reports/failure-report.ts'
-import type { DerivedAmount } from '../../server/src/core/survival/time/foretold-number.ts'
+import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
+import type { DerivedAmount } from '../../server/src/core/simulation/time/foretold-number.ts'
 import { element } from './element.ts'
 
 /** Titles of what stands open, kept while the page is drawn anew. */

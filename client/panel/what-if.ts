@@ -3,8 +3,8 @@
  * timeline follow. It uses plain elements and the editor's colors, so that themes, high contrast, the keyboard and
  * screen readers work.
  */
-import type { ClusterMap } from '../../server/src/core/features/reports/cluster-map.ts'
-import type { PageAnswer, PageAnswers } from '../../server/src/core/features/reports/page-answers.ts'
+import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
+import type { PageAnswer, PageAnswers } from '../../server/src/core/reports/page-answers.ts'
 import { answerPane } from './answer-pane.ts'
 import { element } from './element.ts'
 import { mapPane } from './map-pane.ts'

@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { count } from '../../server/src/core/text/words.ts'
+import { count } from '../../server/src/core/format/words.ts'
 import type { ReportDocuments } from './report-documents.ts'
 import { askPlan, type PlanParams } from './server-requests.ts'
 

@@ -5,7 +5,7 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { previewLines, releaseLines } from '../../server/src/core/catalog/releases/release-lines.ts'
-import { count } from '../../server/src/core/text/words.ts'
+import { count } from '../../server/src/core/format/words.ts'
 import type { ReportDocuments } from './report-documents.ts'
 import { askMigration, type MigrateAnswer } from './server-requests.ts'
 

@@ -3,7 +3,7 @@
  * them. A click opens the menu.
  */
 import * as vscode from 'vscode'
-import { count } from '../../server/src/core/text/words.ts'
+import { count } from '../../server/src/core/format/words.ts'
 import type { ServerLife, ServerState } from './server-life.ts'
 import type { Status } from './server-requests.ts'
 

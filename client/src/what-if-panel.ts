@@ -1,7 +1,7 @@
 /** The what-if page in the editor: one panel, kept current with the files, asked again at every press. */
 import * as vscode from 'vscode'
-import type { ClusterMap } from '../../server/src/core/features/reports/cluster-map.ts'
-import type { FailureReport } from '../../server/src/core/features/reports/failure-report.ts'
+import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
+import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { HostMessage, PageMessage, WhatIf, WhatIfAnswer } from '../panel/messages.ts'
 import type { ReportDocuments } from './report-documents.ts'
 import { savePage } from './saved-page.ts'

@@ -3,12 +3,12 @@
  * simulated loss. Prints, asserts nothing.
  */
 
-import { restartBatches } from '../../server/src/core/analysis/fatal-sets/restart-batches.ts'
-import { resilienceRows } from '../../server/src/core/analysis/fatal-sets/smallest-fatal-set.ts'
+import { restartBatches } from '../../server/src/core/analysis/cut-sets/restart-batches.ts'
+import { resilienceRows } from '../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
 import { fullMesh, lossOf } from '../../server/src/core/analysis/network/reachability.ts'
 import { clusterShape, type PlacedReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
 import { ringOf } from '../../server/src/core/analysis/ring/token-ring.ts'
-import { simulateLoss } from '../../server/src/core/survival/simulated-loss.ts'
+import { simulateLoss } from '../../server/src/core/simulation/simulated-loss.ts'
 import { generatedNodes } from '../conformance/placement/generated-rings.ts'
 
 function timed<T>(what: string, work: () => T): T {

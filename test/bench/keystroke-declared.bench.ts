@@ -2,7 +2,7 @@
  * One keystroke where 300 nodes are declared together, in a compose file or an inventory, beside one in a cassandra.yaml
  * of as many nodes with files of their own.
  */
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { manyNodes } from './thousand-nodes.ts'
 

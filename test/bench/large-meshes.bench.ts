@@ -6,8 +6,8 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { publicHalf } from '../../server/src/core/syntax/wireguard/key.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
 import { behindGateways, manyKeyspaces, privateKeyOf, sparseMesh } from './large-meshes.ts'
 
 const halves = new Map<number, string>()

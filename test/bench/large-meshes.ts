@@ -1,5 +1,5 @@
 /** Workspaces of hundreds of nodes whose datacenters meet over WireGuard: a sparse mesh, and nodes behind gateways. */
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 
 /** A valid key from two numbers. */
 function keyOf(a: number, b: number): string {

@@ -2,7 +2,7 @@
  * A workspace of 1,000 nodes as a generator of the test writes it: two datacenters, five racks each, stock-sized
  * settings.
  */
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { readCorpus } from '../read-corpus.ts'
 
 /**

@@ -3,10 +3,10 @@
  * keyspaces, and 300 nodes behind a WireGuard gateway for each datacenter. Time and memory of `foretell resilience` and
  * `simulate` against `foretell check` of the same files, as ratios of one run.
  */
-import { failureReport } from '../../server/src/core/features/reports/failure-report.ts'
-import { resilienceReport } from '../../server/src/core/features/reports/resilience-report.ts'
+import { failureReport } from '../../server/src/core/reports/failure-report.ts'
+import { resilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { publicHalf } from '../../server/src/core/syntax/wireguard/key.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 

@@ -2,8 +2,9 @@
  * What a press on the map of 1,000 nodes takes, each with tunnels to 12 others, beside the server's first pass over
  * them, in one process: wanted is less than a tenth. The map is opened before, which asks what works with nothing lost.
  */
+
+import type { Slices } from '../../server/src/core/control-flow/in-slices.ts'
 import { publicHalf } from '../../server/src/core/syntax/wireguard/key.ts'
-import type { Slices } from '../../server/src/core/text/in-slices.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { simulate } from '../../server/src/lsp/simulate-answer.ts'
 import { privateKeyOf, sparseMesh } from './large-meshes.ts'

@@ -3,8 +3,8 @@
  * Prints one run and a ratio.
  */
 
-import type { Declared } from '../../server/src/core/model/declared/declared.ts'
 import { buildMeshes } from '../../server/src/core/model/mesh/build-mesh.ts'
+import type { Declared } from '../../server/src/core/model/project-config/declared.ts'
 import { publicHalf } from '../../server/src/core/syntax/wireguard/key.ts'
 import { parseWireGuard } from '../../server/src/core/syntax/wireguard/parser.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'

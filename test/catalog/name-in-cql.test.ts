@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { nameInCql } from '../../server/src/core/catalog/cql-words.ts'
 import { releaseLines } from '../../server/src/core/catalog/releases/release-lines.ts'
 import { parseCql } from '../../server/src/core/syntax/cql/parser.ts'
-import { judgeCqlText } from '../../server/src/core/verdicts/cql/grammar/statement.ts'
+import { judgeCqlText } from '../../server/src/core/validation/cql/grammar/statement.ts'
 
 test.each([
   ['shop', 'shop'],

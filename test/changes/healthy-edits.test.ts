@@ -1,8 +1,8 @@
 /** Edits that no running cluster notices, on every sample and on real repositories: the diff says nothing. */
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { changeReport } from '../../server/src/core/features/reports/change-report.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import { changeReport } from '../../server/src/core/change-review/change-report.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { corpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
 import { healthyEdits } from './healthy-edits.ts'

@@ -1,6 +1,7 @@
 /** Edits that no running cluster notices, as functions of files: what `foretell diff` has to be silent on. */
+
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { parseFile } from '../../server/src/core/syntax/file-kind.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
 
 /** The file after the edit; the same one where it has nothing to edit. */
 export type HealthyEdit = (file: SourceFile) => SourceFile

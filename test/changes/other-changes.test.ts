@@ -1,9 +1,9 @@
 /** Edits outside of cassandra.yaml are listed, too: no cluster is said not to notice another heap or MTU. */
 
 import { expect, test } from 'vitest'
-import { changeReport } from '../../server/src/core/features/reports/change-report.ts'
+import { changeReport } from '../../server/src/core/change-review/change-report.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { twoDatacenters } from '../features/plans/plan-of.ts'
+import { twoDatacenters } from '../plans/plan-of.ts'
 import { leaksIn, plantedSecrets } from '../secrets/planted-secrets.ts'
 
 const { snapshot } = twoDatacenters()

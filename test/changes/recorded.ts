@@ -1,7 +1,7 @@
 /** Recorded edits (test/conformance/changes): the files before and after each, and what is known of it. */
 
 import { parseRelease } from '../../server/src/core/catalog/release.ts'
-import { type ChangeReport, changeReport } from '../../server/src/core/features/reports/change-report.ts'
+import { type ChangeReport, changeReport } from '../../server/src/core/change-review/change-report.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import bases from '../conformance/changes/bases.json' with { type: 'json' }
 import recordedRestarts from '../conformance/changes/restarts.json' with { type: 'json' }

@@ -1,6 +1,6 @@
 /** `foretell calculate`: bare numbers for programs, steps with their relation for people, and what is typed in wrongly. */
 import { describe, expect, test } from 'vitest'
-import { calculationNames } from '../../server/src/core/features/calculations/calculate.ts'
+import { calculationNames } from '../../server/src/core/calculator/calculate.ts'
 import { runCommand } from './run-command.ts'
 
 const nothing = new Map<string, string>()

@@ -1,6 +1,6 @@
 /** Names in a repository are a stranger's: in no output does one become a command, a link or a line of its own. */
 import { expect, test } from 'vitest'
-import { markdownCode, markdownWords, nameOnOneLine, pathAsUri } from '../../server/src/core/text/names-as-data.ts'
+import { markdownCode, markdownWords, nameOnOneLine, pathAsUri } from '../../server/src/core/format/names-as-data.ts'
 import { runCommand } from './run-command.ts'
 
 const names = [

@@ -1,8 +1,8 @@
 /** The command line on files in memory: what it writes, what it complains about, its exit status. */
 import type { Host } from '../../server/src/cli/host.ts'
 import { run } from '../../server/src/cli/main.ts'
+import { folderOf, isInFolder } from '../../server/src/core/source/source-file.ts'
 import { isRead } from '../../server/src/core/syntax/file-kind.ts'
-import { folderOf, isInFolder } from '../../server/src/core/text/source-file.ts'
 
 export interface Answer {
   readonly status: number

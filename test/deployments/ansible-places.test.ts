@@ -1,12 +1,12 @@
 /** Where the texts of an inventory's nodes are written, and what an edit leaves as it was. */
 import { expect, test } from 'vitest'
+import { createRecall } from '../../server/src/core/cache/recall.ts'
 import { ansibleDeployments } from '../../server/src/core/deployments/ansible/ansible-deployments.ts'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
-import { positionAt } from '../../server/src/core/text/line-index.ts'
-import { createRecall } from '../../server/src/core/text/recall.ts'
-import { chainOf, renderedPlaces, writtenAt, writtenEdit } from '../../server/src/core/text/rendered-file.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
-import { spanOf, textAt } from '../../server/src/core/text/span.ts'
+import { positionAt } from '../../server/src/core/source/line-index.ts'
+import { chainOf, renderedPlaces, writtenAt, writtenEdit } from '../../server/src/core/source/rendered-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
+import { spanOf, textAt } from '../../server/src/core/source/span.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../fixture.ts'
 

@@ -1,6 +1,6 @@
 /** What only a machine, a key or another program's file knows: unknown, and nothing is concluded from it. */
 import { expect, test } from 'vitest'
-import { knownValue } from '../../server/src/core/text/fact.ts'
+import { knownValue } from '../../server/src/core/source/fact.ts'
 import { check, snapshotOf } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 

@@ -1,6 +1,6 @@
 /** What an edit of a compose file leaves as it was, and that it comes to what is read at once. */
 import { expect, test } from 'vitest'
-import { hoverAt } from '../../server/src/core/features/hover.ts'
+import { hoverAt } from '../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { checkOnly } from '../check.ts'
 

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { cqlInShell } from '../../server/src/core/deployments/cql-inside/cql-in-shell.ts'
+import { type PlacedText, wholeFile } from '../../server/src/core/source/placed-text.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
 import { looksLikeCql } from '../../server/src/core/syntax/cql/recognition.ts'
-import { type PlacedText, wholeFile } from '../../server/src/core/text/placed-text.ts'
-import { textAt } from '../../server/src/core/text/span.ts'
 import { scripts } from './shell/scripts.ts'
 
 const path = join(process.cwd(), 'test/deployments/shell/answers.json')

@@ -1,6 +1,6 @@
 /** What is wrong with a declaration itself, and what is not. */
 import { expect, test } from 'vitest'
-import { textAt } from '../../server/src/core/text/span.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
 import { checkOnly } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { deploymentsOf } from './declared-case.ts'

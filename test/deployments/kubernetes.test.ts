@@ -1,7 +1,7 @@
 /** What readers of manifests make of variables, names, templates and copies, on small texts. */
 import { describe, expect, test } from 'vitest'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
-import { textAt } from '../../server/src/core/text/span.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
 import { parseFixture } from '../fixture.ts'
 import { deploymentsOf } from './declared-case.ts'
 

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import type { FileSubject } from '../../server/src/core/model/file-subject.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
-import { spanOf } from '../../server/src/core/text/span.ts'
+import { spanOf } from '../../server/src/core/source/span.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { converse } from '../lsp/conversation.ts'
 

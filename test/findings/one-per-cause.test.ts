@@ -1,11 +1,11 @@
 /** One cause is one finding with all its places; merging loses none and brings nothing together that is not one fault. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { quickFixesOf } from '../../server/src/core/features/quick-fix.ts'
+import { quickFixesOf } from '../../server/src/core/editor/quick-fix.ts'
 import { placeByPlace } from '../../server/src/core/findings/finding.ts'
 import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { exampleMesh } from '../../server/src/core/rules/example-mesh.ts'
-import { applyEdits } from '../../server/src/core/text/text-edit.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { snapshotOf } from '../check.ts'
 import { parseFixture } from '../fixture.ts'

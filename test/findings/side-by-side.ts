@@ -1,5 +1,5 @@
 /** Workspaces put side by side in folders of one: what is found in each is compared with what is found in it alone. */
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { snapshotOf } from '../check.ts'
 import type { Fixture } from '../fixture.ts'
 

@@ -5,7 +5,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { snapshotOf } from '../check.ts'
 import { type Fixture, healthyCluster, parseFixture } from '../fixture.ts'
 import { findingsBelow, under } from './side-by-side.ts'

@@ -2,8 +2,8 @@
  * Inputs that nobody wrote: workspaces of the corpus whose lines, words and signs were moved about. They stay close to
  * what readers know, so that faults behind the first refusal are reached, too.
  */
-import { memo } from '../../server/src/core/text/memo.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import { memo } from '../../server/src/core/cache/memo.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { healthyCluster } from '../fixture.ts'
 import type { Chance } from '../model-check/chance.ts'
 import { corpusFolders, readCorpus, readFolder } from '../read-corpus.ts'

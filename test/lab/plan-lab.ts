@@ -4,10 +4,10 @@
  */
 
 import { join } from 'node:path'
-import type { PlanRequest } from '../../server/src/core/features/plans/procedure.ts'
-import type { Plan, PlannedStep } from '../../server/src/core/features/plans/write-plan.ts'
-import { changeReport } from '../../server/src/core/features/reports/change-report.ts'
-import { ask, planFor } from '../features/plans/plan-of.ts'
+import { changeReport } from '../../server/src/core/change-review/change-report.ts'
+import type { PlanRequest } from '../../server/src/core/plans/procedure.ts'
+import type { Plan, PlannedStep } from '../../server/src/core/plans/write-plan.ts'
+import { ask, planFor } from '../plans/plan-of.ts'
 import { eventually } from './cassandra-node.ts'
 import { countOf, done, type Login } from './native-protocol.ts'
 import {

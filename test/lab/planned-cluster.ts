@@ -6,9 +6,9 @@
 import type { ChildProcess } from 'node:child_process'
 import { cpSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import type { Action, Situation } from '../../server/src/core/features/plans/procedure.ts'
-import { knownValue } from '../../server/src/core/text/fact.ts'
-import { situationOf } from '../features/plans/plan-of.ts'
+import type { Action, Situation } from '../../server/src/core/plans/procedure.ts'
+import { knownValue } from '../../server/src/core/source/fact.ts'
+import { situationOf } from '../plans/plan-of.ts'
 import {
   clientPort,
   configurationOf,

@@ -1,7 +1,7 @@
 /** Compare with Branch: what the edits since a revision do, beside the problems of the files as they are. */
 
 import { afterEach, expect, test } from 'vitest'
-import type { FailureReport } from '../../server/src/core/features/reports/failure-report.ts'
+import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
 import {
   type CompareAnswer,
   compareRequest,

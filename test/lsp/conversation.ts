@@ -14,8 +14,8 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-languageserver/node'
+import { whyNotThere } from '../../server/src/core/source/source-file.ts'
 import { isRead } from '../../server/src/core/syntax/file-kind.ts'
-import { whyNotThere } from '../../server/src/core/text/source-file.ts'
 import {
   listFilesRequest,
   readFileRequest,

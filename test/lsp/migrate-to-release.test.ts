@@ -4,7 +4,7 @@
  */
 import { afterEach, expect, test } from 'vitest'
 import type { WorkspaceEdit } from 'vscode-languageserver'
-import { applyEdits } from '../../server/src/core/text/text-edit.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { type MigrateAnswer, migrateRequest } from '../../server/src/lsp/custom-requests.ts'
 import { fromRange } from '../../server/src/lsp/from-lsp.ts'
 import { type Conversation, converse } from './conversation.ts'

@@ -2,10 +2,10 @@
  * The product's answers about written files: its snapshot, and the functions that its commands and hovers call. Nobody
  * else here knows its names.
  */
-import { failureReport } from '../../server/src/core/features/reports/failure-report.ts'
-import { resilienceReport } from '../../server/src/core/features/reports/resilience-report.ts'
-import { keyspaceSurvival } from '../../server/src/core/survival/keyspace-survival.ts'
-import { textAt } from '../../server/src/core/text/span.ts'
+import { failureReport } from '../../server/src/core/reports/failure-report.ts'
+import { resilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { keyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import type { Operation } from './described-cluster.ts'

@@ -1,7 +1,7 @@
 /** What the fixes of rules about clusters write, beyond that they remove their finding. */
 import { expect, test } from 'vitest'
 import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
-import { textAt } from '../../server/src/core/text/span.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
 import { findingsOf } from '../check.ts'
 
 /** `file: old → new` of the first fix of the only finding. */

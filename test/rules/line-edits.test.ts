@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { deleteEntry } from '../../server/src/core/rules/line-edits.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { parseYamlDocument } from '../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlMapping } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { applyEdits } from '../../server/src/core/text/text-edit.ts'
 import { corpusFolders, readCorpus } from '../read-corpus.ts'
 
 const stock = corpusFolders('stock').flatMap(name =>

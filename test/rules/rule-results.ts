@@ -1,6 +1,6 @@
 /** Helpers for tests that compare all findings of a workspace, before and after a fix. */
 import type { Finding } from '../../server/src/core/findings/finding.ts'
-import { applyEdits } from '../../server/src/core/text/text-edit.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { snapshotOf } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 

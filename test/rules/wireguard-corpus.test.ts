@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import { placeByPlace } from '../../server/src/core/findings/finding.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { compareByPlace } from '../../server/src/core/workspace/finding-order.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { corpusFolders, readCorpus } from '../read-corpus.ts'

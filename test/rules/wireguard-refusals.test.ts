@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { holdsPlaceholder } from '../../server/src/core/text/placeholder.ts'
+import { holdsPlaceholder } from '../../server/src/core/source/placeholder.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
 test('findings agree with the verdicts of wg on every input', () => {

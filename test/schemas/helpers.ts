@@ -1,6 +1,7 @@
 /** Workspaces and summaries that the tests of schema discovery share. */
-import { nodesReport } from '../../server/src/core/features/reports/nodes-report.ts'
+
 import { placeByPlace } from '../../server/src/core/findings/finding.ts'
+import { nodesReport } from '../../server/src/core/reports/nodes-report.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 

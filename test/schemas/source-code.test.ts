@@ -1,7 +1,7 @@
 /** Keyspace statements in the string literals of programs. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { positionAt } from '../../server/src/core/text/line-index.ts'
+import { positionAt } from '../../server/src/core/source/line-index.ts'
 import { runCommand } from '../cli/run-command.ts'
 import {
   analyze,

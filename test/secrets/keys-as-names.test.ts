@@ -1,7 +1,7 @@
 /** A key that is pasted over a name goes wherever names go: into tables, trees, lenses and plans. None shows it. */
 
 import { describe, expect, test } from 'vitest'
-import { sentenceWithoutSecrets } from '../../server/src/core/text/hidden-secret.ts'
+import { sentenceWithoutSecrets } from '../../server/src/core/source/hidden-secret.ts'
 import * as requests from '../../server/src/lsp/custom-requests.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { converse } from '../lsp/conversation.ts'

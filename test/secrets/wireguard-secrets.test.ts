@@ -3,12 +3,12 @@
  * fixes, hovers, lists, reports, the model.
  */
 import { describe, expect, test } from 'vitest'
-import { codeLensesOf } from '../../server/src/core/features/code-lens.ts'
-import { completionsAt } from '../../server/src/core/features/completion.ts'
-import { documentSymbolsOf } from '../../server/src/core/features/document-symbols.ts'
-import { hoverAt } from '../../server/src/core/features/hover.ts'
-import { inlayHintsOf } from '../../server/src/core/features/inlay-hints.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
+import { completionsAt } from '../../server/src/core/editor/completion.ts'
+import { documentSymbolsOf } from '../../server/src/core/editor/document-symbols.ts'
+import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { inlayHintsOf } from '../../server/src/core/editor/inlay-hints.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'

@@ -1,7 +1,7 @@
 /** A schema beside a one-node development cluster and the real one, and a schema that fits neither. */
 import { expect, test } from 'vitest'
-import { codeLensesOf } from '../../server/src/core/features/code-lens.ts'
-import { hoverAt } from '../../server/src/core/features/hover.ts'
+import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
+import { hoverAt } from '../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { cluster, keyspace, text } from './workspace.ts'
 

@@ -1,7 +1,7 @@
 /** Small clusters for tests of `simulate` and `resilience`, and the two commands run on them. */
 import { expect } from 'vitest'
-import type { ClusterFailure } from '../../server/src/core/features/reports/failure-report.ts'
-import type { ClusterResilience } from '../../server/src/core/features/reports/resilience-report.ts'
+import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
+import type { ClusterResilience } from '../../server/src/core/reports/resilience-report.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 export type Files = Record<string, string>

@@ -1,7 +1,7 @@
 /** Token files in every form that people keep them: lists, output of nodetool ring and of nodetool info -T. */
 import { describe, expect, test } from 'vitest'
+import { textAt } from '../../server/src/core/source/span.ts'
 import { readTokenFile } from '../../server/src/core/syntax/token-file.ts'
-import { textAt } from '../../server/src/core/text/span.ts'
 
 const read = (text: string) => readTokenFile({ path: 'tokens/db1.txt', text })
 const tokensOf = (text: string) => {

@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { safeFixesOf } from '../../server/src/core/features/quick-fix.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
-import type { Span } from '../../server/src/core/text/span.ts'
-import { applyEdits } from '../../server/src/core/text/text-edit.ts'
+import { safeFixesOf } from '../../server/src/core/editor/quick-fix.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
+import type { Span } from '../../server/src/core/source/span.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { readCorpus } from '../read-corpus.ts'
 

@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
-import type { SourceFile } from '../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
 const yaml = (address: string, seeds: string, extra = '') => `cluster_name: prod

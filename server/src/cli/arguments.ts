@@ -2,8 +2,8 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { parseRelease, type Release } from '../core/catalog/release.ts'
 import { newestVersions, releaseLines } from '../core/catalog/releases/release-lines.ts'
-import type { ScenarioRequest } from '../core/features/reports/select-scenarios.ts'
-import { nearestName } from '../core/text/nearest-name.ts'
+import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
+import { nearestName } from '../core/strings/nearest-name.ts'
 import { UsageError } from './usage.ts'
 
 type OptionTable = NonNullable<ParseArgsConfig['options']>

@@ -1,6 +1,6 @@
 /** `foretell calculate`: the arithmetic on typed-in numbers; no workspace is read. */
-import { calculate as answerOf, calculationNames } from '../core/features/calculations/calculate.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
+import { calculate as answerOf, calculationNames } from '../core/calculator/calculate.ts'
+import { jsonForPrograms } from '../core/format/names-as-data.ts'
 import { oneOf, readArguments } from './arguments.ts'
 import { type Host, isUnopened } from './host.ts'
 import { harmless, labelled, layoutFor } from './paint.ts'

@@ -1,5 +1,5 @@
 /** What the words behind `foretell check` ask for, and which of them exclude each other. */
-import { ruleTitles } from '../core/features/pages/rule-page.ts'
+import { ruleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
 import { UsageError, unknownName } from './usage.ts'

@@ -2,10 +2,11 @@
  * `foretell completion SHELL`: a script by which a shell completes commands, options and their values. It is made of the
  * help pages, so that what they name is completed and nothing else is.
  */
+
+import { calculationNames } from '../core/calculator/calculate.ts'
 import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { calculationNames } from '../core/features/calculations/calculate.ts'
-import { ruleEntries } from '../core/features/pages/rule-list.ts'
-import { allProcedures } from '../core/features/plans/all-procedures.ts'
+import { ruleEntries } from '../core/help/rule-list.ts'
+import { allProcedures } from '../core/plans/all-procedures.ts'
 import { readArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { type Command, isCommand, overview, pageOf, UsageError } from './usage.ts'

@@ -1,8 +1,9 @@
 /** `foretell diff`: what an edit does to running clusters, for a person, a review or a program. */
-import { changeMarkdown } from '../core/features/reports/change-markdown.ts'
-import { type ChangeReport, changeReport } from '../core/features/reports/change-report.ts'
-import { isUnnoticed, verdictOf } from '../core/features/reports/change-rows.ts'
-import { jsonForPrograms, textWithoutCommands } from '../core/text/names-as-data.ts'
+
+import { changeMarkdown } from '../core/change-review/change-markdown.ts'
+import { type ChangeReport, changeReport } from '../core/change-review/change-report.ts'
+import { isUnnoticed, verdictOf } from '../core/change-review/change-rows.ts'
+import { jsonForPrograms, textWithoutCommands } from '../core/format/names-as-data.ts'
 import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
 import { isSerious, thresholds } from './check-request.ts'
 import { type Host, isUnopened } from './host.ts'

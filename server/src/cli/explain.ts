@@ -1,5 +1,5 @@
 /** `foretell explain RULE`: a rule's page. */
-import { ruleNamed, rulePage, ruleTitles } from '../core/features/pages/rule-page.ts'
+import { ruleNamed, rulePage, ruleTitles } from '../core/help/rule-page.ts'
 import { readArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { UsageError, unknownName } from './usage.ts'

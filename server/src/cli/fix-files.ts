@@ -1,8 +1,8 @@
 /** `--fix`: safe fixes of the findings that are wanted, written into the files that are named and into no others. */
-import { safeFixesOf } from '../core/features/quick-fix.ts'
+import { safeFixesOf } from '../core/editor/quick-fix.ts'
 import { type Finding, placeByPlace } from '../core/findings/finding.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
-import { applyEdits } from '../core/text/text-edit.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import { applyEdits } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { Host } from './host.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'

@@ -2,7 +2,7 @@
  * What the command line asks of the machine it runs on: text in, text out, files. The entry brings Node's; tests bring
  * their own.
  */
-import type { SourceFile } from '../core/text/source-file.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 
 /** A path that could not be opened, and why, in words. */
 export interface Unopened {

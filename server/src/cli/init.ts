@@ -1,5 +1,5 @@
 /** `foretell init [PATH]`: a foretell.yaml from what was recognised, to be completed by hand. */
-import { initialForetellYaml } from '../core/features/pages/initial-foretell-yaml.ts'
+import { initialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
 import { readArguments } from './arguments.ts'
 import { type Host, isUnopened } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'

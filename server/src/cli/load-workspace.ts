@@ -1,9 +1,9 @@
 /** Files, options and foretell.yaml → a snapshot: what every command that reads a workspace begins with. */
 import type { Release } from '../core/catalog/release.ts'
+import { jsonForPrograms } from '../core/format/names-as-data.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
-import type { Declared } from '../core/model/declared/declared.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { baseName, folderOf, isInFolder, type SourceFile } from '../core/text/source-file.ts'
+import type { Declared } from '../core/model/project-config/declared.ts'
+import { baseName, folderOf, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { declaredBy, isExcludedBy } from '../core/workspace/declared-file.ts'
 import { failedDeployments } from '../core/workspace/failed-rule.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'

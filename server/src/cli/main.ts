@@ -1,5 +1,5 @@
 /** The command line: which command is asked for, and what its exit status is. */
-import { textWithoutCommands } from '../core/text/names-as-data.ts'
+import { textWithoutCommands } from '../core/format/names-as-data.ts'
 import { readArguments } from './arguments.ts'
 import { calculate } from './calculate.ts'
 import { check } from './check.ts'

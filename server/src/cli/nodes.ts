@@ -1,9 +1,9 @@
 /** `foretell nodes`: the clusters, nodes and keyspaces that were found, and where each value comes from. */
 import { releaseLines } from '../core/catalog/releases/release-lines.ts'
 import { linesAccepting, topKeys } from '../core/catalog/settings-catalogue.ts'
-import { buildNodesDocument } from '../core/features/reports/nodes-document.ts'
-import { nodesReport, withShownPaths } from '../core/features/reports/nodes-report.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
+import { jsonForPrograms } from '../core/format/names-as-data.ts'
+import { buildNodesDocument } from '../core/reports/nodes-document.ts'
+import { nodesReport, withShownPaths } from '../core/reports/nodes-report.ts'
 import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
 import type { Host } from './host.ts'
 import { clustersNamed, loadWorkspace } from './load-workspace.ts'

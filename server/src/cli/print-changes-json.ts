@@ -1,7 +1,8 @@
 /** What an edit does as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
+
+import type { ChangeReport } from '../core/change-review/change-report.ts'
 import type { Change } from '../core/changes/change.ts'
-import type { ChangeReport } from '../core/features/reports/change-report.ts'
-import { rangeOf } from '../core/text/range-from-one.ts'
+import { rangeOf } from '../core/source/range-from-one.ts'
 import type { Unopened } from './host.ts'
 import { findingAsJson } from './print-json.ts'
 

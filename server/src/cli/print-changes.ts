@@ -1,16 +1,17 @@
 /** What an edit does, for a person at a terminal: the verdict, then a row for each cause, the worst first. */
-import type { ChangeReport } from '../core/features/reports/change-report.ts'
+
+import type { ChangeReport } from '../core/change-review/change-report.ts'
 import {
   type ChangeGroup,
   type ChangeRow,
   changeGroups,
   streamingText,
   verdictOf,
-} from '../core/features/reports/change-rows.ts'
-import { toleranceLines, toleranceText } from '../core/features/reports/resilience-change-table.ts'
-import { positionAt } from '../core/text/line-index.ts'
-import type { Span } from '../core/text/span.ts'
-import { count } from '../core/text/words.ts'
+} from '../core/change-review/change-rows.ts'
+import { count } from '../core/format/words.ts'
+import { toleranceLines, toleranceText } from '../core/reports/resilience-change-table.ts'
+import { positionAt } from '../core/source/line-index.ts'
+import type { Span } from '../core/source/span.ts'
 import { harmless, type Layout, labelled, wrap } from './paint.ts'
 
 export function printChanges(report: ChangeReport, shownPath: (path: string) => string, layout: Layout): string {

@@ -2,8 +2,8 @@
  * What fixes would write, as a unified diff that `patch` and `git apply` take. A patch cannot mask what it holds, so
  * lines with a secret are left out of the context, and a change of such a line is only named.
  */
-import { linesOf, type Replacement, replacements } from '../core/text/changed-lines.ts'
-import { holdsSecret } from '../core/text/hidden-secret.ts'
+import { linesOf, type Replacement, replacements } from '../core/source/changed-lines.ts'
+import { holdsSecret } from '../core/source/hidden-secret.ts'
 import type { FileChange } from './fix-files.ts'
 
 const context = 3

@@ -1,6 +1,7 @@
 /** Renders a report for a terminal: aligned tables, wrapped text and colored statuses. */
-import { type Block, type Cell, cellText, type Status, type StatusLine } from '../core/features/reports/document.ts'
-import { nameOnOneLine } from '../core/text/names-as-data.ts'
+
+import { nameOnOneLine } from '../core/format/names-as-data.ts'
+import { type Block, type Cell, cellText, type Status, type StatusLine } from '../core/reports/document.ts'
 import { harmless, type Layout, type Paint, textWidth, wrap } from './paint.ts'
 
 const indent = '  '

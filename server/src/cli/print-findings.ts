@@ -1,6 +1,6 @@
 /** Findings in the format that is asked for. */
 import type { Finding } from '../core/findings/finding.ts'
-import { nameOnOneLine, textWithoutCommands } from '../core/text/names-as-data.ts'
+import { nameOnOneLine, textWithoutCommands } from '../core/format/names-as-data.ts'
 import { configurationPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check.ts'
 import { clustersNamed } from './load-workspace.ts'

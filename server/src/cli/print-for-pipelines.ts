@@ -1,9 +1,9 @@
 /** Findings for programs that read no SARIF: a line each, GitLab's code quality report, JUnit's test report. */
 import type { Finding } from '../core/findings/finding.ts'
+import { jsonForPrograms } from '../core/format/names-as-data.ts'
+import { count } from '../core/format/words.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { rangeOf } from '../core/text/range-from-one.ts'
-import { count } from '../core/text/words.ts'
+import { rangeOf } from '../core/source/range-from-one.ts'
 import { type CheckRequest, thresholds } from './check-request.ts'
 import { harmless } from './paint.ts'
 

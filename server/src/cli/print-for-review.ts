@@ -1,11 +1,11 @@
 /** Findings where a change is reviewed: workflow commands of GitHub Actions, and Markdown for a comment. */
 
-import { docsOf } from '../core/features/pages/documentation-address.ts'
 import type { Finding } from '../core/findings/finding.ts'
+import { markdownCode, markdownWords, workflowData, workflowProperty } from '../core/format/names-as-data.ts'
+import { count } from '../core/format/words.ts'
+import { docsOf } from '../core/help/documentation-address.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { markdownCode, markdownWords, workflowData, workflowProperty } from '../core/text/names-as-data.ts'
-import { rangeOf } from '../core/text/range-from-one.ts'
-import { count } from '../core/text/words.ts'
+import { rangeOf } from '../core/source/range-from-one.ts'
 import { harmless } from './paint.ts'
 import { judgedWords, type Summary } from './print-json.ts'
 

@@ -1,12 +1,13 @@
 /** Findings as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
-import { docsOf } from '../core/features/pages/documentation-address.ts'
+
 import type { Finding } from '../core/findings/finding.ts'
+import { jsonForPrograms } from '../core/format/names-as-data.ts'
+import { count } from '../core/format/words.ts'
+import { docsOf } from '../core/help/documentation-address.ts'
 import type { Fix } from '../core/rules/rule.ts'
-import { withoutSecrets } from '../core/text/hidden-secret.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { rangeOf } from '../core/text/range-from-one.ts'
-import type { Span } from '../core/text/span.ts'
-import { count } from '../core/text/words.ts'
+import { withoutSecrets } from '../core/source/hidden-secret.ts'
+import { rangeOf } from '../core/source/range-from-one.ts'
+import type { Span } from '../core/source/span.ts'
 
 export interface Summary {
   /** Judged, and how many of them were named. */

@@ -1,5 +1,5 @@
 /** A plan for a person at a terminal: the verdict, then the steps. Commands and paths stand on lines of their own. */
-import type { PlanLine, PlanPage } from '../core/features/plans/plan-page.ts'
+import type { PlanLine, PlanPage } from '../core/plans/plan-page.ts'
 import { harmless, type Layout, labelled, wrap } from './paint.ts'
 
 const columns = 9

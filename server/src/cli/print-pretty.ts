@@ -3,12 +3,12 @@
  * once.
  */
 
-import { ruleNamed } from '../core/features/pages/rule-page.ts'
 import type { Finding, UnnamedFinding } from '../core/findings/finding.ts'
+import { count } from '../core/format/words.ts'
+import { ruleNamed } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { positionAt } from '../core/text/line-index.ts'
-import type { Span } from '../core/text/span.ts'
-import { count } from '../core/text/words.ts'
+import { positionAt } from '../core/source/line-index.ts'
+import type { Span } from '../core/source/span.ts'
 import { harmless, type Layout, labelled, layoutFor, type Paint, wrap } from './paint.ts'
 import { judgedWords } from './print-json.ts'
 import { excerpt } from './source-excerpt.ts'

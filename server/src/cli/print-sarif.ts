@@ -1,13 +1,13 @@
 /** Findings as SARIF 2.1.0, as code scanning reads it. */
 import type { Log, ReportingDescriptor, Result } from 'sarif'
-import { docsOf, documentationAddress } from '../core/features/pages/documentation-address.ts'
-import { defaultSeverity, ruleNamed } from '../core/features/pages/rule-page.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
+import { jsonForPrograms, pathAsUri } from '../core/format/names-as-data.ts'
+import { docsOf, documentationAddress } from '../core/help/documentation-address.ts'
+import { defaultSeverity, ruleNamed } from '../core/help/rule-page.ts'
 import type { Fix, Severity } from '../core/rules/rule.ts'
-import { jsonForPrograms, pathAsUri } from '../core/text/names-as-data.ts'
-import { rangeOf } from '../core/text/range-from-one.ts'
-import type { Span } from '../core/text/span.ts'
+import { rangeOf } from '../core/source/range-from-one.ts'
+import type { Span } from '../core/source/span.ts'
 import { fixesToShow } from './print-json.ts'
 
 const levels: { readonly [S in Severity]: 'error' | 'warning' | 'note' } = {

@@ -1,11 +1,12 @@
 /** `foretell replicas`: which nodes hold a key, or every range of the ring. */
+
+import { count } from '../core/format/words.ts'
 import {
   type KeyspaceReplicas,
   type ReplicaRange,
   type ReplicaReport,
   replicaReport,
-} from '../core/features/reports/replica-report.ts'
-import { count } from '../core/text/words.ts'
+} from '../core/reports/replica-report.ts'
 import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
 import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'

@@ -1,7 +1,7 @@
 /** `foretell resilience`: the failures that each keyspace tolerates, and the nodes that can be restarted together. */
-import { renderMarkdown } from '../core/features/reports/document.ts'
-import { buildResilienceDocument } from '../core/features/reports/resilience-document.ts'
-import { resilienceReport } from '../core/features/reports/resilience-report.ts'
+import { renderMarkdown } from '../core/reports/document.ts'
+import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
+import { resilienceReport } from '../core/reports/resilience-report.ts'
 import { oneOf, readArguments, scenarioOptions, scenarioRequest } from './arguments.ts'
 import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'

@@ -1,8 +1,8 @@
 /** `foretell rules`: all rules, for people and for programs. */
 
-import { docsOf } from '../core/features/pages/documentation-address.ts'
-import { type RuleEntry, ruleEntries } from '../core/features/pages/rule-list.ts'
-import { count } from '../core/text/words.ts'
+import { count } from '../core/format/words.ts'
+import { docsOf } from '../core/help/documentation-address.ts'
+import { type RuleEntry, ruleEntries } from '../core/help/rule-list.ts'
 import { oneOf, readArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { paintFor } from './paint.ts'

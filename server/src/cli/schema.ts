@@ -1,8 +1,8 @@
 /** `foretell schema [LINE]`: JSON Schemas for editors and other tools. */
 import { isReleaseLine } from '../core/catalog/release.ts'
 import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { settingsSchema } from '../core/features/cassandra-yaml/schema.ts'
-import { foretellSchema } from '../core/features/pages/foretell-schema.ts'
+import { settingsSchema } from '../core/editor/cassandra-yaml/schema.ts'
+import { foretellSchema } from '../core/help/foretell-schema.ts'
 import { readArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { UsageError } from './usage.ts'

@@ -1,8 +1,8 @@
 /** `foretell simulate`: which requests succeed and fail while nodes, racks, datacenters or tunnels are down. */
 
-import { renderMarkdown } from '../core/features/reports/document.ts'
-import { buildFailureDocument } from '../core/features/reports/failure-document.ts'
-import { failureReport } from '../core/features/reports/failure-report.ts'
+import { renderMarkdown } from '../core/reports/document.ts'
+import { buildFailureDocument } from '../core/reports/failure-document.ts'
+import { failureReport } from '../core/reports/failure-report.ts'
 import { durationOption, oneOf, readArguments, scenarioOptions, scenarioRequest } from './arguments.ts'
 import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'

@@ -1,7 +1,7 @@
 /** A line of a file with carets under a place, cropped to the terminal and without secrets. */
-import { lineWithoutSecrets, withoutSecrets } from '../core/text/hidden-secret.ts'
-import { lineStarts, lineText, positionAt } from '../core/text/line-index.ts'
-import type { Span } from '../core/text/span.ts'
+import { lineWithoutSecrets, withoutSecrets } from '../core/source/hidden-secret.ts'
+import { lineStarts, lineText, positionAt } from '../core/source/line-index.ts'
+import type { Span } from '../core/source/span.ts'
 import { harmless, type Paint, textWidth } from './paint.ts'
 
 const longestLine = 20_000

@@ -1,8 +1,8 @@
 /** `foretell tokens`: plans a ring. */
 
-import { type TokenPlan, tokenPlan } from '../core/features/reports/token-plan.ts'
-import { jsonForPrograms } from '../core/text/names-as-data.ts'
-import { formatPercent } from '../core/text/percent.ts'
+import { jsonForPrograms } from '../core/format/names-as-data.ts'
+import { formatPercent } from '../core/format/percent.ts'
+import { type TokenPlan, tokenPlan } from '../core/reports/token-plan.ts'
 import { oneOf, readArguments, wholeOption } from './arguments.ts'
 import type { Host } from './host.ts'
 import { labelled, paintFor } from './paint.ts'

@@ -1,8 +1,8 @@
 /** What can be asked of the command line, in words; and what is said when it is asked wrongly. */
 import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { documentationAddress } from '../core/features/pages/documentation-address.ts'
-import { unknownNameText } from '../core/features/pages/unknown-name.ts'
-import { allProcedures } from '../core/features/plans/all-procedures.ts'
+import { documentationAddress } from '../core/help/documentation-address.ts'
+import { unknownNameText } from '../core/help/unknown-name.ts'
+import { allProcedures } from '../core/plans/all-procedures.ts'
 
 /** Wrong usage: the reason goes to standard error, the exit status is 2. */
 export class UsageError extends Error {}

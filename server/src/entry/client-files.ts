@@ -1,6 +1,6 @@
 /** Files through the client: for the browser and for virtual workspaces, where only the editor can read. */
 import type { Connection } from 'vscode-languageserver'
-import { whyNotThere } from '../core/text/source-file.ts'
+import { whyNotThere } from '../core/source/source-file.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
 import type { Host } from '../lsp/host.ts'
 import { interestingFiles, schemaCandidateFiles, uninterestingFolders } from '../lsp/interesting-files.ts'

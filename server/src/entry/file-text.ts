@@ -3,7 +3,7 @@
  * the mark says so. Other programs read a mark as a part of the first line.
  */
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
-import type { SourceFile } from '../core/text/source-file.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 
 /** Bytes; a bigger file is no configuration. */
 export const biggestFile = 128 * 2 ** 20

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { dirname } from 'node:path'
-import type { SourceFile } from '../core/text/source-file.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 import { biggestFile, textOfBytes } from './file-text.ts'
 
 export interface GitRevision {

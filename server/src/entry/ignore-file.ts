@@ -1,7 +1,7 @@
 /** .gitignore as git reads it: the last pattern that matches decides. Linear in pattern times path. */
 
-import { withoutEnding } from '../core/text/text-ends.ts'
-import { matchesWildcards } from '../core/text/wildcards.ts'
+import { withoutEnding } from '../core/strings/text-ends.ts'
+import { matchesWildcards } from '../core/strings/wildcards.ts'
 
 export interface IgnoreFile {
   /** The folder it lies in, with `/`, absolute or relative like the paths it is asked about. */

@@ -4,8 +4,8 @@
  */
 import { join, resolve } from 'node:path'
 import type { ComparedHosts, Host, Unopened } from '../cli/host.ts'
+import { isInFolder, type SourceFile, whyNotThere } from '../core/source/source-file.ts'
 import { isIdle, isRead, isSchemaCandidate } from '../core/syntax/file-kind.ts'
-import { isInFolder, type SourceFile, whyNotThere } from '../core/text/source-file.ts'
 import { ignoredIn, isPassedOver, listFiles, readText, relativePath } from './disk-files.ts'
 import { type GitRevision, gitRevision } from './git-revision.ts'
 import { fileMentionsSchema } from './schema-scan.ts'

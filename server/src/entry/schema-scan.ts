@@ -1,7 +1,7 @@
 /** Searches a file on disk for a schema with one read into a shared buffer. This runs for every source file. */
 import { closeSync, openSync, readSync } from 'node:fs'
+import { once } from '../core/cache/memo.ts'
 import { candidatePrefixLength, mentionsSchema } from '../core/syntax/file-kind.ts'
-import { once } from '../core/text/memo.ts'
 
 const getBuffer = once(() => Buffer.allocUnsafe(candidatePrefixLength))
 

@@ -3,7 +3,7 @@
  * judged, so a pipe or a file is written without them.
  */
 import { fstatSync, writeSync } from 'node:fs'
-import { once } from '../core/text/memo.ts'
+import { once } from '../core/cache/memo.ts'
 
 const codeOf = (error: unknown) => (error as { code?: string }).code
 

@@ -6,13 +6,9 @@ import { type CheckReport, checkReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { parseRelease } from '../core/catalog/release.ts'
 import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { type FailureReport, type FailureRequest, failureReport } from '../core/features/reports/failure-report.ts'
-import { type NodesReport, nodesReport, withShownPaths } from '../core/features/reports/nodes-report.ts'
-import {
-  type ResilienceReport,
-  type ResilienceRequest,
-  resilienceReport,
-} from '../core/features/reports/resilience-report.ts'
+import { type FailureReport, type FailureRequest, failureReport } from '../core/reports/failure-report.ts'
+import { type NodesReport, nodesReport, withShownPaths } from '../core/reports/nodes-report.ts'
+import { type ResilienceReport, type ResilienceRequest, resilienceReport } from '../core/reports/resilience-report.ts'
 import { judgedCounts } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'

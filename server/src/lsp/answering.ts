@@ -13,9 +13,9 @@ import {
   type Range,
   ResponseError,
 } from 'vscode-languageserver'
-import type { Slices } from '../core/text/in-slices.ts'
-import { lineText } from '../core/text/line-index.ts'
-import type { Span } from '../core/text/span.ts'
+import type { Slices } from '../core/control-flow/in-slices.ts'
+import { lineText } from '../core/source/line-index.ts'
+import type { Span } from '../core/source/span.ts'
 import type { ClientSettings } from './client-settings.ts'
 import { fromRange } from './from-lsp.ts'
 import { answerIn, type ColumnUnits, inUtf16, type LineOf } from './position-units.ts'

@@ -1,12 +1,12 @@
 /** Answers the request for the tree of clusters: cluster › datacenter › rack › node › files, and its keyspaces. */
 
 import type { Release } from '../core/catalog/release.ts'
-import { survivalInOneLine } from '../core/features/reports/keyspace-hover.ts'
-import { whereabouts } from '../core/features/reports/losable-things.ts'
+import { count } from '../core/format/words.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { Node } from '../core/model/node/node.ts'
-import type { Span } from '../core/text/span.ts'
-import { count } from '../core/text/words.ts'
+import { survivalInOneLine } from '../core/reports/keyspace-hover.ts'
+import { whereabouts } from '../core/reports/losable-things.ts'
+import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { ClusterTreeAnswer, ClusterTreeNode, PlaceInFile } from './custom-requests.ts'
 import { toLocation, type UriOf } from './to-lsp.ts'

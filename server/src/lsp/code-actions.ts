@@ -3,9 +3,9 @@
  * file at once.
  */
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
-import { docsOf } from '../core/features/pages/documentation-address.ts'
-import { quickFixesOf, safeFixesOf, suppressionsOf } from '../core/features/quick-fix.ts'
-import type { Span } from '../core/text/span.ts'
+import { quickFixesOf, safeFixesOf, suppressionsOf } from '../core/editor/quick-fix.ts'
+import { docsOf } from '../core/help/documentation-address.ts'
+import type { Span } from '../core/source/span.ts'
 import type { RequestContext } from './session.ts'
 import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 

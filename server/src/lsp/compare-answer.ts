@@ -2,12 +2,12 @@
  * What the workspace's edits since a revision do to running clusters: a page, a tree, lenses, and diagnostics of their
  * own beside those of the files as they are.
  */
-import { changeLenses } from '../core/features/change-lenses.ts'
-import { changeMarkdown } from '../core/features/reports/change-markdown.ts'
-import { changeReport } from '../core/features/reports/change-report.ts'
-import { changeGroups, verdictOf } from '../core/features/reports/change-rows.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
-import type { Span } from '../core/text/span.ts'
+import { changeLenses } from '../core/change-review/change-lenses.ts'
+import { changeMarkdown } from '../core/change-review/change-markdown.ts'
+import { changeReport } from '../core/change-review/change-report.ts'
+import { changeGroups, verdictOf } from '../core/change-review/change-rows.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import type { Span } from '../core/source/span.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { releaseOptions } from './client-settings.ts'
 import type { CompareAnswer, CompareParams } from './custom-requests.ts'

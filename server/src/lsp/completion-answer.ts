@@ -3,9 +3,9 @@
  * only what fits the letters that are typed. The client asks again with the next letter.
  */
 import type { ClientCapabilities, CompletionItem, CompletionList } from 'vscode-languageserver'
-import type * as editor from '../core/features/editor-types.ts'
-import { holdsLetters } from '../core/features/workspace-symbols.ts'
-import { textAt } from '../core/text/span.ts'
+import type * as editor from '../core/editor/editor-types.ts'
+import { holdsLetters } from '../core/editor/workspace-symbols.ts'
+import { textAt } from '../core/source/span.ts'
 import type { PlaceContext } from './answering.ts'
 import { toCompletionItem } from './to-lsp.ts'
 

@@ -4,10 +4,10 @@
  */
 
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
-import type { ChangeGroup } from '../core/features/reports/change-rows.ts'
-import type { ClusterMap } from '../core/features/reports/cluster-map.ts'
-import type { OutageAdvice } from '../core/features/reports/outage-advice.ts'
-import type { SmallestLoss } from '../core/features/reports/smallest-loss.ts'
+import type { ChangeGroup } from '../core/change-review/change-rows.ts'
+import type { ClusterMap } from '../core/reports/cluster-map.ts'
+import type { OutageAdvice } from '../core/reports/outage-advice.ts'
+import type { SmallestLoss } from '../core/reports/smallest-loss.ts'
 
 /** Client → server. */
 export const losableThingsRequest = 'foretell/losableThings'

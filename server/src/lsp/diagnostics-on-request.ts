@@ -6,7 +6,7 @@ import type {
   DocumentDiagnosticReport,
   WorkspaceDocumentDiagnosticReport,
 } from 'vscode-languageserver'
-import { docsOf } from '../core/features/pages/documentation-address.ts'
+import { docsOf } from '../core/help/documentation-address.ts'
 import type { Answering } from './answering.ts'
 import type { InitializationOptions } from './custom-requests.ts'
 import { diagnosticsOf } from './diagnostics.ts'

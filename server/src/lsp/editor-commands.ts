@@ -9,8 +9,8 @@ import {
   ShowDocumentRequest,
   ShowMessageNotification,
 } from 'vscode-languageserver'
-import { ruleNamed, rulePage } from '../core/features/pages/rule-page.ts'
-import { withoutPause } from '../core/text/in-slices.ts'
+import { withoutPause } from '../core/control-flow/in-slices.ts'
+import { ruleNamed, rulePage } from '../core/help/rule-page.ts'
 import type { Answering } from './answering.ts'
 import { fromSimulateParams } from './from-lsp.ts'
 import { currentSnapshot, type Session } from './session.ts'

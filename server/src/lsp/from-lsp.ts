@@ -3,9 +3,9 @@
  * sends is trusted.
  */
 import type { Position, Range } from 'vscode-languageserver'
-import { offsetAt } from '../core/text/line-index.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
-import { type Span, spanOf } from '../core/text/span.ts'
+import { offsetAt } from '../core/source/line-index.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import { type Span, spanOf } from '../core/source/span.ts'
 import type {
   CompareParams,
   InitializationOptions,

@@ -3,7 +3,7 @@
  * bring their own.
  */
 
-import type { SourceFile } from '../core/text/source-file.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 
 export type FileText = Omit<SourceFile, 'path'>
 

@@ -8,12 +8,12 @@ import type {
   ResultProgressReporter,
   WorkspaceSymbol,
 } from 'vscode-languageserver'
-import { completionsAt } from '../core/features/completion.ts'
-import { definitionAt, referencesAt } from '../core/features/definition.ts'
-import { highlightsAt } from '../core/features/highlights.ts'
-import { hoverAt } from '../core/features/hover.ts'
-import { signatureHelpAt } from '../core/features/signature-help.ts'
-import { workspaceSymbolsOf } from '../core/features/workspace-symbols.ts'
+import { completionsAt } from '../core/editor/completion.ts'
+import { definitionAt, referencesAt } from '../core/editor/definition.ts'
+import { highlightsAt } from '../core/editor/highlights.ts'
+import { hoverAt } from '../core/editor/hover.ts'
+import { signatureHelpAt } from '../core/editor/signature-help.ts'
+import { workspaceSymbolsOf } from '../core/editor/workspace-symbols.ts'
 import { type Answering, type AskedOfFile, logFailure } from './answering.ts'
 import { codeActionsAt } from './code-actions.ts'
 import { toCompletionList } from './completion-answer.ts'

@@ -1,8 +1,8 @@
 /** Answers what it takes to move the workspace to another release. */
 import { parseRelease } from '../core/catalog/release.ts'
 import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { migrationMarkdown, migrationTo } from '../core/features/cassandra-yaml/release-migration.ts'
-import { positionAt } from '../core/text/line-index.ts'
+import { migrationMarkdown, migrationTo } from '../core/editor/cassandra-yaml/release-migration.ts'
+import { positionAt } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { MigrateAnswer } from './custom-requests.ts'
 import { toWorkspaceEdit, type UriOf } from './to-lsp.ts'

@@ -1,8 +1,8 @@
 /** The server's own requests and commands: which is answered by which feature of the core. */
 import type { CancellationToken, Connection, ExecuteCommandParams } from 'vscode-languageserver'
-import { ruleNamed, rulePage, ruleTitles } from '../core/features/pages/rule-page.ts'
-import { clusterMaps } from '../core/features/reports/cluster-map.ts'
-import { smallestLossOf } from '../core/features/reports/smallest-loss.ts'
+import { ruleNamed, rulePage, ruleTitles } from '../core/help/rule-page.ts'
+import { clusterMaps } from '../core/reports/cluster-map.ts'
+import { smallestLossOf } from '../core/reports/smallest-loss.ts'
 import type { Answering } from './answering.ts'
 import { clusterTree } from './cluster-tree-answer.ts'
 import { compareWithBase, noComparison, readBase } from './compare-answer.ts'

@@ -4,7 +4,7 @@
  */
 import type { TextDocumentContentChangeEvent } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { withoutEnding } from '../core/text/text-ends.ts'
+import { withoutEnding } from '../core/strings/text-ends.ts'
 import { isRecord } from './from-lsp.ts'
 
 /** Names of the protocol. */

@@ -11,10 +11,10 @@ import {
   ShowMessageNotification,
   type WorkspaceEdit,
 } from 'vscode-languageserver'
-import { editsForMoves, type Move } from '../core/features/rename/moved-files.ts'
-import { type Renaming, renameAt, renameableAt } from '../core/features/rename/rename.ts'
-import { isRefusal } from '../core/features/rename/renaming.ts'
-import type { Slices } from '../core/text/in-slices.ts'
+import type { Slices } from '../core/control-flow/in-slices.ts'
+import { editsForMoves, type Move } from '../core/editor/rename/moved-files.ts'
+import { type Renaming, renameAt, renameableAt } from '../core/editor/rename/rename.ts'
+import { isRefusal } from '../core/editor/rename/renaming.ts'
 import type { Answering } from './answering.ts'
 import { contextOf, currentSnapshot, type Session } from './session.ts'
 import { toRange, toWorkspaceEdit, type UriOf } from './to-lsp.ts'

@@ -17,8 +17,8 @@ import {
   type WorkDoneProgressReporter,
   type WorkspaceFolder,
 } from 'vscode-languageserver'
-import { docsOf } from '../core/features/pages/documentation-address.ts'
-import { baseName } from '../core/text/source-file.ts'
+import { docsOf } from '../core/help/documentation-address.ts'
+import { baseName } from '../core/source/source-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { answeringOn, linesOf, logFailure } from './answering.ts'
 import { readSettings } from './client-settings.ts'

@@ -1,7 +1,7 @@
 /** What the server tells a client that it can do. */
 import { CodeActionKind, type ServerCapabilities, TextDocumentSyncKind } from 'vscode-languageserver'
-import { formattedAfter } from '../core/features/formatting.ts'
-import { semanticTokenKinds } from '../core/features/semantic-tokens.ts'
+import { formattedAfter } from '../core/editor/formatting.ts'
+import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import { pageCommands } from './editor-commands.ts'
 import type { ColumnUnits } from './position-units.ts'
 

@@ -6,8 +6,8 @@
 
 import type { Diagnostic } from 'vscode-languageserver'
 import type { FindingHere } from '../core/findings/finding.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
 import { namedFiles } from '../core/workspace/declared-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, isUnrelatedCandidate, type Workspace } from '../core/workspace/workspace.ts'

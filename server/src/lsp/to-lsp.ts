@@ -24,14 +24,14 @@ import {
   type WorkspaceEdit,
   type WorkspaceSymbol,
 } from 'vscode-languageserver'
-import type * as editor from '../core/features/editor-types.ts'
-import { semanticTokenKinds } from '../core/features/semantic-tokens.ts'
+import type * as editor from '../core/editor/editor-types.ts'
+import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import type { Finding, FindingHere } from '../core/findings/finding.ts'
 import type { RelatedPlace, Severity } from '../core/rules/rule.ts'
-import { lineText, positionAt } from '../core/text/line-index.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
-import type { Span } from '../core/text/span.ts'
-import type { TextEdit } from '../core/text/text-edit.ts'
+import { lineText, positionAt } from '../core/source/line-index.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import type { Span } from '../core/source/span.ts'
+import type { TextEdit } from '../core/source/text-edit.ts'
 import { type ColumnUnits, columnIn } from './position-units.ts'
 
 /** The address of a file of the workspace; undefined when the client cannot open it. */

@@ -2,7 +2,7 @@
  * Addresses of files (URIs) and paths of the workspace, both ways. Clients write one address in several ways (`%3A`,
  * upper-case drives), so addresses are compared by a key and sent back as they came.
  */
-import { withoutEnding } from '../core/text/text-ends.ts'
+import { withoutEnding } from '../core/strings/text-ends.ts'
 
 export interface Root {
   readonly uri: string

@@ -2,8 +2,8 @@
  * What is on disk and what is open, as one set of files: an open document hides its file on disk, closing it shows the
  * disk again. What changed is collected until it is taken, so that many edits are judged once.
  */
-import { type SharedTexts, sharedTexts } from '../core/text/shared-texts.ts'
-import type { SourceFile } from '../core/text/source-file.ts'
+import { type SharedTexts, sharedTexts } from '../core/source/shared-texts.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 
 export interface WorkspaceFiles {

@@ -21,8 +21,8 @@ import {
   type RingNode,
 } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
 import { ringOf } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import type { Outcome } from '../../../server/src/core/survival/simulated-loss.ts'
-import { simulateLoss } from '../../../server/src/core/survival/simulated-loss.ts'
+import type { Outcome } from '../../../server/src/core/simulation/simulated-loss.ts'
+import { simulateLoss } from '../../../server/src/core/simulation/simulated-loss.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 
 const operations: Operation[] = ['read', 'write', 'lwt', 'counter', 'batch', 'scan', 'truncate']

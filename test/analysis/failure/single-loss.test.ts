@@ -14,7 +14,7 @@ import {
   type PlacedReplication,
 } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
 import { ringOf, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import { simulateLoss } from '../../../server/src/core/survival/simulated-loss.ts'
+import { simulateLoss } from '../../../server/src/core/simulation/simulated-loss.ts'
 import { randomCluster, randomReplication } from '../random-clusters.ts'
 
 const levels: readonly ConsistencyLevel[] = [

@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest'
 import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { refusalsOfLoading } from '../../../server/src/core/verdicts/cassandra-yaml/load/load-settings.ts'
-import { validateStart } from '../../../server/src/core/verdicts/cassandra-yaml/start/start-validation.ts'
+import { refusalsOfLoading } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
+import { validateStart } from '../../../server/src/core/validation/cassandra-yaml/start/start-validation.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { fileQuestions, propertyQuestions, type Question, retryQuestions } from './questions.ts'
 

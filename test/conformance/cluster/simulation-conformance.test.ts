@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { lossOf } from '../../../server/src/core/analysis/network/reachability.ts'
 import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { simulateLoss } from '../../../server/src/core/survival/simulated-loss.ts'
+import { simulateLoss } from '../../../server/src/core/simulation/simulated-loss.ts'
 import { measured, read, replicationOf, ring, shape } from './measured-cluster.ts'
 
 const keyspaces = Object.entries(measured.keyspaces).map(([name, { replication }]) => ({

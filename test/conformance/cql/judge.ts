@@ -2,8 +2,8 @@
 import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import type { CqlTableStatement } from '../../../server/src/core/syntax/cql/file.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
-import { judgeCqlText } from '../../../server/src/core/verdicts/cql/grammar/statement.ts'
-import { judgeTableStatement } from '../../../server/src/core/verdicts/cql/table-statement.ts'
+import { judgeCqlText } from '../../../server/src/core/validation/cql/grammar/statement.ts'
+import { judgeTableStatement } from '../../../server/src/core/validation/cql/table-statement.ts'
 
 /** Whether the parser of a release takes a statement; undefined when it is not judged. */
 export function takesSyntax(statement: string, line: ReleaseLine): boolean | undefined {

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { refusalOfOption, takesNextWord } from '../../../server/src/core/verdicts/java/java-option.ts'
+import { refusalOfOption, takesNextWord } from '../../../server/src/core/validation/java/java-option.ts'
 
 const { options }: { readonly options: Readonly<Record<string, string>> } = JSON.parse(
   readFileSync(join(import.meta.dirname, 'options.json'), 'utf8'),

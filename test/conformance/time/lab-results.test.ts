@@ -1,7 +1,7 @@
 /** What `npm run lab` measured on real nodes lies between the floor that is foretold and a little more. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { calculate } from '../../../server/src/core/features/calculations/calculate.ts'
+import { calculate } from '../../../server/src/core/calculator/calculate.ts'
 import { comparisonsOf, labResults, measuredPage } from '../../lab/measured-page.ts'
 
 const results = labResults()

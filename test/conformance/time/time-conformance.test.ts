@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { calculate } from '../../../server/src/core/features/calculations/calculate.ts'
+import { calculate } from '../../../server/src/core/calculator/calculate.ts'
 
 interface WorkedAnswer {
   readonly id: string

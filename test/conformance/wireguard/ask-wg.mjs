@@ -51,7 +51,7 @@ async function reader() {
   await build({
     stdin: {
       contents:
-        "export { parseWireGuard } from './server/src/core/syntax/wireguard/parser.ts'\nexport { judgeWireGuard } from './server/src/core/verdicts/wireguard/wg-setconf.ts'\nexport { holdsPlaceholder } from './server/src/core/text/placeholder.ts'",
+        "export { parseWireGuard } from './server/src/core/syntax/wireguard/parser.ts'\nexport { judgeWireGuard } from './server/src/core/validation/wireguard/wg-setconf.ts'\nexport { holdsPlaceholder } from './server/src/core/source/placeholder.ts'",
       resolveDir: root,
       loader: 'ts',
     },

@@ -69,7 +69,7 @@ async function foretold(root, scratch, files) {
   await build({
     stdin: {
       contents: `import { createWorkspace } from './server/src/core/workspace/workspace.ts'
-import { projectCluster } from './server/src/core/survival/cluster-projection.ts'
+import { projectCluster } from './server/src/core/simulation/cluster-projection.ts'
 import { nodesTalk } from './server/src/core/analysis/network/reach-after-loss.ts'
 import { nothingLost } from './server/src/core/analysis/network/reachability.ts'
 import { effectiveMtu } from './server/src/core/model/mesh/mesh-mtu.ts'

@@ -1,6 +1,7 @@
 /** The files that a drawn repository gives each host, beside what Ansible made of it. */
+
+import { createRecall } from '../../../server/src/core/cache/recall.ts'
 import { gatherDeployments } from '../../../server/src/core/deployments/gather-deployments.ts'
-import { createRecall } from '../../../server/src/core/text/recall.ts'
 import { differenceOf, type MeasuredText } from './compare-text.ts'
 import { randomSite } from './random-site.ts'
 

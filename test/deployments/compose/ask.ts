@@ -6,7 +6,7 @@ import { composeProjects, filesOfProject } from '../../../server/src/core/deploy
 import { scalarOf, servicesOf } from '../../../server/src/core/deployments/compose/compose-service.ts'
 import { wordsOf } from '../../../server/src/core/deployments/compose/service-nodes.ts'
 import { variablesOfService } from '../../../server/src/core/deployments/compose/service-variables.ts'
-import { isInFolder, type SourceFile } from '../../../server/src/core/text/source-file.ts'
+import { isInFolder, type SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { drawnProject } from './drawn-projects.ts'
 
 const [folder = '', program = '', option, given = '500'] = process.argv.slice(2)

@@ -1,5 +1,5 @@
 /** Compose projects drawn by chance from what people write: the same ones for the same seed. */
-import type { SourceFile } from '../../../server/src/core/text/source-file.ts'
+import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 
 type One = <T>(from: readonly T[]) => T
 

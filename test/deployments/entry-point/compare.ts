@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs'
 import type { Container, StartedCassandra } from '../../../server/src/core/deployments/image/container.ts'
 import { startContainer } from '../../../server/src/core/deployments/image/start-container.ts'
+import { wholeFile } from '../../../server/src/core/source/placed-text.ts'
+import { spanOf } from '../../../server/src/core/source/span.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import { entryOf } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { wholeFile } from '../../../server/src/core/text/placed-text.ts'
-import { spanOf } from '../../../server/src/core/text/span.ts'
 import { type Answer, answersPath, unpacked } from './answers.ts'
 import { type Question, questions } from './environments.ts'
 

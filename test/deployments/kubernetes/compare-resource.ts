@@ -2,10 +2,10 @@
 import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { shippedYaml } from '../../../server/src/core/catalog/shipped-files.ts'
 import type { DeployedNode } from '../../../server/src/core/deployments/deployment.ts'
+import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { implicitType, readBoolean } from '../../../server/src/core/syntax/yaml/snake-yaml.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlNode } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
-import type { SourceFile } from '../../../server/src/core/text/source-file.ts'
 import { deploymentsOf } from '../declared-case.ts'
 import { type Plain, randomResource } from './random-resource.ts'
 

@@ -4,13 +4,13 @@ import { parseRelease } from '../../../server/src/core/catalog/release.ts'
 import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { gatherKeyspaces } from '../../../server/src/core/model/keyspace/gather-keyspaces.ts'
 import type { Keyspace } from '../../../server/src/core/model/keyspace/keyspace.ts'
+import { knownValue } from '../../../server/src/core/source/fact.ts'
+import { textAt } from '../../../server/src/core/source/span.ts'
 import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/file.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
-import { knownValue } from '../../../server/src/core/text/fact.ts'
-import { textAt } from '../../../server/src/core/text/span.ts'
-import { judgeKeyspaceStatement } from '../../../server/src/core/verdicts/cql/keyspace-statement.ts'
-import { effectiveFactors } from '../../../server/src/core/verdicts/cql/replication-map.ts'
-import { stockServerState } from '../../../server/src/core/verdicts/cql/server-state.ts'
+import { judgeKeyspaceStatement } from '../../../server/src/core/validation/cql/keyspace-statement.ts'
+import { effectiveFactors } from '../../../server/src/core/validation/cql/replication-map.ts'
+import { stockServerState } from '../../../server/src/core/validation/cql/server-state.ts'
 
 const gather = (files: Record<string, string>, line: ReleaseLine = '5.0') =>
   gatherKeyspaces(

@@ -1,8 +1,8 @@
 /** Firewall commands in hooks, read in order. */
 import { describe, expect, test } from 'vitest'
+import { readAddress } from '../../../server/src/core/ip/ip-network.ts'
 import { verdictOnPort } from '../../../server/src/core/model/mesh/iptables-in-hooks.ts'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
-import { readAddress } from '../../../server/src/core/text/ip-network.ts'
 
 const sources = ['10.20.1.12', '10.20.2.13'].map(text => readAddress(text)!)
 const verdict = (...hooks: string[]) =>

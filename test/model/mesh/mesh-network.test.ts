@@ -6,7 +6,7 @@ import { nodesTalk } from '../../../server/src/core/analysis/network/reach-after
 import { type Network, route } from '../../../server/src/core/analysis/network/reachability.ts'
 import { wayBetween } from '../../../server/src/core/analysis/network/routes.ts'
 import { exampleMesh } from '../../../server/src/core/rules/example-mesh.ts'
-import { projectCluster } from '../../../server/src/core/survival/cluster-projection.ts'
+import { projectCluster } from '../../../server/src/core/simulation/cluster-projection.ts'
 import { snapshotOf } from '../../check.ts'
 import { healthyCluster, parseFixture } from '../../fixture.ts'
 

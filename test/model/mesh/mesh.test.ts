@@ -1,8 +1,8 @@
 /** Meshes from files: who is whose peer, how hosts are called, what stays unknown. */
 import { x25519 } from '@noble/curves/ed25519.js'
 import { describe, expect, test } from 'vitest'
-import type { Declared } from '../../../server/src/core/model/declared/declared.ts'
 import { buildMeshes } from '../../../server/src/core/model/mesh/build-mesh.ts'
+import type { Declared } from '../../../server/src/core/model/project-config/declared.ts'
 import { publicHalf } from '../../../server/src/core/syntax/wireguard/key.ts'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
 

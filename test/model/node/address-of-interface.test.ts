@@ -1,6 +1,6 @@
 /** Addresses that Cassandra takes from an interface: the WireGuard file of that name tells them. */
 import { describe, expect, test } from 'vitest'
-import { knownValue } from '../../../server/src/core/text/fact.ts'
+import { knownValue } from '../../../server/src/core/source/fact.ts'
 import { findingsOf, snapshotOf } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 

@@ -1,9 +1,9 @@
 /** Heap, collector and properties of a node, from all its JVM files. */
 
 import { expect, test } from 'vitest'
+import { sayBytes } from '../../../server/src/core/format/words.ts'
 import { jvmFacts, jvmSize } from '../../../server/src/core/model/node/jvm-facts.ts'
 import { exampleCluster } from '../../../server/src/core/rules/example-cluster.ts'
-import { sayBytes } from '../../../server/src/core/text/words.ts'
 import { snapshotOf } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 

@@ -1,9 +1,9 @@
 /** Where a node stands, by its snitch: what Cassandra's own classes would find in the same files. */
 import { expect, test } from 'vitest'
 import { type LocationInputs, locateNode } from '../../../server/src/core/model/node/location.ts'
+import { absent, type Fact, known, unknown } from '../../../server/src/core/source/fact.ts'
+import { located, spanOf } from '../../../server/src/core/source/span.ts'
 import { parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
-import { absent, type Fact, known, unknown } from '../../../server/src/core/text/fact.ts'
-import { located, spanOf } from '../../../server/src/core/text/span.ts'
 
 const nowhere = spanOf({ path: 'foretell.yaml', text: '' }, 0, 0)
 const rackdc = (text: string) => parseProperties({ path: 'cassandra-rackdc.properties', text }, 'rackdc')

@@ -1,6 +1,7 @@
 /** CQL files: recognised by content, cut into statements, read forgivingly; an answer for any text. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { textAt } from '../../../server/src/core/source/span.ts'
 import { consistencyClauses } from '../../../server/src/core/syntax/cql/consistency.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement } from '../../../server/src/core/syntax/cql/file.ts'
 import { tokenizeCql } from '../../../server/src/core/syntax/cql/lexer.ts'
@@ -8,8 +9,7 @@ import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import { looksLikeCql } from '../../../server/src/core/syntax/cql/recognition.ts'
 import { cutStatements } from '../../../server/src/core/syntax/cql/statements.ts'
 import { groupEnd, isOpening, tokenTree } from '../../../server/src/core/syntax/cql/token-tree.ts'
-import { textAt } from '../../../server/src/core/text/span.ts'
-import { judgeCqlText, judgeSyntax } from '../../../server/src/core/verdicts/cql/grammar/statement.ts'
+import { judgeCqlText, judgeSyntax } from '../../../server/src/core/validation/cql/grammar/statement.ts'
 
 const parse = (text: string) => parseCql({ path: 'a.cql', text })
 

@@ -1,9 +1,9 @@
 /** JVM option files and cassandra-env.sh: which flags the start scripts hand to Java, and where they stand. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { textAt } from '../../../server/src/core/source/span.ts'
 import { parseEnvironmentScript } from '../../../server/src/core/syntax/jvm/environment-script.ts'
 import { parseJvmOptions } from '../../../server/src/core/syntax/jvm/jvm-options.ts'
-import { textAt } from '../../../server/src/core/text/span.ts'
 
 const options = (text: string, path = 'db1/jvm11-server.options') => parseJvmOptions({ path, text })
 const script = (text: string) => parseEnvironmentScript({ path: 'db1/cassandra-env.sh', text })

@@ -1,8 +1,8 @@
 /** Properties files are read as java.util.Properties reads them, and every part has its place. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { textAt } from '../../../server/src/core/source/span.ts'
 import { entryFor, parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
-import { textAt } from '../../../server/src/core/text/span.ts'
 
 const read = (text: string, path = 'db1/cassandra-rackdc.properties') => parseProperties({ path, text }, 'rackdc')
 const pairs = (text: string) => read(text).entries.map(entry => [entry.key, entry.value])

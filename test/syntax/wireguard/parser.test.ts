@@ -1,11 +1,11 @@
 /** The WireGuard parser: places, merged sections, placeholders, names, and an answer to anything. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { knownValue } from '../../../server/src/core/source/fact.ts'
+import { type Span, textAt } from '../../../server/src/core/source/span.ts'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
 import { looksLikeWireGuard } from '../../../server/src/core/syntax/wireguard/recognition.ts'
-import { knownValue } from '../../../server/src/core/text/fact.ts'
-import { type Span, textAt } from '../../../server/src/core/text/span.ts'
-import { judgeWireGuard, toolsAtLeast } from '../../../server/src/core/verdicts/wireguard/wg-setconf.ts'
+import { judgeWireGuard, toolsAtLeast } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
 
 const privateKey = 'foretellExampleKeyOfDb1///////////////////A='
 const publicKey = 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8='

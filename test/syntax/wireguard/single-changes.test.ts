@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
-import { judgeWireGuard } from '../../../server/src/core/verdicts/wireguard/wg-setconf.ts'
+import { judgeWireGuard } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
 import { findingsOf } from '../../check.ts'
 
 const keys: Record<string, string> = {

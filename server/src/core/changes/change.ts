@@ -3,7 +3,7 @@
  * cluster takes it up. `foretell diff` prints these; procedures are recognised by them.
  */
 import type { Node } from '../model/node/node.ts'
-import type { Span } from '../text/span.ts'
+import type { Span } from '../source/span.ts'
 
 /**
  * The worst first: the next start is refused; the node starts without its data; nodes, clients or datacenters have to

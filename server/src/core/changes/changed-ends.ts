@@ -1,6 +1,7 @@
 /** Which WireGuard interface of a mesh is which after an edit. */
+
+import { memo } from '../cache/memo.ts'
 import type { MeshEnd } from '../model/mesh/mesh.ts'
-import { memo } from '../text/memo.ts'
 import { type ChangedCluster, nodeBefore } from './comparison.ts'
 import { type Pair, pairUp } from './pair-up.ts'
 

@@ -2,11 +2,12 @@
  * Two models of the same clusters, before and after an edit: which node, cluster and keyspace of one is which of the
  * other. What differs between them is worked out from this, file by file beside it.
  */
+
+import { memo } from '../cache/memo.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { Node } from '../model/node/node.ts'
-import { memo } from '../text/memo.ts'
 import { matchNodes } from './match-nodes.ts'
 import { type Pair, type Pairs, pairUp } from './pair-up.ts'
 

@@ -1,10 +1,10 @@
 /** Everything that differs between two models, one entry for each cause, in the order in which a reviewer needs it. */
 
+import { memo } from '../cache/memo.ts'
 import { type TakingUp, takingUpOf } from '../catalog/taking-effect.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { Node } from '../model/node/node.ts'
-import { memo } from '../text/memo.ts'
 import type { Change, TakesEffect } from './change.ts'
 import { takingEffect } from './change.ts'
 import { changedEnds } from './changed-ends.ts'

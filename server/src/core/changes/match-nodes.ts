@@ -2,9 +2,10 @@
  * Which node of one model is which of another: by address, by its tokens, by name, by its file. A renamed folder or a
  * moved tree is no change, and neither is a node that gets another address under its old name.
  */
+
+import { isLoopback } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
-import { knownValue } from '../text/fact.ts'
-import { isLoopback } from '../text/ip-network.ts'
+import { knownValue } from '../source/fact.ts'
 import { type Pairs, pairUp } from './pair-up.ts'
 
 export function matchNodes(before: readonly Node[], after: readonly Node[]): Pairs<Node> {

@@ -1,7 +1,7 @@
 /** Files that only have another path: the same node's, or the same text, or the only ones of their name. */
 import type { Node } from '../model/node/node.ts'
+import { baseName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { baseName } from '../text/source-file.ts'
 import type { Comparison } from './comparison.ts'
 import { type Pair, pairUp } from './pair-up.ts'
 

@@ -2,17 +2,18 @@
  * What differs outside of cassandra.yaml: options of Java, options of tables, WireGuard. As with settings, order,
  * spelling and units are no change, and secrets have no value.
  */
+
+import { addTo } from '../collections/groups.ts'
+import { sayBytes } from '../format/words.ts'
+import { readPrefix, showPrefix } from '../ip/ip-network.ts'
 import type { Keyspace, Table } from '../model/keyspace/keyspace.ts'
 import type { MeshEnd, MeshPeer } from '../model/mesh/mesh.ts'
 import { jvmFacts, jvmSize, shownFlag } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
+import { knownValue } from '../source/fact.ts'
+import { holdsSecret, withoutSecrets } from '../source/hidden-secret.ts'
+import type { Span } from '../source/span.ts'
 import type { WireGuardKey, WireGuardSetting } from '../syntax/wireguard/file.ts'
-import { knownValue } from '../text/fact.ts'
-import { addTo } from '../text/groups.ts'
-import { holdsSecret, withoutSecrets } from '../text/hidden-secret.ts'
-import { readPrefix, showPrefix } from '../text/ip-network.ts'
-import type { Span } from '../text/span.ts'
-import { sayBytes } from '../text/words.ts'
 import type { Change, TakesEffect } from './change.ts'
 import { type Pair, pairUp } from './pair-up.ts'
 

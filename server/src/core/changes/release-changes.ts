@@ -3,7 +3,7 @@ import { compareLines } from '../catalog/release.ts'
 import type { ReleaseLine } from '../catalog/releases/release-lines.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import { type Span, spanOf } from '../text/span.ts'
+import { type Span, spanOf } from '../source/span.ts'
 import type { ChangedCluster } from './comparison.ts'
 import type { Pair } from './pair-up.ts'
 

@@ -1,16 +1,16 @@
 /** Which losses break a keyspace before an edit and after it: only what differs. */
 
-import type { KeyspaceView } from '../analysis/failure/cluster-view.ts'
 import {
   type ResilienceRow,
   resilienceRows,
   type UnitKind,
   unitKinds,
-} from '../analysis/fatal-sets/smallest-fatal-set.ts'
+} from '../analysis/cut-sets/smallest-fatal-set.ts'
+import type { KeyspaceView } from '../analysis/failure/cluster-view.ts'
 import { replicationKey } from '../analysis/ring/cluster-shape.ts'
-import { projectCluster } from '../survival/cluster-projection.ts'
-import { commitLevelOf } from '../survival/workload-requests.ts'
-import { memo } from '../text/memo.ts'
+import { memo } from '../cache/memo.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { commitLevelOf } from '../simulation/workload-requests.ts'
 import type { ChangedCluster } from './comparison.ts'
 import { isPlacedAlike, viewAfter } from './saved-tokens.ts'
 

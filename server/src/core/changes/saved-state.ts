@@ -2,13 +2,14 @@
  * What a node's data say to an edit of its files: its cluster, partitioner, number of tokens and place are saved when
  * it joins, and compared at each start. Unknown facts are no conflict.
  */
+
+import { memo } from '../cache/memo.ts'
 import { type AnswerToEdit, answerToEdit, placeChecks, type SavedFact } from '../catalog/saved-state.ts'
 import { jvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../model/node/setting.ts'
-import { type Fact, known, knownValue } from '../text/fact.ts'
-import { memo } from '../text/memo.ts'
-import type { Span } from '../text/span.ts'
+import { type Fact, known, knownValue } from '../source/fact.ts'
+import type { Span } from '../source/span.ts'
 import { linesInUse } from './candidate-lines.ts'
 import type { Pair } from './pair-up.ts'
 

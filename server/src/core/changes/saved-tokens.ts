@@ -5,9 +5,9 @@
 import type { ClusterView } from '../analysis/failure/cluster-view.ts'
 import { clusterShape, type RingNode } from '../analysis/ring/cluster-shape.ts'
 import { type TokenRing, tokenRing } from '../analysis/ring/token-ring.ts'
+import { memo } from '../cache/memo.ts'
 import type { Node } from '../model/node/node.ts'
-import { type ClusterProjection, projectCluster } from '../survival/cluster-projection.ts'
-import { memo } from '../text/memo.ts'
+import { type ClusterProjection, projectCluster } from '../simulation/cluster-projection.ts'
 import { type ChangedCluster, nodeBefore } from './comparison.ts'
 
 /** The cluster after the edit as the analysis sees it. */

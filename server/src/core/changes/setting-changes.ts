@@ -2,18 +2,19 @@
  * Settings of a node that are other ones after an edit: as it runs with them, so that units, old names, short names of
  * classes, written defaults, comments and order are no change.
  */
+
+import { memo } from '../cache/memo.ts'
 import { releaseLines } from '../catalog/releases/release-lines.ts'
 import { newestName } from '../catalog/settings-catalogue.ts'
 import type { Node } from '../model/node/node.ts'
 import { setting, writtenSetting } from '../model/node/setting.ts'
+import { type Fact, knownValue } from '../source/fact.ts'
+import { isSecretValue } from '../source/hidden-secret.ts'
+import type { Span } from '../source/span.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
-import { type Fact, knownValue } from '../text/fact.ts'
-import { isSecretValue } from '../text/hidden-secret.ts'
-import { memo } from '../text/memo.ts'
-import type { Span } from '../text/span.ts'
-import { type SettingValue, settingAsStarted } from '../verdicts/cassandra-yaml/setting/as-started.ts'
-import { simpleClassName } from '../verdicts/cassandra-yaml/setting/as-written.ts'
+import { type SettingValue, settingAsStarted } from '../validation/cassandra-yaml/setting/as-started.ts'
+import { simpleClassName } from '../validation/cassandra-yaml/setting/as-written.ts'
 import type { Pair } from './pair-up.ts'
 
 export interface SettingChange {

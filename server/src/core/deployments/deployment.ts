@@ -2,10 +2,10 @@
  * What a compose file, a manifest, an operator's resource or an inventory declares: nodes with the files that they will
  * start with. Readers of each form answer with these; whoever goes on from here does not ask which form it was.
  */
-import type { Recall } from '../text/recall.ts'
-import type { RenderedFile } from '../text/rendered-file.ts'
-import type { SourceFile } from '../text/source-file.ts'
-import type { Located, Span } from '../text/span.ts'
+import type { Recall } from '../cache/recall.ts'
+import type { RenderedFile } from '../source/rendered-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { Located, Span } from '../source/span.ts'
 
 export type DeploymentForm =
   | 'compose'

@@ -1,8 +1,8 @@
 /** All deployments that files declare, whatever their form. */
 
-import type { Recall } from '../text/recall.ts'
-import { isInFolder, type SourceFile } from '../text/source-file.ts'
-import { spanOf } from '../text/span.ts'
+import type { Recall } from '../cache/recall.ts'
+import { isInFolder, type SourceFile } from '../source/source-file.ts'
+import { spanOf } from '../source/span.ts'
 import { ansibleDeployments } from './ansible/ansible-deployments.ts'
 import { composeDeployments } from './compose/compose-deployments.ts'
 import { findEmbeddedSchemas } from './cql-inside/embedded-schemas.ts'

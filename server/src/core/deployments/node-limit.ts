@@ -2,7 +2,7 @@
  * A few lines can declare more nodes than any machine has memory for. Then none of them is made: a part of a cluster
  * would be judged for what it lacks.
  */
-import type { Span } from '../text/span.ts'
+import type { Span } from '../source/span.ts'
 import type { DeployedNode } from './deployment.ts'
 
 export const mostDeclaredNodes = 10_000

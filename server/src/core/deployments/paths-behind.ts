@@ -1,5 +1,5 @@
 /** The files of the workspace that a deployment is made from. */
-import { filesBehind } from '../text/rendered-file.ts'
+import { filesBehind } from '../source/rendered-file.ts'
 import type { Deployment } from './deployment.ts'
 
 /** Those that declare it, and those that its nodes start with or are rendered from. */

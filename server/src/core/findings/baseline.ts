@@ -3,9 +3,9 @@
  * identity, so lines may move, words may change and nodes may come without it. JSON: `{"version": 2, "findings": ["id",
  * …]}`, sorted.
  */
-import type { SourceFile } from '../text/source-file.ts'
-import { type Span, spanOf } from '../text/span.ts'
-import { matchesStars } from '../text/wildcards.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import { type Span, spanOf } from '../source/span.ts'
+import { matchesStars } from '../strings/wildcards.ts'
 import type { Finding } from './finding.ts'
 
 const version = 2

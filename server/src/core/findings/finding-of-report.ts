@@ -1,10 +1,11 @@
 /** From what a rule reports to what every face shows. */
+
+import { memo, once } from '../cache/memo.ts'
+import { count } from '../format/words.ts'
 import type { Thing } from '../model/thing.ts'
 import { type AnyRule, type Fix, type Neighbourhood, type Report, severityOf } from '../rules/rule.ts'
-import { holdsHiddenKey, sentenceWithoutSecrets } from '../text/hidden-secret.ts'
-import { memo, once } from '../text/memo.ts'
-import { textAt } from '../text/span.ts'
-import { count } from '../text/words.ts'
+import { holdsHiddenKey, sentenceWithoutSecrets } from '../source/hidden-secret.ts'
+import { textAt } from '../source/span.ts'
 import type { Finding, PlaceOfFinding, UnnamedFinding } from './finding.ts'
 import type { OneCause } from './one-per-cause.ts'
 import { commonName, type ThingNames } from './thing-names.ts'

@@ -1,7 +1,7 @@
 /** A finding as every face shows it: the report of a rule with the rule's own facts beside it. */
 import type { Thing } from '../model/thing.ts'
 import type { Applicability, Certainty, Effect, Fix, Neighbourhood, RelatedPlace, Severity } from '../rules/rule.ts'
-import type { Span } from '../text/span.ts'
+import type { Span } from '../source/span.ts'
 
 /** Before it has a name: what one rule says of one subject. */
 export interface UnnamedFinding {

@@ -3,8 +3,9 @@
  * host of which all the others complain. Findings of one rule are of one cause when they say the same but for the names
  * of nodes and files; where they are about pairs of nodes, when one node is in all of the pairs.
  */
+
+import { memo } from '../cache/memo.ts'
 import type { Thing } from '../model/thing.ts'
-import { memo } from '../text/memo.ts'
 import type { UnnamedFinding } from './finding.ts'
 import type { ThingNames } from './thing-names.ts'
 

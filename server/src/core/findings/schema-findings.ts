@@ -1,9 +1,10 @@
 /** Findings that do not hold, or would be repeated, because of the kind of schema file that they are in. */
+
+import { addTo } from '../collections/groups.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { getEmbedding } from '../source/rendered-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { addTo } from '../text/groups.ts'
-import { getEmbedding } from '../text/rendered-file.ts'
-import type { SourceFile } from '../text/source-file.ts'
 import type { UnnamedFinding } from './finding.ts'
 
 /**

@@ -3,15 +3,15 @@
  * `node:prod/db1`. `/`, `|` and `%` inside a name are percent-escaped, so that a name has one meaning.
  */
 
+import { memo } from '../cache/memo.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { type Node, nodesByFile } from '../model/node/node.ts'
 import type { FileThing, Location, Thing, TunnelEnd } from '../model/thing.ts'
 import type { Neighbourhood } from '../rules/rule.ts'
+import { sentenceWithoutSecrets } from '../source/hidden-secret.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { sentenceWithoutSecrets } from '../text/hidden-secret.ts'
-import { memo } from '../text/memo.ts'
 
 export interface ThingNames extends Neighbourhood {
   /** The cluster that a thing is in, where one is known. */

@@ -2,13 +2,14 @@
  * Findings in rendered files, at the places where an operator edits. What an image or an operator's program ships by
  * itself is no fault of the files here.
  */
+
+import { say, sentences } from '../format/say.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Fix, RelatedPlace } from '../rules/rule.ts'
-import { isInOpenBranch } from '../text/open-branches.ts'
-import { redactAround } from '../text/redacted-source.ts'
-import { isRendered, isShipped, writtenAt, writtenEdit } from '../text/rendered-file.ts'
-import { say, sentences } from '../text/say.ts'
-import type { Span } from '../text/span.ts'
+import { isInOpenBranch } from '../source/open-branches.ts'
+import { redactAround } from '../source/redacted-source.ts'
+import { isRendered, isShipped, writtenAt, writtenEdit } from '../source/rendered-file.ts'
+import type { Span } from '../source/span.ts'
 import type { UnnamedFinding } from './finding.ts'
 
 /** The finding itself where it lies in a file of the workspace; none where nobody here wrote what it is about. */

@@ -1,7 +1,7 @@
 /** What a rule about one file is shown: the parsed file and what is known of the tools that will read it. */
 import type { Release } from '../catalog/release.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { DeclaredFile } from './declared/declared.ts'
+import type { DeclaredFile } from './project-config/declared.ts'
 
 export interface FileSubject {
   readonly parsed: ParsedFile

@@ -2,12 +2,13 @@
  * `--isolated`: each file judged as if it were alone in an empty folder. No clusters, no meshes; facts of other files
  * are unknown.
  */
+
+import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { getEmbedding } from '../text/rendered-file.ts'
 import { buildModel, emptyModelMemory, type Model, type StatedRelease, unstatedRelease } from './build-model.ts'
-import type { Declared } from './declared/declared.ts'
-import { declaredEverywhere } from './declared/declared-folders.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
+import type { Declared } from './project-config/declared.ts'
+import { declaredEverywhere } from './project-config/declared-folders.ts'
 
 export function isolatedModel(files: readonly ParsedFile[], declared: Declared, stated: StatedRelease): Model {
   const folders = declaredEverywhere(declared)

@@ -5,8 +5,8 @@
 import { isCompose } from '../deployments/compose/compose-projects.ts'
 import { speakingOf } from '../deployments/kubernetes/kubernetes-deployments.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { suppressionComments } from './declared/suppression-comment.ts'
 import { addressesIn } from './mesh/wireguard-addresses.ts'
+import { suppressionComments } from './project-config/suppression-comment.ts'
 
 export function lookAt(parsed: ParsedFile): void {
   const { file } = parsed

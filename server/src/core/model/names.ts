@@ -2,7 +2,7 @@
  * Names that get confused are branded: a datacenter is not a rack is not a node. Compared exactly, as Cassandra does.
  * Every face shows them, so a key that was pasted into one is hidden here.
  */
-import { nameWithoutKeys } from '../text/hidden-secret.ts'
+import { nameWithoutKeys } from '../source/hidden-secret.ts'
 
 declare const brand: unique symbol
 type Named<B extends string> = string & { readonly [brand]: B }

@@ -3,10 +3,11 @@
  * Things are compared by identity: two clusters may both have a datacenter `dc1`, and what is found of one says nothing
  * of the other.
  */
+
+import { memo, memoByKey } from '../cache/memo.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { ParsedWireGuard, WireGuardPeer } from '../syntax/wireguard/file.ts'
-import { memo, memoByKey } from '../text/memo.ts'
-import type { SourceFile } from '../text/source-file.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Datacenter, Rack } from './cluster/datacenter.ts'
 import type { Keyspace, Table } from './keyspace/keyspace.ts'

@@ -1,6 +1,6 @@
 /** What people read where a rule threw: no rule of its own, for it judges no file. */
-import { say } from '../text/say.ts'
-import type { Span } from '../text/span.ts'
+import { say } from '../format/say.ts'
+import type { Span } from '../source/span.ts'
 import type { Report } from './rule.ts'
 
 /** The error's message is left out: it may quote a file. */

@@ -1,8 +1,9 @@
 /** Edits of whole lines, and the numbers by which messages speak of lines. */
+
+import { positionAt } from '../source/line-index.ts'
+import { type Span, spanOf, textAt } from '../source/span.ts'
+import type { TextEdit } from '../source/text-edit.ts'
 import type { YamlEntry } from '../syntax/yaml/yaml-tree.ts'
-import { positionAt } from '../text/line-index.ts'
-import { type Span, spanOf, textAt } from '../text/span.ts'
-import type { TextEdit } from '../text/text-edit.ts'
 
 /** The line on which a span starts, from 1. */
 export function lineNumber(span: Span): number {

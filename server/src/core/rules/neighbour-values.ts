@@ -3,10 +3,10 @@
  * which the node would found a cluster of its own.
  */
 
+import { memoByKey } from '../cache/memo.ts'
 import type { Node } from '../model/node/node.ts'
+import { textAt } from '../source/span.ts'
 import { entryOf } from '../syntax/yaml/yaml-tree.ts'
-import { memoByKey } from '../text/memo.ts'
-import { textAt } from '../text/span.ts'
 
 /** The value that most have; of equally many the first. */
 export function mostFrequent(values: readonly string[]): string | undefined {

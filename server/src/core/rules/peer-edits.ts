@@ -3,8 +3,8 @@
 import { chooseEndpoint } from '../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshEnd, MeshPeer } from '../model/mesh/mesh.ts'
 import { formatPeerBlock } from '../model/mesh/mesh-facts.ts'
-import { knownValue } from '../text/fact.ts'
-import type { TextEdit } from '../text/text-edit.ts'
+import { knownValue } from '../source/fact.ts'
+import type { TextEdit } from '../source/text-edit.ts'
 import { appendLines, insertBelow, replace } from './line-edits.ts'
 
 const maxKeepaliveSeconds = 25

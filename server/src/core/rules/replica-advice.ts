@@ -3,8 +3,8 @@
 import type { Shortage } from '../analysis/failure/single-loss.ts'
 import { type ConsistencyLevel, isLocal, isSerial, quorumOf } from '../analysis/requests/consistency-level.ts'
 import { factorIn, type PlacedReplication } from '../analysis/ring/cluster-shape.ts'
+import { say, sentences } from '../format/say.ts'
 import { type Cluster, isComplete } from '../model/cluster/cluster.ts'
-import { say, sentences } from '../text/say.ts'
 
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedFactor = 3

@@ -10,8 +10,8 @@ import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Thing } from '../model/thing.ts'
-import type { Span } from '../text/span.ts'
-import type { TextEdit } from '../text/text-edit.ts'
+import type { Span } from '../source/span.ts'
+import type { TextEdit } from '../source/text-edit.ts'
 
 /** The worst first. */
 export const severities = ['error', 'warning', 'info', 'hint'] as const

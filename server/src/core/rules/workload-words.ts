@@ -3,13 +3,13 @@
  * clients are in.
  */
 import type { SingleLoss } from '../analysis/failure/single-loss.ts'
+import { list, trimNumber } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import type { DeclaredLink } from '../model/declared/declared.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { UseKind, Workload, WorkloadUse } from '../model/keyspace/workload.ts'
+import type { DeclaredLink } from '../model/project-config/declared.ts'
 import { datacenterNamed, type Thing, useOf } from '../model/thing.ts'
-import type { UseFromDatacenter } from '../survival/workload-losses.ts'
-import { list, trimNumber } from '../text/words.ts'
+import type { UseFromDatacenter } from '../simulation/workload-losses.ts'
 import type { Fix, Report } from './rule.ts'
 
 const verbs = { read: 'reads', write: 'writes', serial: 'conditional updates' } as const

@@ -3,7 +3,7 @@
  * manifests, inventories, variables, templates. Most files of such names have nothing to do with Cassandra or
  * WireGuard; a first look at the text drops them.
  */
-import { baseName } from '../text/source-file.ts'
+import { baseName } from '../source/source-file.ts'
 import { isOtherServersConfiguration } from './jvm/recognition.ts'
 
 const byEnding = /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory)$/i

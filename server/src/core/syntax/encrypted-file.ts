@@ -2,7 +2,7 @@
  * Files that hold something else than they will when they are used: encrypted as a whole, or a pointer to a text that
  * is kept elsewhere. Their node or host exists; what they say is unknown.
  */
-import { baseName, folderOf } from '../text/source-file.ts'
+import { baseName, folderOf } from '../source/source-file.ts'
 
 export type Encryption = 'ansible-vault' | 'git-crypt' | 'git-lfs' | 'git-annex' | 'sops' | 'pgp' | 'age' | 'openssl'
 

@@ -1,7 +1,7 @@
 /** Which parser a file gets: by its name, then by what it holds. The only place that knows names of files. */
 
-import { withoutTemplateSuffix } from '../text/placeholder.ts'
-import { baseName, type SourceFile } from '../text/source-file.ts'
+import { withoutTemplateSuffix } from '../source/placeholder.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
 import { parseCql } from './cql/parser.ts'
 import { looksLikeCql } from './cql/recognition.ts'
 import { candidatePrefixLength, hasCandidateExtension, isSqlOrText, mentionsSchema } from './cql/schema-candidates.ts'

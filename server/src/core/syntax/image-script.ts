@@ -3,7 +3,7 @@
  * that they name count: what the file says of those is not what Cassandra gets.
  */
 import { linesAccepting, newestName } from '../catalog/settings-catalogue.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../text/source-file.ts'
+import { baseName, folderOf, joinPath, type SourceFile } from '../source/source-file.ts'
 
 export interface ParsedImageScript {
   readonly kind: 'image-script'

@@ -1,8 +1,8 @@
 /**
  * Unresolved merge conflicts: the three marks in their order, in any format. Nothing else in such a file can be judged.
  */
-import type { SourceFile } from '../text/source-file.ts'
-import type { Span } from '../text/span.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
 
 export interface MergeConflict {
   readonly kind: 'merge-conflict'

@@ -1,5 +1,5 @@
 /** Everything a file can turn out to be. Parsers always answer; problems stand beside the result. */
-import type { SourceFile } from '../text/source-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedCql } from './cql/file.ts'
 import type { Encryption } from './encrypted-file.ts'
 import type { ParsedImageScript } from './image-script.ts'

@@ -1,9 +1,9 @@
 /**
  * A file with tokens: a plain list, or what `nodetool ring` or `nodetool info -T` printed. Total; linear in the text.
  */
-import { memo } from '../text/memo.ts'
-import type { SourceFile } from '../text/source-file.ts'
-import { type Located, located, spanOf } from '../text/span.ts'
+import { memo } from '../cache/memo.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import { type Located, located, spanOf } from '../source/span.ts'
 
 export interface RingRow {
   /** As printed: an address, with `-pp` its port too, with `-r` a host name. */

@@ -3,9 +3,11 @@
  * of the same thing.
  */
 
+import { memo, once } from '../cache/memo.ts'
 import type { Release } from '../catalog/release.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import type { Pair } from '../changes/pair-up.ts'
+import type { Slices } from '../control-flow/in-slices.ts'
 import type { UnnamedFinding } from '../findings/finding.ts'
 import { findingOf } from '../findings/finding-of-report.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -18,10 +20,8 @@ import type { Node } from '../model/node/node.ts'
 import { fileThing, type Thing } from '../model/thing.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Report, Rule, Scope, Subjects } from '../rules/rule.ts'
-import type { Slices } from '../text/in-slices.ts'
-import { memo, once } from '../text/memo.ts'
-import type { Span } from '../text/span.ts'
-import { foreignDistribution } from '../verdicts/cassandra-yaml/other-products.ts'
+import type { Span } from '../source/span.ts'
+import { foreignDistribution } from '../validation/cassandra-yaml/other-products.ts'
 import { failedRule, placeOfSubject } from './failed-rule.ts'
 
 /** What a rule asks of one kind of subject. */

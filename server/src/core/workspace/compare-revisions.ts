@@ -2,6 +2,8 @@
  * What is to say of an edit: findings that are new with it and those that it mends, and what rules about changes say of
  * running clusters. Findings are matched after nodes are: a renamed folder changes nothing.
  */
+
+import { memo } from '../cache/memo.ts'
 import { type Comparison, compareModels } from '../changes/comparison.ts'
 import { movedFiles } from '../changes/moved-files.ts'
 import type { Finding } from '../findings/finding.ts'
@@ -10,7 +12,6 @@ import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { type CalledNames, namesOfModel } from '../findings/thing-names.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { pathsOfNode } from '../model/node/node.ts'
-import { memo } from '../text/memo.ts'
 import { checkChange, checkTemplateEdit } from './ask-rules.ts'
 import { concludeChanges } from './conclude.ts'
 import type { Snapshot } from './snapshot.ts'

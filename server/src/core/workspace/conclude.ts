@@ -3,6 +3,7 @@
  * takes as long as there are findings, however many nodes there are.
  */
 
+import { memo } from '../cache/memo.ts'
 import { isApplicable } from '../findings/applicability.ts'
 import type { Finding, UnnamedFinding } from '../findings/finding.ts'
 import { nameFindings, namesOfFinding } from '../findings/finding-of-report.ts'
@@ -12,14 +13,13 @@ import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { applyDeclaredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
 import type { ThingNames } from '../findings/thing-names.ts'
 import { whereWritten } from '../findings/where-written.ts'
-import type { Declared } from '../model/declared/declared.ts'
-import type { DeclaredFolders } from '../model/declared/declared-folders.ts'
 import { isTestResource } from '../model/node/standing.ts'
+import type { Declared } from '../model/project-config/declared.ts'
+import type { DeclaredFolders } from '../model/project-config/declared-folders.ts'
 import { allRules } from '../rules/all-rules.ts'
+import { getEmbedding } from '../source/rendered-file.ts'
+import { folderOf } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { memo } from '../text/memo.ts'
-import { getEmbedding } from '../text/rendered-file.ts'
-import { folderOf } from '../text/source-file.ts'
 import { failuresOnce } from './failed-rule.ts'
 import { compareByPlace } from './finding-order.ts'
 

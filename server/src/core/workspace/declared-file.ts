@@ -2,11 +2,11 @@
  * What a foretell.yaml declares, for hosts that must know before they read the other files: which are excluded, which
  * are named.
  */
-import type { Declared } from '../model/declared/declared.ts'
-import { declarationsOf } from '../model/declared/foretell-yaml.ts'
-import { matchesPattern } from '../model/declared/path-pattern.ts'
+import type { Declared } from '../model/project-config/declared.ts'
+import { declarationsOf } from '../model/project-config/foretell-yaml.ts'
+import { matchesPattern } from '../model/project-config/path-pattern.ts'
+import { folderOf, type SourceFile } from '../source/source-file.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
-import { folderOf, type SourceFile } from '../text/source-file.ts'
 
 export function declaredBy(file: SourceFile): Declared {
   return declarationsOf(parseForetellYaml(file))

@@ -10,10 +10,10 @@ import { findingOf } from '../findings/finding-of-report.ts'
 import { fileThing, type Thing } from '../model/thing.ts'
 import { reportOfFailure, reportOfTooManyNodes } from '../rules/failure-of-rule.ts'
 import type { AnyRule, Scope, Subjects } from '../rules/rule.ts'
+import { writtenAt } from '../source/rendered-file.ts'
+import { baseName } from '../source/source-file.ts'
+import { type Span, spanOf } from '../source/span.ts'
 import type { ParsedFile, Unrecognised } from '../syntax/parsed-file.ts'
-import { writtenAt } from '../text/rendered-file.ts'
-import { baseName } from '../text/source-file.ts'
-import { type Span, spanOf } from '../text/span.ts'
 
 export const failedRuleId = 'internal/rule-failed'
 

@@ -2,9 +2,9 @@
 
 import type { Release } from '../catalog/release.ts'
 import type { Model } from '../model/build-model.ts'
-import { declarationsOf } from '../model/declared/foretell-yaml.ts'
 import type { FileSubject, UnreadFile } from '../model/file-subject.ts'
 import { type Node, nodesByFile } from '../model/node/node.ts'
+import { declarationsOf } from '../model/project-config/foretell-yaml.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 const remembered = new WeakMap<ParsedFile, FileSubject>()

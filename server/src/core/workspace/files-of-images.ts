@@ -2,12 +2,13 @@
  * A cassandra.yaml that goes into a container image is not what Cassandra gets: the image's scripts write into it. The
  * settings that they name are unknown, whether the file has them or not.
  */
+
+import { memoByKey } from '../cache/memo.ts'
 import { newestName } from '../catalog/settings-catalogue.ts'
+import { folderOf, isInFolder } from '../source/source-file.ts'
 import { type ParsedImageScript, putsIntoImage } from '../syntax/image-script.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import type { YamlEntry } from '../syntax/yaml/yaml-tree.ts'
-import { memoByKey } from '../text/memo.ts'
-import { folderOf, isInFolder } from '../text/source-file.ts'
 
 /** The files, each cassandra.yaml of an image with what its scripts leave of it. */
 export function withImageScripts(files: readonly ParsedFile[]): readonly ParsedFile[] {

@@ -1,6 +1,6 @@
 /** The order in which findings are shown everywhere: by file, by place in it, by rule. */
 import type { UnnamedFinding } from '../findings/finding.ts'
-import { compareTexts } from '../text/text-order.ts'
+import { compareTexts } from '../strings/text-order.ts'
 
 /** `nameOf`: what a path is shown as, where the list shows another path than the workspace has. */
 export function compareByPlace(

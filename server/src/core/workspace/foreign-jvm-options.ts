@@ -1,8 +1,9 @@
 /** Sets aside a jvm.options that does not mention Cassandra and lies next to the configuration of another server. */
+
+import { memo } from '../cache/memo.ts'
+import { baseName, folderOf, type SourceFile } from '../source/source-file.ts'
 import { isOtherServersConfiguration } from '../syntax/jvm/recognition.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { memo } from '../text/memo.ts'
-import { baseName, folderOf, type SourceFile } from '../text/source-file.ts'
 
 export function withoutForeignJvmOptions(files: readonly ParsedFile[]): readonly ParsedFile[] {
   const folders = new Set(

@@ -4,18 +4,18 @@
  * cluster of 10,000 nodes as in one of three.
  */
 
+import { memo } from '../cache/memo.ts'
+import { addTo } from '../collections/groups.ts'
 import { type FindingHere, placeByPlace, type UnnamedFinding } from '../findings/finding.ts'
 import { withRulesYieldedTo } from '../findings/precedence.ts'
 import type { Model } from '../model/build-model.ts'
 import { type Node, nodesByFile } from '../model/node/node.ts'
 import { nodeWith } from '../model/node/node-facts.ts'
 import { fileThing, settingIn, type Thing } from '../model/thing.ts'
+import { filesBehind } from '../source/rendered-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { addTo } from '../text/groups.ts'
-import { memo } from '../text/memo.ts'
-import { filesBehind } from '../text/rendered-file.ts'
-import type { SourceFile } from '../text/source-file.ts'
-import type { Span } from '../text/span.ts'
 import { checkFile, checkNode, checkTemplate } from './ask-rules.ts'
 import { conclude } from './conclude.ts'
 import { subjectWith } from './file-subjects.ts'

@@ -2,19 +2,20 @@
  * Marks each cassandra.yaml that a shell script fills in, or hands to several nodes. Such a file stands for an unknown
  * number of nodes, although it has neither the name nor the placeholder syntax of a template.
  */
+
+import { memoByKey } from '../cache/memo.ts'
 import {
   type ProvisioningScript,
   parseProvisioningScript,
   type Substitution,
 } from '../deployments/shell/provisioning-script.ts'
+import { isLoopback, normaliseAddress } from '../ip/ip-network.ts'
 import { seedsScalar } from '../model/node/identity-settings.ts'
+import { lineText, positionAt } from '../source/line-index.ts'
+import { folderOf, joinPath } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import { entryOf, type YamlMapping, type YamlNode } from '../syntax/yaml/yaml-tree.ts'
-import { isLoopback, normaliseAddress } from '../text/ip-network.ts'
-import { lineText, positionAt } from '../text/line-index.ts'
-import { memoByKey } from '../text/memo.ts'
-import { folderOf, joinPath } from '../text/source-file.ts'
-import type { Span } from '../text/span.ts'
 
 interface ScriptInWorkspace extends ProvisioningScript {
   /** Workspace paths that the script's paths can mean. */

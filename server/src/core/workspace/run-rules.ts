@@ -1,5 +1,6 @@
 /** All that rules report of a model, and what is shown of it: in slices, as many nodes take long. */
 
+import type { Slices } from '../control-flow/in-slices.ts'
 import type { UnnamedFinding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { namesOfModel, type ThingNames } from '../findings/thing-names.ts'
@@ -8,7 +9,6 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { answerForOthers } from '../model/node/fact-of-node.ts'
 import type { Node } from '../model/node/node.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { Slices } from '../text/in-slices.ts'
 import {
   checkCluster,
   checkFile,

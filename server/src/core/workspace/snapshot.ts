@@ -1,20 +1,20 @@
 /** One consistent view of a workspace: what was parsed, what it means, what the rules found. Immutable. */
 
 import type { Release } from '../catalog/release.ts'
+import type { Slices } from '../control-flow/in-slices.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { pathsBehind } from '../deployments/paths-behind.ts'
 import type { Finding, FindingHere } from '../findings/finding.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import type { DeclaredFolders } from '../model/declared/declared-folders.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { LeftOut } from '../model/left-out.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
+import type { DeclaredFolders } from '../model/project-config/declared-folders.ts'
+import type { TextEdit } from '../source/text-edit.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { Slices } from '../text/in-slices.ts'
-import type { TextEdit } from '../text/text-edit.ts'
 
 /**
  * Paths of the files that are configuration of Cassandra or WireGuard, in order: by their kind, or because nodes are

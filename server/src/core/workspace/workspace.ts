@@ -3,7 +3,9 @@
  * all else follows by identity.
  */
 
+import { memo, once } from '../cache/memo.ts'
 import type { Release } from '../catalog/release.ts'
+import { type Slices, withoutPause } from '../control-flow/in-slices.ts'
 import { type Finding, type FindingHere, placeByPlace } from '../findings/finding.ts'
 import {
   buildModel,
@@ -13,20 +15,18 @@ import {
   type ModelMemory,
   type StatedRelease,
 } from '../model/build-model.ts'
-import type { Declared } from '../model/declared/declared.ts'
-import { type DeclaredFolders, declaredEverywhere, declaredFolders } from '../model/declared/declared-folders.ts'
-import { declarationsOf, nothingDeclared } from '../model/declared/foretell-yaml.ts'
 import { isolatedModel } from '../model/isolated-model.ts'
 import { leftOutOf } from '../model/left-out.ts'
 import { lookAt } from '../model/look-at.ts'
+import type { Declared } from '../model/project-config/declared.ts'
+import { type DeclaredFolders, declaredEverywhere, declaredFolders } from '../model/project-config/declared-folders.ts'
+import { declarationsOf, nothingDeclared } from '../model/project-config/foretell-yaml.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { isIdle, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
 import { type KnownBlocks, noBlocks } from '../syntax/yaml/known-blocks.ts'
-import { type Slices, withoutPause } from '../text/in-slices.ts'
-import { memo, once } from '../text/memo.ts'
-import { baseName, type SourceFile } from '../text/source-file.ts'
-import { applyEdits, type TextEdit } from '../text/text-edit.ts'
 import { isExcludedBy, namedFiles } from './declared-file.ts'
 import { withImageScripts } from './files-of-images.ts'
 import { withoutForeignJvmOptions } from './foreign-jvm-options.ts'

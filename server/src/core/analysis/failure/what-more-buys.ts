@@ -4,8 +4,8 @@
  */
 
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { fatalSetsWithoutTokens } from '../fatal-sets/fatal-sets-without-tokens.ts'
-import { type FatalSets, needsOf } from '../fatal-sets/unit-rows.ts'
+import { fatalSetsWithoutTokens } from '../cut-sets/fatal-sets-without-tokens.ts'
+import { type FatalSets, needsOf } from '../cut-sets/unit-rows.ts'
 import { checksOf, type Request } from '../requests/request-checks.ts'
 import { type ClusterShape, clusterShape, type PlacedReplication, type RingNode } from '../ring/cluster-shape.ts'
 

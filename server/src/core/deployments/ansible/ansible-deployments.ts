@@ -1,7 +1,7 @@
 /** Ansible inventories with the templates that their hosts are given. Each inventory is a cluster of its own. */
 
-import { isRendered } from '../../text/rendered-file.ts'
-import { folderOf } from '../../text/source-file.ts'
+import { isRendered } from '../../source/rendered-file.ts'
+import { folderOf } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { readWithinLimit } from '../node-limit.ts'
 import { nodeOfHost } from './host-nodes.ts'

@@ -1,8 +1,8 @@
 /** Hosts of an inventory as nodes: the files that plays write for each, and how others reach it. */
-import { readAddress } from '../../text/ip-network.ts'
-import { isSameRendered, type RenderedFile } from '../../text/rendered-file.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { located } from '../../text/span.ts'
+import { readAddress } from '../../ip/ip-network.ts'
+import { isSameRendered, type RenderedFile } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { located } from '../../source/span.ts'
 import type { DeployedNode } from '../deployment.ts'
 import { evaluationOf, type HostView, isUnchanged, type Reads } from './inventory/host-variables.ts'
 import type { InventoryHost } from './inventory/inventory.ts'

@@ -1,8 +1,8 @@
 /** Compose projects, and images that are built beside their configuration. */
 
-import { memoByKey } from '../../text/memo.ts'
-import type { PlacedText } from '../../text/placed-text.ts'
-import { writtenAt } from '../../text/rendered-file.ts'
+import { memoByKey } from '../../cache/memo.ts'
+import type { PlacedText } from '../../source/placed-text.ts'
+import { writtenAt } from '../../source/rendered-file.ts'
 import { schemaFiles } from '../cql-inside/schemas-in-scripts.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { readWithinLimit } from '../node-limit.ts'

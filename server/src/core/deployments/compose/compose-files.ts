@@ -1,9 +1,10 @@
 /** Compose files with what they need to be read: the folder of their relative paths, and the variables around them. */
+
+import { memo } from '../../cache/memo.ts'
+import type { PlacedText } from '../../source/placed-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import type { PlacedText } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
 import { environmentFile } from './environment-file.ts'
 import type { FilesAround } from './files-around.ts'
 import type { Environment } from './interpolation.ts'

@@ -1,7 +1,7 @@
 /** `include`: projects of other folders that become part of this one, each with its own relative paths and `.env`. */
 
+import { folderOf, joinPath } from '../../source/source-file.ts'
 import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { folderOf, joinPath } from '../../text/source-file.ts'
 import { type ComposeFile, composeFile, itemsOf, variablesOfFile } from './compose-files.ts'
 import { textOf } from './compose-value.ts'
 import type { FilesAround } from './files-around.ts'

@@ -2,9 +2,10 @@
  * Which compose files make projects: those that Compose takes unasked, with their overrides, and files of other names
  * that nobody extends or includes and that hold whole services.
  */
+
+import { memo } from '../../cache/memo.ts'
+import { baseName, folderOf, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../text/source-file.ts'
 import type { DeploymentSources } from '../deployment.ts'
 import {
   blockAt,

@@ -3,10 +3,10 @@
  * them. Each layer keeps its file, so that values keep their places, their variables and their relative paths.
  */
 
+import type { PlacedText } from '../../source/placed-text.ts'
+import { folderOf, joinPath } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { PlacedText } from '../../text/placed-text.ts'
-import { folderOf, joinPath } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
 import { blockAt, type ComposeFile, composeFile } from './compose-files.ts'
 import { textOf } from './compose-value.ts'
 import type { FilesAround } from './files-around.ts'

@@ -2,9 +2,9 @@
  * Scalars of compose files as text: Compose reads YAML 1.2's numbers and booleans, and writes them back its own way.
  */
 
+import { made, type PlacedText } from '../../source/placed-text.ts'
 import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { made, type PlacedText } from '../../text/placed-text.ts'
 import { type Environment, interpolated } from './interpolation.ts'
 
 /** Undefined where nothing is written, or no scalar. */

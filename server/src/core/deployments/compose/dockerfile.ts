@@ -1,6 +1,6 @@
 /** Instructions of a Dockerfile with their places, and the words of their two forms. */
-import { cut, joined, type PlacedText, wholeFile } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
+import { cut, joined, type PlacedText, wholeFile } from '../../source/placed-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { readWord } from '../shell/shell-words.ts'
 
 export interface DockerInstruction {

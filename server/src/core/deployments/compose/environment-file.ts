@@ -2,8 +2,8 @@
  * `.env` and `env_file`: variables by lines, with quotes, comments and earlier variables in them, as Compose reads
  * them.
  */
-import { cut, joined, made, type PlacedText, placeOf, wholeFile } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
+import { cut, joined, made, type PlacedText, placeOf, wholeFile } from '../../source/placed-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { type Environment, interpolated } from './interpolation.ts'
 
 export interface FileVariable {

@@ -1,5 +1,5 @@
 /** The files that a project or an image is read from, and its answer for as long as none of them changes. */
-import type { SourceFile } from '../../text/source-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { DeploymentSources } from '../deployment.ts'
 
 export interface FilesAround {

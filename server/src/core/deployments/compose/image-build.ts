@@ -1,9 +1,9 @@
 /** An image as a Dockerfile builds it: whose it is made from, the files and variables in it, and what it starts. */
 
+import { cut, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { baseName, folderOf, joinPath, type SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import { settingsWrittenBy } from '../../syntax/image-script.ts'
-import { cut, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../text/source-file.ts'
-import type { Located, Span } from '../../text/span.ts'
 import type { Container, ContainerMount, ContainerVariable } from '../image/container.ts'
 import { cassandraImage } from '../image/image-name.ts'
 import { type DockerInstruction, dockerInstructions, plainWords, wordsInBrackets } from './dockerfile.ts'

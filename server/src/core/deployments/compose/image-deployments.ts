@@ -2,7 +2,7 @@
  * Images that are built beside their configuration. Nobody here says how many nodes they make, or what the scripts put
  * into the files at their start: the files are an image's, and none of them is a node.
  */
-import { baseName, folderOf, type SourceFile } from '../../text/source-file.ts'
+import { baseName, folderOf, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { startCommandOf } from '../image/start-command.ts'
 import { type FilesAround, recallWhileSame } from './files-around.ts'

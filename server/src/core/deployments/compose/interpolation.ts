@@ -2,8 +2,8 @@
  * Variables in compose files, as Compose fills them in: `$NAME`, `${NAME:-default}` and their kin. A name that
  * neither a `.env` file nor a default gives stays as `${NAME}`: the caller's environment may have it.
  */
-import { cut, joined, made, noText, type PlacedText, placeOf, roomIn } from '../../text/placed-text.ts'
-import type { Span } from '../../text/span.ts'
+import { cut, joined, made, noText, type PlacedText, placeOf, roomIn } from '../../source/placed-text.ts'
+import type { Span } from '../../source/span.ts'
 
 /** Known variables by their names. */
 export type Environment = ReadonlyMap<string, PlacedText>

@@ -1,10 +1,10 @@
 /** What Compose lays over the files of an image: `volumes`, `configs` and `secrets`, in their short and long forms. */
 
+import { placeOf, renderedFrom } from '../../source/placed-text.ts'
+import { writtenAt } from '../../source/rendered-file.ts'
+import { joinPath } from '../../source/source-file.ts'
+import { withoutEnding } from '../../strings/text-ends.ts'
 import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { placeOf, renderedFrom } from '../../text/placed-text.ts'
-import { writtenAt } from '../../text/rendered-file.ts'
-import { joinPath } from '../../text/source-file.ts'
-import { withoutEnding } from '../../text/text-ends.ts'
 import type { ContainerMount } from '../image/container.ts'
 import { blockAt, type ComposeFile, itemsOf } from './compose-files.ts'
 import { type ComposeService, valuesOf } from './compose-service.ts'

@@ -1,7 +1,8 @@
 /** Names and addresses that other containers reach a service by. */
+
+import type { PlacedText } from '../../source/placed-text.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
 import { entryOf, type YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
-import type { PlacedText } from '../../text/placed-text.ts'
-import { holdsPlaceholder } from '../../text/placeholder.ts'
 import { itemsOf } from './compose-files.ts'
 import { type ComposeService, scalarOf, valuesOf } from './compose-service.ts'
 import { textOf } from './compose-value.ts'

@@ -1,8 +1,8 @@
 /** A service with its replicas as nodes, or why it is none. */
 
+import { noText, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { joinPath } from '../../source/source-file.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { noText, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import { joinPath } from '../../text/source-file.ts'
 import { cqlInWords } from '../cql-inside/cql-in-shell.ts'
 import type { DeployedNode, NoNode } from '../deployment.ts'
 import type { Container } from '../image/container.ts'

@@ -1,6 +1,7 @@
 /** Where a service runs, and from where clients reach it: ports that are published, and what spreads it over hosts. */
+
+import { holdsPlaceholder } from '../../source/placeholder.ts'
 import { entryOf, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { holdsPlaceholder } from '../../text/placeholder.ts'
 import type { DeployedNode } from '../deployment.ts'
 import { blockAt, type ComposeFile, itemsOf } from './compose-files.ts'
 import { type ComposeService, scalarOf, valuesOf } from './compose-service.ts'

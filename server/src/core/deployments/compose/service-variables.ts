@@ -1,9 +1,9 @@
 /** Variables of a service: `environment` in both of its forms over `env_file`, over those of its image. */
 
+import { cut, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { joinPath } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import { entryOf, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { cut, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import { joinPath } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
 import type { ContainerVariable } from '../image/container.ts'
 import { itemsOf } from './compose-files.ts'
 import { type ComposeService, type LayeredValue, valuesOf } from './compose-service.ts'

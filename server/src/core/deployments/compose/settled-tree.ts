@@ -2,11 +2,12 @@
  * The tree of a compose file in which each service stays the same object while its text does, wherever an edit above
  * moves it: its places lie in excerpts. So a keystroke makes the nodes of one service anew, and not those of all.
  */
+
+import type { Recall } from '../../cache/recall.ts'
+import { excerptsOf } from '../../source/excerpt.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
-import { excerptsOf } from '../../text/excerpt.ts'
-import type { Recall } from '../../text/recall.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
 
 export interface SettledTree {
   readonly root: YamlMapping

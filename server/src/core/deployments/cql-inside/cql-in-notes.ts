@@ -1,8 +1,8 @@
 /** Keyspace statements in `.sql` and `.txt` files that are not CQL scripts: notes, tutorials and cqlsh transcripts. */
 
+import { cut, noText, type PlacedText, wholeFile } from '../../source/placed-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { candidatePrefixLength } from '../../syntax/cql/schema-candidates.ts'
-import { cut, noText, type PlacedText, wholeFile } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
 import { cutKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
 import { replaceMatches } from './placeholders.ts'
 

@@ -3,9 +3,10 @@
  * inside of commands. Every character keeps its place; what the shell expands stays as it is written, which is
  * unknown to readers.
  */
+
+import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { baseName } from '../../source/source-file.ts'
 import { looksLikeCql } from '../../syntax/cql/recognition.ts'
-import { cut, joined, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import { baseName } from '../../text/source-file.ts'
 import { type ShellCommand, shellCommands } from '../shell/shell-commands.ts'
 
 const deepest = 5

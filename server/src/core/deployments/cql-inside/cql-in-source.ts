@@ -1,12 +1,13 @@
 /** Keyspace statements in the string literals of source code. Every character keeps its position in the file. */
+
+import { copied, cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { spanOf, textAt } from '../../source/span.ts'
 import { mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import { cutStatements } from '../../syntax/cql/statements.ts'
 import type { Language } from '../../syntax/source-code/languages.ts'
 import type { StringPart } from '../../syntax/source-code/source-lexer.ts'
 import { findStringExpressions, type StringExpression } from '../../syntax/source-code/string-expressions.ts'
-import { copied, cut, joined, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { spanOf, textAt } from '../../text/span.ts'
 import { cutKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
 import {
   findReplacedMarkers,

@@ -1,13 +1,14 @@
 /** Keyspace statements in source code and notes. Each becomes a rendered CQL file of its own. */
+
+import { memo } from '../../cache/memo.ts'
+import { placeOf, renderedFrom } from '../../source/placed-text.ts'
+import type { RenderedFile } from '../../source/rendered-file.ts'
+import { baseName, folderOf, type SourceFile } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import { isCqlScript, isForOtherProduct } from '../../syntax/cql/script-recognition.ts'
 import { isSchemaCandidate } from '../../syntax/file-kind.ts'
 import { detectLanguage } from '../../syntax/source-code/languages.ts'
 import { classifySource } from '../../syntax/source-code/source-role.ts'
-import { memo } from '../../text/memo.ts'
-import { placeOf, renderedFrom } from '../../text/placed-text.ts'
-import type { RenderedFile } from '../../text/rendered-file.ts'
-import { baseName, folderOf, type SourceFile } from '../../text/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { findStatementsInNotes } from './cql-in-notes.ts'
 import { findStatementsInSource } from './cql-in-source.ts'

@@ -2,9 +2,10 @@
  * Cuts one CREATE or ALTER KEYSPACE statement out of surrounding text. The statement ends with its last property, with
  * or without a semicolon, so that nothing that follows it is parsed or shown.
  */
+
+import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
 import { isSymbol, isWord } from '../../syntax/cql/cursor.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
-import { cut, joined, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
 
 /** Enough for a hundred datacenters, and it keeps the work for one statement constant. */
 const maxStatementLength = 4000

@@ -1,6 +1,6 @@
 /** Rewrites the placeholders of format strings as `${name}`, which the CQL parser reads as an unknown value. */
-import { cut, joined, made, noText, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import type { Span } from '../../text/span.ts'
+import { cut, joined, made, noText, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import type { Span } from '../../source/span.ts'
 
 /** Only a plain variable name is repeated in the output. Any other expression could contain a secret. */
 export function makePlaceholder(expression: string, span: Span): PlacedText {

@@ -1,8 +1,8 @@
 /** Shell scripts that make keyspaces: a text of CQL each, which belongs to the cluster that a .cql file there would. */
-import { memo } from '../../text/memo.ts'
-import { type PlacedText, placeOf, renderedFrom, wholeFile } from '../../text/placed-text.ts'
-import type { RenderedFile } from '../../text/rendered-file.ts'
-import { folderOf, type SourceFile } from '../../text/source-file.ts'
+import { memo } from '../../cache/memo.ts'
+import { type PlacedText, placeOf, renderedFrom, wholeFile } from '../../source/placed-text.ts'
+import type { RenderedFile } from '../../source/rendered-file.ts'
+import { folderOf, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { cqlInShell } from './cql-in-shell.ts'
 

@@ -2,7 +2,7 @@
  * Bitnami's entry point: it has variables and defaults of its own, quotes what it writes, and leaves a cassandra.yaml
  * alone that is mounted where it looks for one.
  */
-import { joined, type PlacedText, shipped } from '../../text/placed-text.ts'
+import { joined, type PlacedText, shipped } from '../../source/placed-text.ts'
 import { type ChangedLine, changeLines, type FileInWork } from './changed-lines.ts'
 import type { Container } from './container.ts'
 import { addressOf, filledVariable, itselfAsSeed } from './variables.ts'

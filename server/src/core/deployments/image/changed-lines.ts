@@ -1,8 +1,8 @@
 /** Scripts that change a configuration file line by line: what a line gets for its value, and whether it arrives. */
 
-import { cut, joined, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import type { Span } from '../../text/span.ts'
+import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
+import type { Span } from '../../source/span.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import { type SedScript, sedReplacement } from './sed-replacement.ts'
 import { arrivesInProperties, arrivesInYaml, isAsMeant } from './unquoted-value.ts'

@@ -5,9 +5,9 @@
 import { parseRelease } from '../../catalog/release.ts'
 import { newestStableLine, type ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { shippedYaml } from '../../catalog/shipped-files.ts'
-import { joined, made, noText, type PlacedText, shipped, wholeFile } from '../../text/placed-text.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
+import { joined, made, noText, type PlacedText, shipped, wholeFile } from '../../source/placed-text.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import type { Container, ContainerMount } from './container.ts'
 
 export interface FileInContainer {

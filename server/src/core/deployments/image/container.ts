@@ -2,10 +2,10 @@
  * What a container is started with, whatever declares it: compose files and Kubernetes manifests are read into this,
  * and images' entry points answer with the files that Cassandra then starts with.
  */
-import type { PlacedText } from '../../text/placed-text.ts'
-import type { RenderedFile } from '../../text/rendered-file.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Located, Span } from '../../text/span.ts'
+import type { PlacedText } from '../../source/placed-text.ts'
+import type { RenderedFile } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import type { DeploymentFault, SettingsHome } from '../deployment.ts'
 
 export interface ContainerVariable {

@@ -1,7 +1,7 @@
 /** Which images run Cassandra, with which entry point, and which release a tag promises. */
 import { isReleaseLine, parseRelease } from '../../catalog/release.ts'
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import type { Located } from '../../text/span.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
+import type { Located } from '../../source/span.ts'
 
 export interface CassandraImage {
   /** `other`: speaks of Cassandra by its name alone; what its entry point does is unknown. */

@@ -2,7 +2,7 @@
  * docker-entrypoint.sh of the official image: it writes variables into cassandra.yaml and cassandra-rackdc.properties
  * with sed, without quotes, wherever a line begins with the setting's name.
  */
-import { noText, type PlacedText, shipped } from '../../text/placed-text.ts'
+import { noText, type PlacedText, shipped } from '../../source/placed-text.ts'
 import { type ChangedLine, changeLines, type FileInWork } from './changed-lines.ts'
 import type { Container } from './container.ts'
 import { addressOf, filledVariable, itselfAsSeed, variableOf } from './variables.ts'

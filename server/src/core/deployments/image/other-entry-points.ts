@@ -2,7 +2,7 @@
  * Images that take the official one's variables and make something else of them: told as the variables that the
  * official entry point would need for the same.
  */
-import { cut, joined, made, noText, type PlacedText, placeOf, shipped } from '../../text/placed-text.ts'
+import { cut, joined, made, noText, type PlacedText, placeOf, shipped } from '../../source/placed-text.ts'
 import type { Container, ContainerVariable } from './container.ts'
 
 type Variables = Map<string, ContainerVariable>

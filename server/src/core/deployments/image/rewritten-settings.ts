@@ -2,8 +2,8 @@
  * Settings of a cassandra.yaml that scripts write in ways that cannot be followed: whatever stands there is unknown.
  */
 import { newestName } from '../../catalog/settings-catalogue.ts'
-import { cut, joined, type PlacedText, shipped } from '../../text/placed-text.ts'
-import type { Span } from '../../text/span.ts'
+import { cut, joined, type PlacedText, shipped } from '../../source/placed-text.ts'
+import type { Span } from '../../source/span.ts'
 
 /** Each setting, by its newest name, with an unknown value, whether the file has it or not. */
 export function withUnknownSettings(yaml: PlacedText, names: ReadonlySet<string>, at: Span): PlacedText {

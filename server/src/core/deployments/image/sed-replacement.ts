@@ -2,7 +2,7 @@
  * What GNU sed makes of a value that a script pastes between the slashes of `s/…/VALUE/`: `&` and `\1` stand for what
  * was matched, a slash ends the value too early.
  */
-import { cut, joined, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
+import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
 
 /** `stops`: sed refuses the script. `unknown`: changes of case, and characters by number. */
 export type SedReplacement = PlacedText | 'stops' | 'unknown'

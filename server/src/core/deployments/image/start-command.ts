@@ -3,9 +3,9 @@
  * they are; or something that is no server at all.
  */
 import { isSince, parseRelease } from '../../catalog/release.ts'
-import { joined, type PlacedText, placeOf, wholeFile } from '../../text/placed-text.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
+import { joined, type PlacedText, placeOf, wholeFile } from '../../source/placed-text.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import { type ShellCommand, shellCommands } from '../shell/shell-commands.ts'
 import { fileInContainer } from './configuration-files.ts'
 import type { Container } from './container.ts'

@@ -3,11 +3,11 @@
  * into both.
  */
 import { shippedRackdc } from '../../catalog/shipped-files.ts'
+import { joined, type PlacedText, renderedFrom, shipped, wholeFile } from '../../source/placed-text.ts'
+import { filesBehind } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { withoutEnding } from '../../strings/text-ends.ts'
 import { settingsWrittenBy } from '../../syntax/image-script.ts'
-import { joined, type PlacedText, renderedFrom, shipped, wholeFile } from '../../text/placed-text.ts'
-import { filesBehind } from '../../text/rendered-file.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { withoutEnding } from '../../text/text-ends.ts'
 import type { DeploymentFault, SettingsHome } from '../deployment.ts'
 import { bitnamiYaml, runBitnamiRackdc, runBitnamiYaml } from './bitnami-entry-point.ts'
 import type { FileInWork } from './changed-lines.ts'

@@ -1,5 +1,5 @@
 /** Variables of a container as its entry point reads them. */
-import { made, type PlacedText } from '../../text/placed-text.ts'
+import { made, type PlacedText } from '../../source/placed-text.ts'
 import type { Container } from './container.ts'
 
 /** As it is set; a placeholder where that may happen outside of what can be read; undefined where it is not set. */

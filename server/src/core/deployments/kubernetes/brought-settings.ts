@@ -2,10 +2,11 @@
  * Settings that nobody here wrote: an operator or an image brings them along. As blocks of YAML they are merged with
  * what is written, and still known apart by their file, which has no path.
  */
+
+import type { RenderedText } from '../../source/rendered-file.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
-import type { RenderedText } from '../../text/rendered-file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
 
 export function broughtSettings(text: string): YamlMapping {
   const file = { path: '', text }

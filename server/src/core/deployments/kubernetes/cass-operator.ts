@@ -1,8 +1,8 @@
 /** Datacenters that are declared to cass-operator itself, and what its webhook refuses. */
 import { parseRelease } from '../../catalog/release.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
+import type { Located, Span } from '../../source/span.ts'
 import { entryOf, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { Located, Span } from '../../text/span.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import { broughtSettings } from './brought-settings.ts'
 import type { Datacenter } from './datacenter.ts'

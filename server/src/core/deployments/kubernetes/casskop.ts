@@ -3,10 +3,10 @@
  * Kubernetes clusters may share one, each with a part of its own.
  */
 
+import { type RenderedFile, renderedText } from '../../source/rendered-file.ts'
+import { joinPath } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type RenderedFile, renderedText } from '../../text/rendered-file.ts'
-import { joinPath } from '../../text/source-file.ts'
-import type { Located, Span } from '../../text/span.ts'
 import type { DeployedNode, Deployment, DeploymentFault } from '../deployment.ts'
 import { mapWithinLimit } from '../node-limit.ts'
 import { broughtSettings, withBrought } from './brought-settings.ts'

@@ -1,10 +1,11 @@
 /** ConfigMaps by their names: what pods take variables and files from. */
+
+import { memo } from '../../cache/memo.ts'
+import { type PlacedText, renderedFrom } from '../../source/placed-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlEntry, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import { type PlacedText, renderedFrom } from '../../text/placed-text.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
 import { blockOf, textOf } from './fields.ts'
 import { type KubernetesObject, type Manifest, objectsOf } from './objects.ts'
 

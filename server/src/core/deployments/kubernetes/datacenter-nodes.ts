@@ -1,7 +1,7 @@
 /** The pods of a datacenter of cass-operator as nodes, with all that they start with. */
 import { parseRelease } from '../../catalog/release.ts'
-import type { RenderedFile } from '../../text/rendered-file.ts'
-import { joinPath } from '../../text/source-file.ts'
+import type { RenderedFile } from '../../source/rendered-file.ts'
+import { joinPath } from '../../source/source-file.ts'
 import type { DeployedNode, DeploymentFault } from '../deployment.ts'
 import { sizeFaults } from './cass-operator.ts'
 import { type Datacenter, type Pod, podService, podsOf, seedServices } from './datacenter.ts'

@@ -2,9 +2,10 @@
  * A datacenter as cass-operator is told of it, by a resource of its own or by k8ssandra-operator: how many pods, in
  * which racks, by which names, and which of them are seeds.
  */
+
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Located, Span } from '../../text/span.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import { labelOf, subdomainOf } from './object-names.ts'
 import type { OptionLine } from './option-lines.ts'

@@ -2,7 +2,7 @@
  * Copies of one object in several folders are environments, `staging` beside `production`: what stands in one never
  * meets what stands in the other.
  */
-import { addTo } from '../../text/groups.ts'
+import { addTo } from '../../collections/groups.ts'
 
 export interface PlacedObject {
   /** Kind, namespace and name: what Kubernetes has only once. */

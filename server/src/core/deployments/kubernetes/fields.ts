@@ -1,7 +1,8 @@
 /** Fields of resources: values by their path, with the places that they stand at. */
+
+import type { Located } from '../../source/span.ts'
 import { implicitType, readBoolean } from '../../syntax/yaml/snake-yaml.ts'
 import { entryOf, type YamlMapping, type YamlNode, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
-import type { Located } from '../../text/span.ts'
 
 /** What stands below a path of keys; undefined where a key is missing or has no value. */
 export function fieldOf(node: YamlNode | undefined, ...path: readonly string[]): YamlNode | undefined {

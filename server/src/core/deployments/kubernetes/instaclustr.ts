@@ -1,8 +1,9 @@
 /** Datacenters of Instaclustr's operator, which is no longer developed: names beside the `spec`, racks by the alphabet. */
+
+import { type RenderedFile, renderedText } from '../../source/rendered-file.ts'
+import { joinPath } from '../../source/source-file.ts'
+import type { Located } from '../../source/span.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
-import { type RenderedFile, renderedText } from '../../text/rendered-file.ts'
-import { joinPath } from '../../text/source-file.ts'
-import type { Located } from '../../text/span.ts'
 import type { DeployedNode, Deployment } from '../deployment.ts'
 import { blockOf, countOf, itemsOf, textOf } from './fields.ts'
 import type { KubernetesObject } from './objects.ts'

@@ -4,8 +4,8 @@
  */
 import { parseRelease } from '../../catalog/release.ts'
 import { type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
+import type { Located } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { Located } from '../../text/span.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import { broughtSettings } from './brought-settings.ts'
 import { isPublished, rackNames, unfinishedSettings, withPorts } from './cass-operator.ts'

@@ -1,8 +1,8 @@
 /** Kubernetes manifests and operators' resources. Of a large tree only files that speak of Cassandra are read. */
 
-import { memo } from '../../text/memo.ts'
-import type { RenderedFile } from '../../text/rendered-file.ts'
-import type { SourceFile } from '../../text/source-file.ts'
+import { memo } from '../../cache/memo.ts'
+import type { RenderedFile } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { readWithinLimit } from '../node-limit.ts'
 import { casskopDeployment } from './casskop.ts'

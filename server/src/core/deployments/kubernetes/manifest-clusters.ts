@@ -1,8 +1,8 @@
 /** Clusters of plain manifests: all pods of an environment that run Cassandra, and the CQL that stands beside them. */
 
-import { memo } from '../../text/memo.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { textAt } from '../../text/span.ts'
+import { memo } from '../../cache/memo.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { textAt } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { mapWithinLimit } from '../node-limit.ts'
 import { type ConfigMaps, configMapsFor } from './config-maps.ts'

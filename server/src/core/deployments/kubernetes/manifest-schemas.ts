@@ -1,10 +1,11 @@
 /** CQL inside of manifests: texts of ConfigMaps, scripts, and commands of containers that hand it to cqlsh. */
+
+import { type PlacedText, placeOf, renderedFrom } from '../../source/placed-text.ts'
+import type { RenderedFile } from '../../source/rendered-file.ts'
 import { isSqlOrText } from '../../syntax/cql/schema-candidates.ts'
 import { isCqlScript } from '../../syntax/cql/script-recognition.ts'
 import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type PlacedText, placeOf, renderedFrom } from '../../text/placed-text.ts'
-import type { RenderedFile } from '../../text/rendered-file.ts'
 import { cqlInShell, cqlInWords } from '../cql-inside/cql-in-shell.ts'
 import { dataOf } from './config-maps.ts'
 import { itemsOf } from './fields.ts'

@@ -2,12 +2,13 @@
  * Objects of Kubernetes in the files of a workspace. Trees of manifests are large, and most of them are nobody's
  * cluster: a look at the text decides which documents are read at all.
  */
+
+import { memo } from '../../cache/memo.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Located, type Span, spanOf } from '../../source/span.ts'
 import { parseYamlDocument, type YamlPart, yamlParts } from '../../syntax/yaml/yaml-document.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Located, type Span, spanOf } from '../../text/span.ts'
 import { itemsOf, textOf } from './fields.ts'
 
 export interface KubernetesObject {

@@ -1,6 +1,6 @@
 /** Clusters that operators of Kubernetes make: datacenters that share their seeds are one. */
 
-import type { SourceFile } from '../../text/source-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NoNode } from '../deployment.ts'
 import { mapWithinLimit, readWithinLimit } from '../node-limit.ts'
 import { declaredDatacenter } from './cass-operator.ts'

@@ -1,6 +1,6 @@
 /** Files beside cassandra.yaml that operators write for their pods: location and options of Java. */
-import { type RenderedFile, type RenderedText, renderedText } from '../../text/rendered-file.ts'
-import { type Located, type Span, textAt } from '../../text/span.ts'
+import { type RenderedFile, type RenderedText, renderedText } from '../../source/rendered-file.ts'
+import { type Located, type Span, textAt } from '../../source/span.ts'
 import type { OptionLine } from './option-lines.ts'
 
 export function rackdcFile(datacenter: Located<string>, rack: Located<string>, at: Span): RenderedFile {

@@ -2,8 +2,9 @@
  * Options of Java as cass-operator's config builder writes them: sections of a resource become files, names become
  * flags. Switches without a value are not in the table: the builder leaves them out, whatever they say.
  */
+
+import type { Span } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { Span } from '../../text/span.ts'
 import { fieldOf, itemsOf } from './fields.ts'
 
 export interface OptionLine {

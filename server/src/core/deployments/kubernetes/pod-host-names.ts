@@ -2,8 +2,9 @@
  * Names by which pods are reached inside of a Kubernetes cluster. A namespace that no manifest states is whatever
  * somebody names who asks for the pod.
  */
+
+import { memo } from '../../cache/memo.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
 import type { DeployedNode } from '../deployment.ts'
 import { blockOf, fieldOf, itemsOf, textOf, truthOf } from './fields.ts'
 import type { KubernetesObject } from './objects.ts'

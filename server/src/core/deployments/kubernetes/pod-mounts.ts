@@ -1,7 +1,8 @@
 /** What volumes put into a container: files of ConfigMaps are known, all else only the machine has. */
+
+import type { SourceFile } from '../../source/source-file.ts'
+import { withoutEnding } from '../../strings/text-ends.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { withoutEnding } from '../../text/text-ends.ts'
 import type { ContainerMount } from '../image/container.ts'
 import { type ConfigMaps, dataOf, fileOfEntry } from './config-maps.ts'
 import { fieldOf, itemsOf, textOf } from './fields.ts'

@@ -1,8 +1,9 @@
 /** Variables of a container as Kubernetes sets them: from ConfigMaps, from the pod itself, and from one another. */
+
+import { cut, joined, made, type PlacedText, placeOf, roomIn } from '../../source/placed-text.ts'
+import type { Span } from '../../source/span.ts'
 import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { cut, joined, made, type PlacedText, placeOf, roomIn } from '../../text/placed-text.ts'
-import type { Span } from '../../text/span.ts'
 import type { ContainerVariable } from '../image/container.ts'
 import { type ConfigMap, type ConfigMaps, dataOf } from './config-maps.ts'
 import { fieldOf, itemsOf, textOf, truthOf } from './fields.ts'

@@ -2,10 +2,11 @@
  * Settings out of a resource as the text of a file of their own. What stands there in one piece is copied line by line,
  * so that findings and fixes reach into it; only what is merged or named by an alias is put together.
  */
+
+import { memo } from '../../cache/memo.ts'
+import type { RenderedText } from '../../source/rendered-file.ts'
+import { type Span, spanOf, textAt } from '../../source/span.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import type { RenderedText } from '../../text/rendered-file.ts'
-import { type Span, spanOf, textAt } from '../../text/span.ts'
 
 /** Aliases of aliases grow without a bound; no configuration comes near. */
 const mostEntries = 2000

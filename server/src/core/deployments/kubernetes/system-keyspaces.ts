@@ -3,9 +3,9 @@
  * only told of.
  */
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { type RenderedFile, renderedText } from '../../text/rendered-file.ts'
-import { joinPath } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
+import { type RenderedFile, renderedText } from '../../source/rendered-file.ts'
+import { joinPath } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import type { Datacenter } from './datacenter.ts'
 
 const mostCopies = 3

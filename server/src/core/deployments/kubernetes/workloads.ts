@@ -3,11 +3,11 @@
  * known by the names that its service gives it.
  */
 
+import { filesBehind } from '../../source/rendered-file.ts'
+import { joinPath } from '../../source/source-file.ts'
+import type { Located } from '../../source/span.ts'
 import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { filesBehind } from '../../text/rendered-file.ts'
-import { joinPath } from '../../text/source-file.ts'
-import type { Located } from '../../text/span.ts'
 import type { DeployedNode, NoNode } from '../deployment.ts'
 import type { Container } from '../image/container.ts'
 import { startContainer } from '../image/start-container.ts'

@@ -1,7 +1,7 @@
 /** What a shell script does to a cassandra.yaml before it reaches the nodes: substitutions, copies and mounts. */
-import { memo } from '../../text/memo.ts'
-import { wholeFile } from '../../text/placed-text.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
+import { memo } from '../../cache/memo.ts'
+import { wholeFile } from '../../source/placed-text.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { shellCommands } from './shell-commands.ts'
 
 export interface Substitution {

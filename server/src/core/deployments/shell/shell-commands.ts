@@ -2,7 +2,7 @@
  * Commands of a shell script, each with its words, what is piped into it and the here-document that it reads. Any text
  * has commands; conditions and loops are not followed.
  */
-import { cut, joined, type PlacedText } from '../../text/placed-text.ts'
+import { cut, joined, type PlacedText } from '../../source/placed-text.ts'
 import { expandedDocument, readWord, type ShellWord } from './shell-words.ts'
 
 export interface ShellCommand {

@@ -2,7 +2,7 @@
  * Words of a shell with the place of each of their characters: quotes and escapes are gone, expansions stay as they are
  * written, so that every reader takes them for unknown.
  */
-import { cut, joined, made, type PlacedText, placeOf } from '../../text/placed-text.ts'
+import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
 
 export interface ShellWord {
   readonly value: PlacedText

@@ -1,5 +1,5 @@
 /** The default cluster name, which unrelated clusters share, and names that somebody chose. */
-import { knownValue } from '../../text/fact.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 
 export const stockClusterName = 'Test Cluster'

@@ -1,9 +1,9 @@
 /** A cluster: nodes that gossip with each other, its datacenters, keyspaces and network. */
 import type { Release } from '../../catalog/release.ts'
-import type { Declared } from '../declared/declared.ts'
 import type { Keyspace } from '../keyspace/keyspace.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { Node } from '../node/node.ts'
+import type { Declared } from '../project-config/declared.ts'
 import type { Datacenter } from './datacenter.ts'
 
 export interface Cluster {

@@ -1,7 +1,7 @@
 /** One seed list for a whole cluster, made of what its lists already say. */
 
-import { knownValue } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 import type { Datacenter } from './datacenter.ts'

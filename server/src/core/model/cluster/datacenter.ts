@@ -1,8 +1,8 @@
 /** A datacenter: the nodes that are placed in it, and its racks. */
-import type { Span } from '../../text/span.ts'
-import type { DeclaredDatacenter } from '../declared/declared.ts'
+import type { Span } from '../../source/span.ts'
 import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
+import type { DeclaredDatacenter } from '../project-config/declared.ts'
 import type { Cluster } from './cluster.ts'
 
 export interface Rack {

@@ -3,8 +3,8 @@
  * deployment, seed lists, and finally the cluster name. docs/clusters.md describes the rules.
  */
 
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
+import { addTo } from '../../collections/groups.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 import { mergeByName } from './merge-by-name.ts'
 import { type Grouping, mergeBySeeds } from './merge-by-seeds.ts'

@@ -2,9 +2,10 @@
  * Merges nodes that have one cluster name although no seed list connects them. Such a cluster is broken or only partly
  * in the workspace. Showing it as several healthy clusters would hide that.
  */
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { isLoopback, normaliseAddress } from '../../text/ip-network.ts'
+
+import { addTo } from '../../collections/groups.ts'
+import { isLoopback, normaliseAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import { hasNetworkEndpoint, hasOnlyLoopbackSeeds, isLocalOnly } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 import { customClusterName, stockClusterName } from './cluster-name.ts'

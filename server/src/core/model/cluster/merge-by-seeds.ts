@@ -1,8 +1,9 @@
 /** Puts each node into the same cluster as the nodes that its seed list names. */
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { folderOf } from '../../text/source-file.ts'
+
+import { addTo } from '../../collections/groups.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import { folderOf } from '../../source/source-file.ts'
 import { seedHost } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 import { customClusterName } from './cluster-name.ts'

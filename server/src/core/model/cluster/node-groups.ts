@@ -1,7 +1,8 @@
 /** A union-find structure over nodes that knows what would make two groups contradict each other. */
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { isLoopback } from '../../text/ip-network.ts'
+
+import { addTo } from '../../collections/groups.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import { isLocalOnly } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 

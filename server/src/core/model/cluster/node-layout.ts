@@ -4,9 +4,9 @@
  * Every answer compares paths with each other and never with the workspace root, so moving a workspace into a
  * subfolder changes none of them.
  */
-import { knownValue } from '../../text/fact.ts'
-import { writtenAt } from '../../text/rendered-file.ts'
-import { baseName, folderOf } from '../../text/source-file.ts'
+import { knownValue } from '../../source/fact.ts'
+import { writtenAt } from '../../source/rendered-file.ts'
+import { baseName, folderOf } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
 import { hostInFileName, isGenericFolder } from '../node/node-draft.ts'
 

@@ -1,5 +1,5 @@
 /** Indexes from the entries of a seed list to the nodes that they name. */
-import { addTo } from '../../text/groups.ts'
+import { addTo } from '../../collections/groups.ts'
 import type { Node } from '../node/node.ts'
 
 /** The nodes that have each address. Loopback addresses are not indexed. */

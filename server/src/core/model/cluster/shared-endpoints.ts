@@ -1,9 +1,9 @@
 /** Nodes of one cluster that announce one address: only one of them can join. */
 
+import { memo } from '../../cache/memo.ts'
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
-import type { Span } from '../../text/span.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import type { Span } from '../../source/span.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 

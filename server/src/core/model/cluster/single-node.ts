@@ -1,8 +1,8 @@
 /** Clusters that consist of one node, for which advice about redundancy or production settings makes no sense. */
 
-import { knownValue } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { isShipped } from '../../text/rendered-file.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import { isShipped } from '../../source/rendered-file.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import { writtenSetting } from '../node/setting.ts'
 import type { Cluster } from './cluster.ts'

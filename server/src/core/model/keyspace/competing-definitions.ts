@@ -1,11 +1,12 @@
 /** Programs and notes have no execution order. If they disagree about a keyspace, its replication is unknown. */
+
+import { list } from '../../format/words.ts'
+import { unknown } from '../../source/fact.ts'
+import { filesBehind, getEmbedding } from '../../source/rendered-file.ts'
+import { type Span, textAt } from '../../source/span.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/file.ts'
-import { unknown } from '../../text/fact.ts'
-import { filesBehind, getEmbedding } from '../../text/rendered-file.ts'
-import { type Span, textAt } from '../../text/span.ts'
-import { list } from '../../text/words.ts'
-import type { Replication } from '../../verdicts/cql/replication.ts'
-import { mapValue, propertyOf } from '../../verdicts/cql/replication-map.ts'
+import type { Replication } from '../../validation/cql/replication.ts'
+import { mapValue, propertyOf } from '../../validation/cql/replication-map.ts'
 import type { RunStatement } from './keyspace.ts'
 
 /** The files of the competing statements; none if they agree, or if a script (`deciding`) settles the replication. */

@@ -1,7 +1,7 @@
 /** How many copies of a keyspace each datacenter of its own cluster keeps. */
 
-import type { ReplicationFactor } from '../../verdicts/cql/replication.ts'
-import { effectiveFactors } from '../../verdicts/cql/replication-map.ts'
+import type { ReplicationFactor } from '../../validation/cql/replication.ts'
+import { effectiveFactors } from '../../validation/cql/replication-map.ts'
 import type { Keyspace } from './keyspace.ts'
 
 /** The keyspace's copies by datacenter of its own cluster; see effectiveFactors. */

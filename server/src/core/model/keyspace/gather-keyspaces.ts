@@ -1,6 +1,8 @@
 /**
  * Schema files run in the order of their names: what keyspaces and tables they leave, and which statement made each.
  */
+
+import { memo } from '../../cache/memo.ts'
 import {
   defaultGcGraceSeconds,
   falseWords,
@@ -9,6 +11,11 @@ import {
   trueWords,
 } from '../../catalog/cql-replication.ts'
 import type { Release } from '../../catalog/release.ts'
+import { type Fact, known, unknown } from '../../source/fact.ts'
+import { nameWithoutKeys } from '../../source/hidden-secret.ts'
+import { getEmbedding } from '../../source/rendered-file.ts'
+import { baseName } from '../../source/source-file.ts'
+import { type Located, located, type Span, textAt } from '../../source/span.ts'
 import {
   type CqlConstant,
   type CqlDropOrUse,
@@ -21,16 +28,10 @@ import {
   type ParsedCql,
 } from '../../syntax/cql/file.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-record.ts'
-import { type Fact, known, unknown } from '../../text/fact.ts'
-import { nameWithoutKeys } from '../../text/hidden-secret.ts'
-import { memo } from '../../text/memo.ts'
-import { getEmbedding } from '../../text/rendered-file.ts'
-import { baseName } from '../../text/source-file.ts'
-import { type Located, located, type Span, textAt } from '../../text/span.ts'
-import { statementStands } from '../../verdicts/cql/keyspace-statement.ts'
-import type { Replication } from '../../verdicts/cql/replication.ts'
-import { propertyOf, readReplication, settleReplication } from '../../verdicts/cql/replication-map.ts'
-import { type FeatureUse, featureOf } from '../../verdicts/cql/switched-feature.ts'
+import { statementStands } from '../../validation/cql/keyspace-statement.ts'
+import type { Replication } from '../../validation/cql/replication.ts'
+import { propertyOf, readReplication, settleReplication } from '../../validation/cql/replication-map.ts'
+import { type FeatureUse, featureOf } from '../../validation/cql/switched-feature.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { keyspaceName } from '../names.ts'
 import { resolveCompetition } from './competing-definitions.ts'

@@ -3,8 +3,8 @@
  * they differ.
  */
 
-import { type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import { booleanSetting, classSetting, numberSetting } from '../node/setting.ts'

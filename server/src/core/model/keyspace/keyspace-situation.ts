@@ -1,13 +1,14 @@
 /**
  * What is known of a keyspace's cluster when its statements run; verdicts that hold in every release that it may be.
  */
+
+import { memo } from '../../cache/memo.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/file.ts'
-import { type Fact, known, unknown } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
-import { judgeKeyspaceStatement } from '../../verdicts/cql/keyspace-statement.ts'
-import type { Refusal } from '../../verdicts/cql/keyspace-verdict.ts'
-import { bareServerState, type ServerState } from '../../verdicts/cql/server-state.ts'
+import { judgeKeyspaceStatement } from '../../validation/cql/keyspace-statement.ts'
+import type { Refusal } from '../../validation/cql/keyspace-verdict.ts'
+import { bareServerState, type ServerState } from '../../validation/cql/server-state.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Keyspace, RunStatement } from './keyspace.ts'
 import { keyspaceSettings } from './keyspace-settings.ts'

@@ -3,11 +3,11 @@
  * options.
  */
 import type { Release } from '../../catalog/release.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { Located, Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/file.ts'
-import type { Fact } from '../../text/fact.ts'
-import type { Located, Span } from '../../text/span.ts'
-import type { Replication } from '../../verdicts/cql/replication.ts'
-import type { FeatureUse } from '../../verdicts/cql/switched-feature.ts'
+import type { Replication } from '../../validation/cql/replication.ts'
+import type { FeatureUse } from '../../validation/cql/switched-feature.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { KeyspaceName } from '../names.ts'
 

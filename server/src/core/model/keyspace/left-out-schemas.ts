@@ -1,9 +1,9 @@
 /** Keyspace statements that were found and are not used, for the list that `foretell nodes` prints. */
 import { extractStatements } from '../../deployments/cql-inside/embedded-schemas.ts'
+import { folderOf } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { classifySource, isVendored } from '../../syntax/source-code/source-role.ts'
-import { folderOf } from '../../text/source-file.ts'
 import type { Model } from '../build-model.ts'
 import { findCompetingFiles } from './competing-definitions.ts'
 import type { SchemaAssignment } from './schemas-of-clusters.ts'

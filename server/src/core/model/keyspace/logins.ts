@@ -3,10 +3,10 @@
  * as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
  */
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { memo } from '../../cache/memo.ts'
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { isBefore, isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { knownValue } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { jvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'

@@ -1,8 +1,9 @@
 /** Which clusters a schema can be meant for, judging by its location, its datacenter names and its file name. */
+
+import { knownValue } from '../../source/fact.ts'
+import { getEmbedding } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/file.ts'
-import { knownValue } from '../../text/fact.ts'
-import { getEmbedding } from '../../text/rendered-file.ts'
-import { propertyOf, readReplication } from '../../verdicts/cql/replication-map.ts'
+import { propertyOf, readReplication } from '../../validation/cql/replication-map.ts'
 import { commonDepth, nodePath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import { datacentersNamedIn } from './gather-keyspaces.ts'

@@ -2,11 +2,12 @@
  * Which definition counts when several files create the same keyspace. Only the first CREATE KEYSPACE to run has an
  * effect. A script is assumed to run before the application, whose `IF NOT EXISTS` is then a fallback for development.
  */
+
+import { memo } from '../../cache/memo.ts'
+import { nameWithoutKeys } from '../../source/hidden-secret.ts'
+import { filesBehind, getEmbedding } from '../../source/rendered-file.ts'
 import type { CqlName, ParsedCql } from '../../syntax/cql/file.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-record.ts'
-import { nameWithoutKeys } from '../../text/hidden-secret.ts'
-import { memo } from '../../text/memo.ts'
-import { filesBehind, getEmbedding } from '../../text/rendered-file.ts'
 
 export interface SchemaCandidate {
   readonly schema: ParsedCql

@@ -1,9 +1,10 @@
 /** Assigns schemas to clusters, and records why a schema that was found applies to none. See docs/schemas.md. */
+
+import { list } from '../../format/words.ts'
+import { nameWithoutKeys } from '../../source/hidden-secret.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { nameWithoutKeys } from '../../text/hidden-secret.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { list } from '../../text/words.ts'
 import type { Model } from '../build-model.ts'
 import { mayHaveNodesElsewhere } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'

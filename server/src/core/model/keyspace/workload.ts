@@ -5,10 +5,10 @@
 
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { type PlacedReplication, replicationKey } from '../../analysis/ring/cluster-shape.ts'
-import { memo } from '../../text/memo.ts'
-import type { Span } from '../../text/span.ts'
-import { effectiveFactors } from '../../verdicts/cql/replication-map.ts'
-import type { DeclaredWorkload } from '../declared/declared.ts'
+import { memo } from '../../cache/memo.ts'
+import type { Span } from '../../source/span.ts'
+import { effectiveFactors } from '../../validation/cql/replication-map.ts'
+import type { DeclaredWorkload } from '../project-config/declared.ts'
 import type { Keyspace } from './keyspace.ts'
 
 export type UseKind = 'read' | 'write' | 'serial'

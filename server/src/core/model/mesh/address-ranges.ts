@@ -3,7 +3,7 @@
  * filling ranges, not by asking every prefix for every address.
  */
 
-import { type IpAddress, type IpPrefix, prefixKey, prefixOf, widthOf } from '../../text/ip-network.ts'
+import { type IpAddress, type IpPrefix, prefixKey, prefixOf, widthOf } from '../../ip/ip-network.ts'
 
 export interface AddressRanges {
   /** Number of different addresses. */

@@ -3,11 +3,11 @@
  * peers, by maps.
  */
 
+import { addTo } from '../../collections/groups.ts'
+import { type IpPrefix, prefixKey, showAddress } from '../../ip/ip-network.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { addTo } from '../../text/groups.ts'
-import { type IpPrefix, prefixKey, showAddress } from '../../text/ip-network.ts'
-import type { Declared } from '../declared/declared.ts'
 import type { Node } from '../node/node.ts'
+import type { Declared } from '../project-config/declared.ts'
 import type { Mesh, MeshEnd, MeshTunnel } from './mesh.ts'
 import { draftEnds, type EndDraft, gatherHosts, isShared } from './mesh-ends.ts'
 import { misdirectedOf } from './misdirected-peers.ts'

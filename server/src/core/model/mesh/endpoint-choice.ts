@@ -4,8 +4,8 @@
  */
 
 import { tunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds, type IpAddress, kindOfAddress, readAddress, showAddress } from '../../text/ip-network.ts'
+import { holds, type IpAddress, kindOfAddress, readAddress, showAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Mesh, MeshEnd, MeshPeer } from './mesh.ts'
 import { diallersOf, formatEndpoint, hostOfEndpoint, inTunnelNetwork } from './mesh-facts.ts'
 import { tightestBudget, writtenMtu } from './mesh-mtu.ts'

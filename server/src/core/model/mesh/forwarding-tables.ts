@@ -3,9 +3,9 @@
  * interface takes.
  */
 
-import { knownValue } from '../../text/fact.ts'
-import { type IpAddress, type IpPrefix, prefixKey, readAddress } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
+import { type IpAddress, type IpPrefix, prefixKey, readAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import { type AddressRanges, addressRanges } from './address-ranges.ts'

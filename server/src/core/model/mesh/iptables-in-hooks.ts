@@ -3,8 +3,8 @@
  * order.
  */
 
+import { holds, type IpAddress, readPrefix } from '../../ip/ip-network.ts'
 import type { ParsedWireGuard, WireGuardHook } from '../../syntax/wireguard/file.ts'
-import { holds, type IpAddress, readPrefix } from '../../text/ip-network.ts'
 import { interfaceNameOf } from './mesh-ends.ts'
 
 export type FirewallVerdict =

@@ -1,8 +1,7 @@
 /** WireGuard files become ends of hosts: whose they are, how their hosts are called, which addresses they carry. */
 
-import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { publicKeyOf } from '../../syntax/wireguard/key.ts'
-import { addTo } from '../../text/groups.ts'
+import { memo } from '../../cache/memo.ts'
+import { addTo } from '../../collections/groups.ts'
 import {
   type IpAddress,
   type IpPrefix,
@@ -11,10 +10,11 @@ import {
   readAddress,
   readPrefix,
   widthOf,
-} from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
-import { baseName, folderOf } from '../../text/source-file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
+} from '../../ip/ip-network.ts'
+import { baseName, folderOf } from '../../source/source-file.ts'
+import { type Span, spanOf } from '../../source/span.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
+import { publicKeyOf } from '../../syntax/wireguard/key.ts'
 import type { Node } from '../node/node.ts'
 import { homeOf } from '../node/node-draft.ts'
 import type { MeshEnd, MeshHost, MeshPeer, OwnAddress } from './mesh.ts'

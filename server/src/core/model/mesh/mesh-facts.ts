@@ -1,17 +1,9 @@
 /** Questions about ends and pairs of a mesh that several rules and features ask. */
 
 import type { OuterFamily } from '../../analysis/network/tunnel-mtu.ts'
-import { knownValue } from '../../text/fact.ts'
-import {
-  holds,
-  type IpAddress,
-  type IpPrefix,
-  prefixKey,
-  prefixOf,
-  showAddress,
-  widthOf,
-} from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
+import { holds, type IpAddress, type IpPrefix, prefixKey, prefixOf, showAddress, widthOf } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Mesh, MeshEnd, MeshPeer, OwnAddress } from './mesh.ts'
 import { isShared } from './mesh-ends.ts'
 import { peerFor } from './mesh-routes.ts'

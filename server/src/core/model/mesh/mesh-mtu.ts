@@ -1,10 +1,10 @@
 /** Tunnel MTU of an end, and the underlay that its packets need, from foretell.yaml where it says so. */
 
 import { automaticMtu, loopbackDeviceMtu, type OuterFamily, tunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
-import { knownValue } from '../../text/fact.ts'
-import { kindOfAddress } from '../../text/ip-network.ts'
-import { toolsAtLeast } from '../../verdicts/wireguard/wg-setconf.ts'
-import type { Declared } from '../declared/declared.ts'
+import { kindOfAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import { toolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
+import type { Declared } from '../project-config/declared.ts'
 import type { Mesh, MeshEnd, MeshPeer } from './mesh.ts'
 import { outerFamilyOf, sameAddress } from './mesh-facts.ts'
 

@@ -7,7 +7,7 @@
 
 import { type Chain, type Network, route, tunnelKey } from '../../analysis/network/reachability.ts'
 import { type Routes, routesOfGroups, withoutNodes } from '../../analysis/network/routes.ts'
-import { holds, type IpAddress, type IpPrefix, prefixKey, widthOf } from '../../text/ip-network.ts'
+import { holds, type IpAddress, type IpPrefix, prefixKey, widthOf } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { sharedEndpoints } from '../cluster/shared-endpoints.ts'
 import type { Node } from '../node/node.ts'

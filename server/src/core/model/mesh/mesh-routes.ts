@@ -3,10 +3,10 @@
  * can come up.
  */
 
+import { memo } from '../../cache/memo.ts'
+import { type IpAddress, type IpPrefix, PrefixTable, readPrefix } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import { samePresharedKey } from '../../syntax/wireguard/key.ts'
-import { knownValue } from '../../text/fact.ts'
-import { type IpAddress, type IpPrefix, PrefixTable, readPrefix } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
 import type { MeshEnd, MeshPeer } from './mesh.ts'
 
 /** Peers by AllowedIPs: longest prefix, of equal ones the last. */

@@ -3,11 +3,11 @@
  * build-mesh.ts.
  */
 
+import type { IpAddress, IpPrefix } from '../../ip/ip-network.ts'
+import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardEndpoint, WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
-import type { IpAddress, IpPrefix } from '../../text/ip-network.ts'
-import type { Span } from '../../text/span.ts'
-import type { Declared } from '../declared/declared.ts'
 import type { Node } from '../node/node.ts'
+import type { Declared } from '../project-config/declared.ts'
 
 /** A machine: a Cassandra node, or one that only has WireGuard files (a gateway, a laptop). */
 export interface MeshHost {

@@ -1,9 +1,9 @@
 /** [Peer] blocks with a key that is nobody's, and the end that they were surely meant for. */
 
+import { addTo } from '../../collections/groups.ts'
+import { prefixKey, prefixOf, widthOf } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import { ownersOfPrivateKeys } from '../../syntax/wireguard/key.ts'
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { prefixKey, prefixOf, widthOf } from '../../text/ip-network.ts'
 import type { Mesh, MeshEnd, MeshPeer } from './mesh.ts'
 import type { EndDraft } from './mesh-ends.ts'
 import { type PeersOfEnds, sameCluster } from './peer-drafts.ts'

@@ -3,8 +3,8 @@
  * node that several others do not know, or a node that does not know others.
  */
 
-import type { IpAddress } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
+import type { IpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import { dialledAddress, forwardingTablesOf } from './forwarding-tables.ts'

@@ -3,12 +3,12 @@
  * forecast respects.
  */
 
+import { type IpAddress, readAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import type { WireGuardHook } from '../../syntax/wireguard/file.ts'
-import { knownValue } from '../../text/fact.ts'
-import { type IpAddress, readAddress } from '../../text/ip-network.ts'
-import type { Span } from '../../text/span.ts'
-import { refusedAtUp } from '../../verdicts/wireguard/refused-at-up.ts'
-import { judgeWireGuard } from '../../verdicts/wireguard/wg-setconf.ts'
+import { refusedAtUp } from '../../validation/wireguard/refused-at-up.ts'
+import { judgeWireGuard } from '../../validation/wireguard/wg-setconf.ts'
 import type { Node } from '../node/node.ts'
 import { booleanSetting } from '../node/setting.ts'
 import { dialledPort } from '../node/storage-port.ts'

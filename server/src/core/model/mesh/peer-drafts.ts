@@ -3,8 +3,7 @@
  * block's addresses, its endpoint or its comment name, or that others know by this key.
  */
 
-import type { WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
-import { knownValue } from '../../text/fact.ts'
+import { memo } from '../../cache/memo.ts'
 import {
   type IpAddress,
   type IpPrefix,
@@ -13,8 +12,9 @@ import {
   samePrefix,
   showAddress,
   widthOf,
-} from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
+} from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
 import type { Node } from '../node/node.ts'
 import type { MeshEnd, MeshPeer } from './mesh.ts'
 import { aliasOf, type EndDraft, isShared } from './mesh-ends.ts'

@@ -1,9 +1,9 @@
 /** Private endpoints that cannot be reached from the datacenter that dials them. */
 
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { type IpAddress, kindOfAddress } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
+import { addTo } from '../../collections/groups.ts'
+import { type IpAddress, kindOfAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Mesh, MeshEnd, MeshPeer } from './mesh.ts'
 
 export function datacenterOfEnd({ node }: MeshEnd): string | undefined {

@@ -1,7 +1,7 @@
 /** The way of a packet from one node of a mesh to another: from host to host, as their AllowedIPs send it. */
 
 import { type Chain, route } from '../../analysis/network/reachability.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
 import { type ForwardingTables, hop } from './forwarding-tables.ts'
 import type { Mesh, MeshEnd, MeshHost, MeshPeer } from './mesh.ts'
 import type { Place } from './mesh-network.ts'

@@ -1,12 +1,12 @@
 /** Tying WireGuard files to nodes by the addresses they carry: the last resort after folders and names. */
 
+import { memo } from '../../cache/memo.ts'
 import { newestStableLine } from '../../catalog/releases/release-lines.ts'
+import { normaliseAddress, showAddress } from '../../ip/ip-network.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { normaliseAddress, showAddress } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
-import { settingAsWritten } from '../../verdicts/cassandra-yaml/setting/as-written.ts'
+import { settingAsWritten } from '../../validation/cassandra-yaml/setting/as-written.ts'
 import type { Node } from '../node/node.ts'
 import type { NodeDraft, SideFile } from '../node/node-draft.ts'
 import { interfaceNameOf, ownAddressesOf } from './mesh-ends.ts'

@@ -1,7 +1,7 @@
 /** What rules may know of keys: public halves, whether preshared keys are the same, and a short form to show. */
 import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
 import * as keys from '../../syntax/wireguard/key.ts'
-import { toolsAtLeast } from '../../verdicts/wireguard/wg-setconf.ts'
+import { toolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
 
 /** The public half of a file's PrivateKey in base64; undefined when it has none that is known. */
 export function publicKeyOfFile(parsed: ParsedWireGuard): string | undefined {

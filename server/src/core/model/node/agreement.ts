@@ -1,7 +1,8 @@
 /** Nodes grouped by the value of a fact, so that rules find the odd one out. */
+
+import type { Fact } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import type { Fact } from '../../text/fact.ts'
-import type { Span } from '../../text/span.ts'
 import type { Node } from './node.ts'
 
 /** A node, and where the value was read that puts it in its group. */

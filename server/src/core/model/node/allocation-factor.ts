@@ -1,6 +1,6 @@
 /** For how many copies Cassandra spreads the tokens of a node that joins. */
 
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
 import type { Node } from './node.ts'
 import { numberSetting, setting } from './setting.ts'
 

@@ -1,10 +1,11 @@
 /** Nodes that compose files, manifests, resources of operators and inventories declare, as drafts like all others. */
+
+import { memo } from '../../cache/memo.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
+import { folderOf, type SourceFile } from '../../source/source-file.ts'
 import { parseFile } from '../../syntax/file-kind.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { memo } from '../../text/memo.ts'
-import { folderOf, type SourceFile } from '../../text/source-file.ts'
-import type { Declared, DeclaredNode } from '../declared/declared.ts'
+import type { Declared, DeclaredNode } from '../project-config/declared.ts'
 import { giveFile, isSideFile, type NodeDraft } from './node-draft.ts'
 import { isTestResource } from './standing.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import { isCertainlySince } from '../../catalog/release.ts'
-import { type Fact, known, knownValue } from '../../text/fact.ts'
+import { type Fact, known, knownValue } from '../../source/fact.ts'
 import { factOfNode } from './fact-of-node.ts'
 import type { Node } from './node.ts'
 import { booleanSetting, numberSetting, textSetting } from './setting.ts'

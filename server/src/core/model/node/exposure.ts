@@ -1,8 +1,8 @@
 /** Where clients may reach a node from, as far as its addresses tell. */
 
-import { knownValue } from '../../text/fact.ts'
-import { kindOfAddress, readAddress } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
+import { kindOfAddress, readAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
 
 /**

@@ -2,7 +2,7 @@
  * What rules about many nodes ask of each one. It is answered while the node's own files are judged: later they would
  * have to be read again for it.
  */
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
 import type { Node } from './node.ts'
 
 const questions: ((node: Node) => unknown)[] = []

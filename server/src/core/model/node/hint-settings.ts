@@ -1,7 +1,7 @@
 /** For which datacenters a node keeps no hints. */
 
+import type { Located } from '../../source/span.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import type { Located } from '../../text/span.ts'
 import { factOfNode } from './fact-of-node.ts'
 import type { Node } from './node.ts'
 

@@ -1,13 +1,13 @@
 /** What a node's JVM files come to: the flags Java is started with, heap, collector and system properties. */
 
+import { memo } from '../../cache/memo.ts'
+import { answersByText } from '../../cache/recent.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
+import { absent, type Fact, known, unknown } from '../../source/fact.ts'
+import { withoutTemplateSuffix } from '../../source/placeholder.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import type { JvmOptionLine, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
-import { absent, type Fact, known, unknown } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
-import { withoutTemplateSuffix } from '../../text/placeholder.ts'
-import { answersByText } from '../../text/recent.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
 import type { Node } from './node.ts'
 
 /** One flag, in the order in which Java meets it. */

@@ -1,13 +1,13 @@
 /** Where a node stands: datacenter and rack, as its snitch (6.0: its initial location provider) would find them. */
 
+import { memo } from '../../cache/memo.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import { type Fact, known, unknown } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { javaTrim } from '../../strings/text-ends.ts'
 import { entryFor, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
-import { type Fact, known, unknown } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { memo } from '../../text/memo.ts'
-import type { Span } from '../../text/span.ts'
-import { javaTrim } from '../../text/text-ends.ts'
-import type { DeclaredNode } from '../declared/declared.ts'
 import { type DatacenterName, datacenterName, type RackName, rackName } from '../names.ts'
+import type { DeclaredNode } from '../project-config/declared.ts'
 import type { Location } from './node.ts'
 import { hostOfKey } from './topology-hosts.ts'
 

@@ -1,6 +1,7 @@
 /** Nodes whose seed list names only the local host, as the default `127.0.0.1:7000` does. */
-import { knownValue } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
+
+import { isLoopback } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Node, SeedEntry } from './node.ts'
 
 /** The address or lowercase host name of a seed. `localhost` is 127.0.0.1. */

@@ -1,12 +1,12 @@
 /** The files of one node, gathered but not yet understood. */
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
+import { baseName, folderOf, type SourceFile } from '../../source/source-file.ts'
+import { withoutAround } from '../../strings/text-ends.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { baseName, folderOf, type SourceFile } from '../../text/source-file.ts'
-import { withoutAround } from '../../text/text-ends.ts'
-import type { DeclaredNode } from '../declared/declared.ts'
+import type { DeclaredNode } from '../project-config/declared.ts'
 import type { Standing } from './standing.ts'
 
 export interface NodeDraft {

@@ -4,13 +4,13 @@
  */
 
 import type { Release } from '../../catalog/release.ts'
+import { isLoopback, normaliseAddress } from '../../ip/ip-network.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
+import { filesBehind } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { isLoopback, normaliseAddress } from '../../text/ip-network.ts'
-import { filesBehind } from '../../text/rendered-file.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
 import { wireguardAddresses } from '../mesh/wireguard-addresses.ts'
 import { nodeName } from '../names.ts'
 import { addressesOf, seedsOf } from './identity-settings.ts'

@@ -4,12 +4,12 @@
  */
 
 import type { Release } from '../../catalog/release.ts'
+import { normaliseAddress } from '../../ip/ip-network.ts'
+import { type Fact, known, unknown } from '../../source/fact.ts'
+import { folderOf, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { type Located, spanOf } from '../../source/span.ts'
 import { readTokenFile } from '../../syntax/token-file.ts'
-import { type Fact, known, unknown } from '../../text/fact.ts'
-import { normaliseAddress } from '../../text/ip-network.ts'
-import { folderOf, joinPath, type SourceFile } from '../../text/source-file.ts'
-import { type Located, spanOf } from '../../text/span.ts'
-import type { Declared } from '../declared/declared.ts'
+import type { Declared } from '../project-config/declared.ts'
 import type { NodeDraft } from './node-draft.ts'
 import { type NodeSettings, writtenSetting } from './setting.ts'
 

@@ -2,18 +2,19 @@
  * A node: everything its files say about it, with places. A template or a shared file stands for an unknown number of
  * nodes and is not counted.
  */
+
+import { findingByName } from '../../cache/lasting-answers.ts'
 import type { Release } from '../../catalog/release.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import type { Fact } from '../../text/fact.ts'
-import { findingByName } from '../../text/lasting-answers.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Located, Span } from '../../text/span.ts'
-import type { DeclaredNode } from '../declared/declared.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
+import type { DeclaredNode } from '../project-config/declared.ts'
 import type { Standing } from './standing.ts'
 
 export interface SeedEntry {

@@ -2,10 +2,11 @@
  * JVM option files without a cassandra.yaml of theirs, as when one file is checked by itself: what java refuses of them
  * is known all the same.
  */
+
+import { addTo } from '../../collections/groups.ts'
+import { folderOf } from '../../source/source-file.ts'
 import type { ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
-import { addTo } from '../../text/groups.ts'
-import { folderOf } from '../../text/source-file.ts'
-import type { Declared } from '../declared/declared.ts'
+import type { Declared } from '../project-config/declared.ts'
 import type { NodeDraft, SideFile } from './node-draft.ts'
 import { isTestResource } from './standing.ts'
 

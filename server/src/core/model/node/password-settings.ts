@@ -1,5 +1,6 @@
 /** Where passwords stand in configuration files. Their values are never handed out. */
 
+import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import {
   entryOf,
@@ -9,7 +10,6 @@ import {
   type YamlNode,
   type YamlScalar,
 } from '../../syntax/yaml/yaml-tree.ts'
-import type { Span } from '../../text/span.ts'
 
 export interface WrittenPassword {
   /** The key, with the block it stands in: `server_encryption_options.keystore_password`. */

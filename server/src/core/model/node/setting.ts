@@ -3,12 +3,17 @@
  * whatever the release's name and spelling; or as its file writes it. Where the release is not stated, known only where
  * it is the same in every release that the node may be.
  */
+
+import { memoByKey } from '../../cache/memo.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { absent, type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { memoByKey } from '../../text/memo.ts'
-import { type SettingValue, settingAsStarted } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
-import { classAsWritten, settingAsWritten, simpleClassName } from '../../verdicts/cassandra-yaml/setting/as-written.ts'
-import { shownName } from '../../verdicts/cassandra-yaml/setting/written-setting.ts'
+import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
+import { type SettingValue, settingAsStarted } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import {
+  classAsWritten,
+  settingAsWritten,
+  simpleClassName,
+} from '../../validation/cassandra-yaml/setting/as-written.ts'
+import { shownName } from '../../validation/cassandra-yaml/setting/written-setting.ts'
 import type { Node } from './node.ts'
 
 /** What a setting needs of a node. */

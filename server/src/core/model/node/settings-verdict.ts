@@ -2,23 +2,24 @@
  * What the release of a node refuses of its cassandra.yaml: while loading and at the start. With an inferred release
  * only what every candidate refuses.
  */
+
+import { memo, memoByKey } from '../../cache/memo.ts'
 import { isCertainlySince } from '../../catalog/release.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { knownValue } from '../../text/fact.ts'
-import { memo, memoByKey } from '../../text/memo.ts'
-import { heldInEveryCandidate } from '../../verdicts/cassandra-yaml/infer-release.ts'
-import { type LoadFlags, refusalsOfLoading } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
-import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
-import { foreignDistribution } from '../../verdicts/cassandra-yaml/other-products.ts'
-import { takenFor } from '../../verdicts/cassandra-yaml/release-words.ts'
+import { knownValue } from '../../source/fact.ts'
+import { heldInEveryCandidate } from '../../validation/cassandra-yaml/infer-release.ts'
+import { type LoadFlags, refusalsOfLoading } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { foreignDistribution } from '../../validation/cassandra-yaml/other-products.ts'
+import { takenFor } from '../../validation/cassandra-yaml/release-words.ts'
 import {
   type StartConfig,
   type StartSurroundings,
   startConfig,
-} from '../../verdicts/cassandra-yaml/start/start-config.ts'
-import type { StartRefusal } from '../../verdicts/cassandra-yaml/start/start-refusal.ts'
-import { refusalsOfStart } from '../../verdicts/cassandra-yaml/start/start-validation.ts'
+} from '../../validation/cassandra-yaml/start/start-config.ts'
+import type { StartRefusal } from '../../validation/cassandra-yaml/start/start-refusal.ts'
+import { refusalsOfStart } from '../../validation/cassandra-yaml/start/start-validation.ts'
 import { jvmFacts } from './jvm-facts.ts'
 import type { Node } from './node.ts'
 

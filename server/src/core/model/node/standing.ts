@@ -1,8 +1,8 @@
 /** Whether a cassandra.yaml is a node's own, and what it is when it is not. */
 
-import { addTo } from '../../text/groups.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { folderOf, isInFolder } from '../../text/source-file.ts'
+import { addTo } from '../../collections/groups.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import { folderOf, isInFolder } from '../../source/source-file.ts'
 import { stockClusterName } from '../cluster/cluster-name.ts'
 import type { Node } from './node.ts'
 

@@ -1,8 +1,8 @@
 /** The port at which the other nodes dial a node. */
 
+import { memo } from '../../cache/memo.ts'
 import { isCertainlySince } from '../../catalog/release.ts'
-import { knownValue } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
+import { knownValue } from '../../source/fact.ts'
 import { internodeEncryption } from './encryption.ts'
 import type { Node } from './node.ts'
 import { numberSetting } from './setting.ts'

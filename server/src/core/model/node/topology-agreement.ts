@@ -1,6 +1,7 @@
 /** Whether the nodes of a cluster under PropertyFileSnitch read the same places of nodes. */
-import { type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
+
+import { memo } from '../../cache/memo.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { groupByValue, type ValueGroup } from './agreement.ts'
 import { topologyTable } from './location.ts'
 import type { Node } from './node.ts'

@@ -2,7 +2,7 @@
  * Whom the keys of cassandra-topology.properties name: Java reads addresses its own way, and asks a resolver for the
  * rest.
  */
-import { normaliseAddress } from '../../text/ip-network.ts'
+import { normaliseAddress } from '../../ip/ip-network.ts'
 
 export type TopologyHost =
   /** `port` is read since 4.0; earlier releases take the whole for a name. */

@@ -1,7 +1,8 @@
 /** Finds cassandra.yaml files that look like nodes but that no node reads. */
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { baseName, commonFolder, folderOf } from '../../text/source-file.ts'
+
+import { addTo } from '../../collections/groups.ts'
+import { knownValue } from '../../source/fact.ts'
+import { baseName, commonFolder, folderOf } from '../../source/source-file.ts'
 import { customClusterName } from '../cluster/cluster-name.ts'
 import { declaringPath, locateNodes, nodePath, splitWords } from '../cluster/node-layout.ts'
 import { hasNetworkEndpoint, isLocalOnly, seedHost } from './loopback-seeds.ts'

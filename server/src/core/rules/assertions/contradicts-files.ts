@@ -1,10 +1,10 @@
 /** Facts of foretell.yaml that a file tells otherwise. */
 
+import { normaliseAddress } from '../../ip/ip-network.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingIn } from '../../model/thing.ts'
-import type { Fact } from '../../text/fact.ts'
-import { normaliseAddress } from '../../text/ip-network.ts'
-import type { Located } from '../../text/span.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { Located } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 

@@ -1,7 +1,8 @@
 /** Promises that do not hold. */
-import { parseAssertion } from '../../model/declared/assertion.ts'
+
+import { judgeAssertion } from '../../assertions/promise-kept.ts'
+import { parseAssertion } from '../../model/project-config/assertion.ts'
 import { datacenterNamed, keyspaceNamed, useOf } from '../../model/thing.ts'
-import { judgeAssertion } from '../../survival/promise-kept.ts'
 import { rule } from '../rule.ts'
 
 const files = (assertion: string) => `#- cluster: 2x3

@@ -1,13 +1,13 @@
 /** Names in foretell.yaml that stand for nothing. */
 
-import { parseAssertion } from '../../model/declared/assertion.ts'
-import type { Declared } from '../../model/declared/declared.ts'
+import { existsIn, type NamedThing, namedIn, namesOf } from '../../assertions/things-of-a-promise.ts'
+import { sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
+import { parseAssertion } from '../../model/project-config/assertion.ts'
+import type { Declared } from '../../model/project-config/declared.ts'
 import { missingIn } from '../../model/thing.ts'
-import { existsIn, type NamedThing, namedIn, namesOf } from '../../survival/things-of-a-promise.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
-import { list } from '../../text/words.ts'
+import { textAt } from '../../source/span.ts'
+import { nearestName } from '../../strings/nearest-name.ts'
 import { type Fix, rule } from '../rule.ts'
 
 const files = (assertion: string) => `#- cluster: 2x3

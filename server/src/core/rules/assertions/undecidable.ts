@@ -1,13 +1,13 @@
 /** Promises that nobody can judge from these files. */
 import { isLocal } from '../../analysis/requests/consistency-level.ts'
+import { judgeAssertion } from '../../assertions/promise-kept.ts'
+import { existsIn, type NamedThing, namedIn } from '../../assertions/things-of-a-promise.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { parseAssertion, type ReadablePromise } from '../../model/declared/assertion.ts'
 import { workloadsOf } from '../../model/keyspace/workload.ts'
+import { parseAssertion, type ReadablePromise } from '../../model/project-config/assertion.ts'
 import { useOf } from '../../model/thing.ts'
-import { judgeAssertion } from '../../survival/promise-kept.ts'
-import { existsIn, type NamedThing, namedIn } from '../../survival/things-of-a-promise.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 

@@ -1,11 +1,11 @@
 /** Others know a node by its address, in many files. */
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import { say, sentences } from '../../format/say.ts'
+import { isLoopback, normaliseAddress } from '../../ip/ip-network.ts'
 import type { Node } from '../../model/node/node.ts'
 import { addressIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { isLoopback, normaliseAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

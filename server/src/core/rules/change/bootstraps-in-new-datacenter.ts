@@ -1,10 +1,11 @@
 /** The first nodes of a datacenter have nothing to copy when they join. */
+
+import { say, sentences } from '../../format/say.ts'
 import { seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, setting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

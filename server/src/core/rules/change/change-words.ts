@@ -1,7 +1,7 @@
 /** What rules about changes say alike: how an edit is taken back, and where a setting stands. */
 import type { Node } from '../../model/node/node.ts'
 import { setting, writtenSetting } from '../../model/node/setting.ts'
-import { type Span, textAt } from '../../text/span.ts'
+import { type Span, textAt } from '../../source/span.ts'
 import type { Fix } from '../rule.ts'
 
 /** Writes again what stood there; none where either place is missing. */

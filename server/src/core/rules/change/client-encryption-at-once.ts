@@ -1,8 +1,9 @@
 /** Clients and nodes have to change to TLS one after the other. */
+
+import { sentences } from '../../format/say.ts'
 import { clientEncryption } from '../../model/node/encryption.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting } from './change-words.ts'

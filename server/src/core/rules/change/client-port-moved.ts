@@ -1,8 +1,9 @@
 /** Clients dial the port that they have been told. */
+
+import { sentences } from '../../format/say.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

@@ -1,8 +1,9 @@
 /** storage_compatibility_mode is a staircase, and every node has to be on a step before the next one. */
+
+import { sentences } from '../../format/say.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, restoredSetting } from './change-words.ts'

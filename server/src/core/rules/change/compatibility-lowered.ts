@@ -1,9 +1,9 @@
 /** A mode that reads less than the node has written. */
 import { sstableGeneration } from '../../catalog/sstable-generation.ts'
+import { sentences } from '../../format/say.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,10 +1,10 @@
 /** A datacenter that a keyspace names from now on answers with nothing until it is rebuilt. */
 import { blockFor, isLocal } from '../../analysis/requests/consistency-level.ts'
 import { type ChangedFactor, changedFactors } from '../../changes/changed-factors.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
 import { datacenterNamed } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { rule } from '../rule.ts'
 
 const schema = (factors: string) =>

@@ -1,10 +1,10 @@
 /** A keyspace that leaves a datacenter while its nodes and clients are still there. */
 import { isLocal } from '../../analysis/requests/consistency-level.ts'
 import { changedFactors } from '../../changes/changed-factors.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { workloadsOf } from '../../model/keyspace/workload.ts'
 import { datacenterNamed } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { rule } from '../rule.ts'
 import { restored } from './change-words.ts'
 

@@ -1,10 +1,10 @@
 /** Nodes hold silent ones for dead sooner. */
 import { convictionSeconds } from '../../analysis/failure/failure-detection.ts'
+import { sentences } from '../../format/say.ts'
+import { trimNumber } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'

@@ -1,10 +1,10 @@
 /** A node finds its files where its settings say, and nowhere else. */
 import type { Pair } from '../../changes/pair-up.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { withoutEnding } from '../../text/text-ends.ts'
+import { withoutEnding } from '../../strings/text-ends.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'

@@ -1,11 +1,11 @@
 /** During a rolling restart nodes of both kinds have to talk to each other. */
 import { isCertainlyBefore } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
 import { fallsBackFromTls, internodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting } from './change-words.ts'

@@ -1,9 +1,10 @@
 /** Hints are kept for a shorter time: repairs are owed earlier. */
+
+import { sentences } from '../../format/say.ts'
+import { sayMillis } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'

@@ -1,9 +1,9 @@
 /** What a node saved when it joined cannot be edited: it is compared at each start. */
 import type { Pair } from '../../changes/pair-up.ts'
 import { type SavedStateConflict, savedStateConflicts } from '../../changes/saved-state.ts'
+import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { datacenterOfPlace, rackOfPlace, settingOf, type Thing } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'

@@ -1,9 +1,10 @@
 /** A node that is its own seed copies nothing when it joins. */
+
+import { sentences } from '../../format/say.ts'
 import { rewriteLists, seedMap, seedNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

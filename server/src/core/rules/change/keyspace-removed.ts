@@ -1,5 +1,5 @@
 /** A keyspace does not leave a cluster with the file that made it. */
-import { sentences } from '../../text/say.ts'
+import { sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 
 const schema = (name: string) =>

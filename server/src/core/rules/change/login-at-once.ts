@@ -1,8 +1,9 @@
 /** A login that is demanded from one restart to the next. */
+
+import { sentences } from '../../format/say.ts'
 import { classSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'

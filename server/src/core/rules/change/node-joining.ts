@@ -1,7 +1,8 @@
 /** Nodes that come take over data from the others, one at a time. */
+
+import { say, sentences } from '../../format/say.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

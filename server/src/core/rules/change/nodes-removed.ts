@@ -1,10 +1,10 @@
 /** Files can be deleted; a node leaves the ring by decommission only. */
 import { quorumOf } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import { say, sentences } from '../../format/say.ts'
 import { seedsOfNodes } from '../../model/cluster/seed-map.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,10 +1,10 @@
 /** A release reads the tables of older ones, and not those of newer ones. */
 import { sstableGeneration } from '../../catalog/sstable-generation.ts'
 import { releaseChanges } from '../../changes/release-changes.ts'
+import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { textSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

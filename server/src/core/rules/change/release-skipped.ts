@@ -1,7 +1,7 @@
 /** An upgrade that goes too far in one step. */
 import { stopOnTheWay } from '../../catalog/upgrade-path.ts'
 import { releaseChanges } from '../../changes/release-changes.ts'
-import { sentences } from '../../text/say.ts'
+import { sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 
 const runs = (line: string) => `#- foretell.yaml\ncassandra: "${line}"\n`

@@ -1,6 +1,7 @@
 /** A node that has joined cannot replace another one any more. */
+
+import { sentences } from '../../format/say.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,8 +1,8 @@
 /** Fewer copies: what they tolerate is less at once, their disk space is free after a cleanup. */
 import { quorumOf } from '../../analysis/requests/consistency-level.ts'
 import { changedFactors } from '../../changes/changed-factors.ts'
-import { sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
+import { sentences } from '../../format/say.ts'
+import { count } from '../../format/words.ts'
 import { rule } from '../rule.ts'
 import { restored } from './change-words.ts'
 

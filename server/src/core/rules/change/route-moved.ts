@@ -1,13 +1,13 @@
 /** A prefix belongs to one peer of an interface: the one that gets it takes it from the other at once. */
 import { changedEnds } from '../../changes/changed-ends.ts'
 import type { Pair } from '../../changes/pair-up.ts'
+import { sentences } from '../../format/say.ts'
+import { prefixKey } from '../../ip/ip-network.ts'
 import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { peerOf, prefixIn, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { prefixKey } from '../../text/ip-network.ts'
-import { sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleEnd, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

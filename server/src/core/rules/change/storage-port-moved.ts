@@ -1,8 +1,8 @@
 /** Nodes dial each other at the port that they know. */
 import { isCertainlyBefore } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'

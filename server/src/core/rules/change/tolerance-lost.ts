@@ -1,9 +1,9 @@
 /** A loss that clients did not notice before the edit, and will after it. */
 import { replicationText } from '../../changes/list-changes.ts'
 import { type ResilienceChange, resilienceChanges } from '../../changes/resilience-changes.ts'
-import { requestsOfKeyspace } from '../../survival/workload-requests.ts'
-import { sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
+import { requestsOfKeyspace } from '../../simulation/workload-requests.ts'
 import { rule } from '../rule.ts'
 
 const schema = (factor: number) =>

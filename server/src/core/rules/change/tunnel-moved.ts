@@ -1,11 +1,11 @@
 /** A port that changes in all files changes on no two hosts at once. */
 import { changedEnds } from '../../changes/changed-ends.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import { sentences } from '../../format/say.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleEnd, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

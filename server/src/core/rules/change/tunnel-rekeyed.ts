@@ -1,8 +1,8 @@
 /** A key that changes in all files changes on no two hosts at once. */
 import { changedEnds } from '../../changes/changed-ends.ts'
+import { sentences } from '../../format/say.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleEnd, exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

@@ -1,9 +1,9 @@
 /** The compaction limit is shared by all compactors. */
 
+import { sayBytes } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sayBytes } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'

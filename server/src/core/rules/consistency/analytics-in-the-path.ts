@@ -1,8 +1,9 @@
 /** Operational requests that may wait for a datacenter that runs analytics or search. */
+
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
 import { useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
 import { rule } from '../rule.ts'
 import { capital, levelFix, localLevel, placeOfLevel, sayUse } from '../workload-words.ts'
 

@@ -1,10 +1,10 @@
 /** A level that asks for more copies than there are. */
 
 import type { Shortage } from '../../analysis/failure/single-loss.ts'
+import { say, sentences } from '../../format/say.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { datacenterNamed, useOf } from '../../model/thing.ts'
-import { isMissing, shortAtRest, type UseFromDatacenter, usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
+import { isMissing, shortAtRest, type UseFromDatacenter, usesOf } from '../../simulation/workload-losses.ts'
 import { adviseOnUnmetLevel } from '../replica-advice.ts'
 import { rule } from '../rule.ts'
 import { assumedNote, capital, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'

@@ -1,15 +1,16 @@
 /** Levels that the server refuses whatever is up. */
+
+import { memo } from '../../cache/memo.ts'
 import { isCertainlyBefore } from '../../catalog/release.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { DeclaredWorkload } from '../../model/declared/declared.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { isRefused, type UseKind } from '../../model/keyspace/workload.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { setting } from '../../model/node/setting.ts'
+import type { DeclaredWorkload } from '../../model/project-config/declared.ts'
 import { useOf } from '../../model/thing.ts'
-import { memo } from '../../text/memo.ts'
-import type { Span } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
 import { rule } from '../rule.ts'
 
 const schema = (workload: string) => `#- cluster: 1x3

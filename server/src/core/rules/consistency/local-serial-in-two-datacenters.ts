@@ -1,10 +1,10 @@
 /** Conditional updates that two datacenters decide apart. */
 import { quorumOf } from '../../analysis/requests/consistency-level.ts'
 import { factorIn, type PlacedReplication, totalFactor } from '../../analysis/ring/cluster-shape.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
 import { datacenterNamed, useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
 import { rule } from '../rule.ts'
 import { levelFix, placeOfLevel } from '../workload-words.ts'
 

@@ -1,10 +1,10 @@
 /** Levels that may wait for another datacenter. */
 import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list, sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication, type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
 import { useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list, sayMillis } from '../../text/words.ts'
 import { rule } from '../rule.ts'
 import { capital, levelFix, localLevel, placeOfLevel, roundTripBetween, sayUse } from '../workload-words.ts'
 

@@ -3,11 +3,11 @@
 import { blockFor, type ConsistencyLevel, isLocal, readSeesWrite } from '../../analysis/requests/consistency-level.ts'
 import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
 import { factorIn, totalFactor } from '../../analysis/ring/cluster-shape.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { placedReplication, type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
 import { useOf } from '../../model/thing.ts'
-import { isMissing } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
+import { isMissing } from '../../simulation/workload-losses.ts'
 import { rule } from '../rule.ts'
 import { placeOfLevel } from '../workload-words.ts'
 

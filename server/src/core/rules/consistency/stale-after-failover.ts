@@ -1,8 +1,8 @@
 /** What clients do not see after they move to another datacenter. */
 import { isLocal } from '../../analysis/requests/consistency-level.ts'
+import { say, sentences } from '../../format/say.ts'
 import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
 import { datacenterNamed, useOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { rule } from '../rule.ts'
 import { placeOfLevel } from '../workload-words.ts'
 

@@ -1,12 +1,13 @@
 /** A schema that uses what its nodes have switched off. */
+
+import { addTo } from '../../collections/groups.ts'
+import { sentences } from '../../format/say.ts'
+import { count } from '../../format/words.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
-import type { FeatureUse, SwitchedFeature } from '../../verdicts/cql/switched-feature.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { FeatureUse, SwitchedFeature } from '../../validation/cql/switched-feature.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 

@@ -1,9 +1,9 @@
 /** A table whose memtable is none of the configurations of its nodes. */
 import { linesBetween } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

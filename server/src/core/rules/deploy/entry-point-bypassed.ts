@@ -1,5 +1,5 @@
 /** A command that goes past the image's entry point, so that no variable has an effect. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

@@ -1,5 +1,5 @@
 /** An operator's datacenter that is smaller than its racks. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

@@ -1,5 +1,5 @@
 /** A name that an operator cannot make objects of Kubernetes from. */
-import { say } from '../../text/say.ts'
+import { say } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

@@ -1,5 +1,5 @@
 /** Two clusters whose names come to one name of Kubernetes objects. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

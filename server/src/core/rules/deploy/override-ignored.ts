@@ -1,5 +1,5 @@
 /** A value for one datacenter that k8ssandra-operator takes for nothing said. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

@@ -1,7 +1,7 @@
 /** A file that the image's entry point writes into, mounted so that it cannot. */
 
-import { say, sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
+import { say, sentences } from '../../format/say.ts'
+import { baseName } from '../../source/source-file.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

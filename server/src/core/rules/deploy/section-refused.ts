@@ -1,5 +1,5 @@
 /** A section of an operator's resource that is for other releases, or for another server. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

@@ -1,5 +1,5 @@
 /** A setting that the operator sets by itself, whatever is written for it. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

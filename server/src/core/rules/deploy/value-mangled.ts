@@ -1,5 +1,5 @@
 /** A value that an image's entry point breaks when it writes it into a file. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

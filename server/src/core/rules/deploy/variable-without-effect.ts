@@ -1,5 +1,5 @@
 /** A variable of another image, which this one does not read. */
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 

@@ -1,12 +1,12 @@
 /** A tunnel that was restarted is silent for up to sixteen seconds. */
 
+import { say, sentences } from '../../format/say.ts'
+import { trimNumber } from '../../format/words.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'

@@ -1,14 +1,14 @@
 /** Over a WAN, silence of some seconds is ordinary. */
 
+import { say, sentences } from '../../format/say.ts'
+import { trimNumber } from '../../format/words.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { areOnOneMachine } from '../../model/node/exposure.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { type Fact, knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
+import { type Fact, knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt, unlessOutOfRange } from '../yields.ts'

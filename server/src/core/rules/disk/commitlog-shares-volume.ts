@@ -1,12 +1,12 @@
 /** The commit log writes in sequence; data files do not. */
 
+import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { writtenSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
+import { knownValue } from '../../source/fact.ts'
+import { withoutEnding } from '../../strings/text-ends.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { withoutEnding } from '../../text/text-ends.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

@@ -1,7 +1,8 @@
 /** What a node does when its disk fails. */
+
+import { sentences } from '../../format/say.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { linesOfNeighbours } from '../neighbour-values.ts'

@@ -1,11 +1,11 @@
 /** Settings that decide for the whole cluster, set differently on some nodes. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { ValueGroup } from '../../model/node/agreement.ts'
 import { comparedSettings, disagreements, majorityEdit, sayValue } from '../../model/node/compare-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { topologyGroups } from '../../model/node/topology-agreement.ts'
 import { fileThing, settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessWrongThere } from '../yields.ts'

@@ -1,7 +1,7 @@
 /** A file that every other node has. */
 
+import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessWrongThere } from '../yields.ts'

@@ -2,11 +2,11 @@
 
 import { allCopiesInOneRack } from '../../analysis/failure/copies-in-units.ts'
 import { totalFactor } from '../../analysis/ring/cluster-shape.ts'
+import { say, sentences } from '../../format/say.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { datacenterNamed } from '../../model/thing.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { say, sentences } from '../../text/say.ts'
+import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { sayShare } from '../workload-words.ts'

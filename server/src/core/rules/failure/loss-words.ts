@@ -1,6 +1,6 @@
 /** What a lost tunnel or gateway leaves, in words. */
 import type { SingleLoss } from '../../analysis/failure/single-loss.ts'
-import { shortageText } from '../../survival/shortage-words.ts'
+import { shortageText } from '../../simulation/shortage-words.ts'
 import { sayShare } from '../workload-words.ts'
 
 /** `fail for 40 % of the data: 2 copies in dc2 must answer, and none can be reached.` */

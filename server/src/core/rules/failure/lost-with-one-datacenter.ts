@@ -1,10 +1,10 @@
 /** A level that needs another datacenter. */
 
-import { shortageText } from '../../survival/shortage-words.ts'
-import type { UseFromDatacenter } from '../../survival/workload-losses.ts'
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
+import { shortageText } from '../../simulation/shortage-words.ts'
+import type { UseFromDatacenter } from '../../simulation/workload-losses.ts'
+import { usesOf } from '../../simulation/workload-losses.ts'
 import { rule } from '../rule.ts'
 import {
   aboutLosses,

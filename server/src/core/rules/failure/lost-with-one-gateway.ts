@@ -1,10 +1,10 @@
 /** A host that carries others' traffic and cannot be spared. */
 
 import { usedWays } from '../../analysis/network/routes.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
+import { projectCluster } from '../../simulation/cluster-projection.ts'
+import { usesOf } from '../../simulation/workload-losses.ts'
 import { exampleEnd, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'

@@ -1,10 +1,10 @@
 /** Consistency levels that fail while a single node is down. */
 
 import type { Shortage } from '../../analysis/failure/single-loss.ts'
+import { say, sentences } from '../../format/say.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
-import { shortageText } from '../../survival/shortage-words.ts'
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
+import { shortageText } from '../../simulation/shortage-words.ts'
+import { usesOf } from '../../simulation/workload-losses.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { adviseOnNodeFailure, findWeakerLevel, type ReplicatedRequest } from '../replica-advice.ts'
 import { rule } from '../rule.ts'

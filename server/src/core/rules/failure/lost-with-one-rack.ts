@@ -1,10 +1,10 @@
 /** A rack that holds too many copies of some data. */
 
 import type { SingleLoss } from '../../analysis/failure/single-loss.ts'
-import { shortageText } from '../../survival/shortage-words.ts'
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
+import { shortageText } from '../../simulation/shortage-words.ts'
+import { usesOf } from '../../simulation/workload-losses.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import {

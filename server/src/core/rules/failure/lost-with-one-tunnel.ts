@@ -1,7 +1,7 @@
 /** A tunnel between gateways that cannot be spared. */
 
-import { usesOf } from '../../survival/workload-losses.ts'
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
+import { usesOf } from '../../simulation/workload-losses.ts'
 import { exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'

@@ -1,11 +1,11 @@
 /** A cap on hints that is reached long before they are too old. */
 import { linesSince } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
+import { sayTold } from '../../format/told-number.ts'
+import { sayMillis } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { lostDatacenters } from '../../survival/time/hint-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
+import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

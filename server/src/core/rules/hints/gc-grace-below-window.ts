@@ -2,15 +2,15 @@
  * Hints live no longer than gc_grace_seconds of their table: a shorter one drops them while the window is still open.
  */
 
+import { memo } from '../../cache/memo.ts'
+import { sentences } from '../../format/say.ts'
+import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
 import { tableOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { memo } from '../../text/memo.ts'
-import { sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
 
 export default rule({

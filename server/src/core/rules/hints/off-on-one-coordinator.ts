@@ -1,7 +1,8 @@
 /** Hints for a datacenter that some coordinators keep and others do not. */
+
+import { say, sentences } from '../../format/say.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

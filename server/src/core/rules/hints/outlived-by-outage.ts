@@ -1,11 +1,11 @@
 /** Hints are kept for a while only. */
 
+import { say, sentences } from '../../format/say.ts'
+import { sayMillis } from '../../format/words.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,9 +1,9 @@
 /** From 4.1 on old hints that wait keep new ones from being stored. */
 import { linesSince } from '../../catalog/release.ts'
-import { lastingRefusal, lostDatacenters } from '../../survival/time/hint-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
+import { sentences } from '../../format/say.ts'
+import { sayTold } from '../../format/told-number.ts'
+import { sayMillis } from '../../format/words.ts'
+import { lastingRefusal, lostDatacenters } from '../../simulation/time/hint-forecast.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

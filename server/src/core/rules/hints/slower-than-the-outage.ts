@@ -1,11 +1,11 @@
 /** Hints that take longer to deliver than they took to gather. */
 
+import { sentences } from '../../format/say.ts'
+import { sayTold } from '../../format/told-number.ts'
+import { sayMillis } from '../../format/words.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { lostDatacenters } from '../../survival/time/hint-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
+import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

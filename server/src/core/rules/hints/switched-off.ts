@@ -1,13 +1,13 @@
 /** Without hints a short outage leaves gaps until the next repair. */
 
+import { say, sentences } from '../../format/say.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,11 +1,11 @@
 /** A datacenter that does not exist disables nothing. */
 
+import { sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { nearestName } from '../../strings/nearest-name.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'

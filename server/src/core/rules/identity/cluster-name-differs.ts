@@ -1,9 +1,9 @@
 /** Nodes that are to gossip must carry one cluster name. */
 
+import { say, sentences } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
+import { textAt } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessEntryPointBypassed } from '../yields.ts'

@@ -1,8 +1,8 @@
 /** One address, one node. */
 
+import { say, sentences } from '../../format/say.ts'
 import { sharedEndpoints } from '../../model/cluster/shared-endpoints.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

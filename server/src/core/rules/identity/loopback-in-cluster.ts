@@ -1,12 +1,12 @@
 /** A node that other nodes are to reach must not announce a loopback address. */
 
+import { say, sentences } from '../../format/say.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { wireguardAddresses } from '../../model/mesh/wireguard-addresses.ts'
 import { placeOf, placesOf, type SharedPlace } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { unlessEntryPointBypassed } from '../yields.ts'

@@ -1,13 +1,13 @@
 /** Two listeners of one node on one port. */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { clientEncryption, internodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

@@ -1,7 +1,7 @@
 /** The name that every fresh installation has is no name for a cluster of several nodes. */
 
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
 import { unlessEntryPointBypassed } from '../yields.ts'
 

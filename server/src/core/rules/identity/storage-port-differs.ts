@@ -1,12 +1,12 @@
 /** Before 4.0 all nodes must listen on one port. */
 
 import { linesBefore } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { internodeEncryption } from '../../model/node/encryption.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,9 +1,9 @@
 /** A heap a little above 32 GiB holds less than one a little below. */
 
+import { sayBytes } from '../../format/words.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../text/fact.ts'
-import { textAt } from '../../text/span.ts'
-import { sayBytes } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
+import { textAt } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { firstUncompressed } from './heap-table.ts'

@@ -1,6 +1,6 @@
 /** How rules call a Java option: its name without its value, which may be a secret. */
-import type { Span } from '../../text/span.ts'
-import { textAt } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
+import { textAt } from '../../source/span.ts'
 
 /** `-Xmx` of `-Xmx8G`, `-XX:MaxGCPauseMillis` of `-XX:MaxGCPauseMillis=300`. */
 export function optionName(at: Span): string {

@@ -1,9 +1,9 @@
 /** The heap is not all that Cassandra needs. */
 
+import { sentences } from '../../format/say.ts'
+import { sayBytes } from '../../format/words.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
-import { sayBytes } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

@@ -2,7 +2,7 @@
 import { isCertainlySince } from '../../catalog/release.ts'
 import { type Collector, type JvmFlag, jvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import type { Span } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
 import type { Report } from '../rule.ts'
 
 export interface HeapConflict extends Pick<Report, 'see' | 'fixes'> {

@@ -1,11 +1,11 @@
 /** Lines of option files that never reach java. */
 
 import { isCertainlySince } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
 import { isReadByServer, jvmFacts, shownFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { fileThing, settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
+import { baseName } from '../../source/source-file.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { optionName } from './flag-words.ts'

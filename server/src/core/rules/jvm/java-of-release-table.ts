@@ -1,9 +1,9 @@
 /** Which Java a release takes, and which reads an option file. */
 
+import { memo } from '../../cache/memo.ts'
 import { sinceTable } from '../../catalog/release.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { memo } from '../../text/memo.ts'
 
 export interface JavaOfRelease {
   readonly words: string

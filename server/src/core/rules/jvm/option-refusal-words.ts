@@ -1,7 +1,7 @@
 /** Why a Java does not take an option, in words, and what to write instead. */
-import { say, sentences } from '../../text/say.ts'
-import { sayBytes } from '../../text/words.ts'
-import type { OptionRefusal } from '../../verdicts/java/java-option.ts'
+import { say, sentences } from '../../format/say.ts'
+import { sayBytes } from '../../format/words.ts'
+import type { OptionRefusal } from '../../validation/java/java-option.ts'
 
 /** What took the place of flags that are gone. */
 const successors: readonly (readonly [RegExp, string])[] = [

@@ -2,8 +2,8 @@
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import type { Span } from '../../text/span.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 
 interface Refused {
   readonly at: Span

@@ -2,8 +2,8 @@
 
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import type { Span } from '../../text/span.ts'
-import { type OptionRefusal, refusalOfOption, takesNextWord } from '../../verdicts/java/java-option.ts'
+import type { Span } from '../../source/span.ts'
+import { type OptionRefusal, refusalOfOption, takesNextWord } from '../../validation/java/java-option.ts'
 import { javasOf } from './java-of-release-table.ts'
 import { unlockFlag } from './option-refusal-words.ts'
 

@@ -1,7 +1,8 @@
 /** replace_address is for one start. */
+
+import { sentences } from '../../format/say.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

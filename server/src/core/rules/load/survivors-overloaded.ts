@@ -1,10 +1,10 @@
 /** Nodes that are left and cannot take the reads of those that are lost. */
 import { type LossUnit, lossOf, nothingLost } from '../../analysis/network/reachability.ts'
+import { sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { readsPerNode } from '../../survival/time/read-growth.ts'
-import { sentences } from '../../text/say.ts'
+import { projectCluster } from '../../simulation/cluster-projection.ts'
+import { readsPerNode } from '../../simulation/time/read-growth.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,10 +1,10 @@
 /** A tunnel that comes up and carries nothing for an address. */
 
+import { say, sentences } from '../../format/say.ts'
+import { showAddress, widthOf } from '../../ip/ip-network.ts'
 import type { Mesh, MeshPeer, OwnAddress } from '../../model/mesh/mesh.ts'
 import { nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
-import { showAddress, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh, setKey } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

@@ -1,11 +1,11 @@
 /** One tunnel address on two hosts. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, type IpAddress, prefixKey, readAddress, samePrefix, showAddress } from '../../ip/ip-network.ts'
 import type { Mesh, MeshEnd, OwnAddress } from '../../model/mesh/mesh.ts'
 import { addressKeysOf, hostPrefix, isLinkLocal, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds, type IpAddress, prefixKey, readAddress, samePrefix, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'

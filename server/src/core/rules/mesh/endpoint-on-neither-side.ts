@@ -1,11 +1,11 @@
 /** Two hosts that list each other as peers, both without an Endpoint. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds } from '../../ip/ip-network.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
-import { holds } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
 import { addWithKeepalive, needsKeepalive } from '../peer-edits.ts'
 import { type Fix, rule } from '../rule.ts'

@@ -1,12 +1,12 @@
 /** A private or container-bridge endpoint that the dialing host cannot reach. */
 
+import { say, sentences } from '../../format/say.ts'
+import { showAddress } from '../../ip/ip-network.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { findPublicAlternative, isContainerBridge } from '../../model/mesh/private-endpoints.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
-import { showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
+import { textAt } from '../../source/span.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'

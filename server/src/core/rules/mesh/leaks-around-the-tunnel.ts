@@ -1,11 +1,11 @@
 /** Table = off: traffic for a node that leaves in clear by the default route. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, readAddress, showAddress } from '../../ip/ip-network.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { mayRouteOtherwise, peerFor, routeLength } from '../../model/mesh/mesh-routes.ts'
 import { hostOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds, readAddress, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { rule } from '../rule.ts'

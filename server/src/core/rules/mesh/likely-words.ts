@@ -1,8 +1,8 @@
 /** How a finding speaks when no key tells whose block it is: a warning at most, and the message says so. */
 
+import { sentences } from '../../format/say.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { isCertain } from '../../model/mesh/mesh-facts.ts'
-import { sentences } from '../../text/say.ts'
 import type { Report } from '../rule.ts'
 
 /** The report as it is, or, of blocks that only addresses tie to their hosts, as advice. */

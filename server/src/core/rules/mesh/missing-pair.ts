@@ -1,12 +1,12 @@
 /** Two nodes of one cluster and one tunnel network that do not know each other. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds } from '../../ip/ip-network.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { isShared } from '../../model/mesh/mesh-ends.ts'
 import { covers, hasOpenPrefixes, knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { addBothPeers } from '../peer-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,10 +1,10 @@
 /** A peer's prefix inside a wider one of another peer. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, type IpPrefix, PrefixTable, showPrefix, widthOf } from '../../ip/ip-network.ts'
 import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd, sameAddress } from '../../model/mesh/mesh-facts.ts'
 import { peerOf, prefixIn } from '../../model/thing.ts'
-import { holds, type IpPrefix, PrefixTable, showPrefix, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { type Report, rule } from '../rule.ts'
 import { untilPrefixesHaveOnePeer } from '../yields.ts'

@@ -1,8 +1,9 @@
 /** A host that lists another, which does not list it. */
+
+import { say, sentences } from '../../format/say.ts'
 import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
 import { addReversePeer } from '../peer-edits.ts'
 import { type Report, rule } from '../rule.ts'

@@ -1,10 +1,10 @@
 /** One side alone can call, and it stays silent until it has something to say. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'

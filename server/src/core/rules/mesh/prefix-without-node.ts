@@ -1,9 +1,9 @@
 /** Prefixes that open the mesh to more than Cassandra. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, prefixKey, readAddress, showPrefix, widthOf } from '../../ip/ip-network.ts'
 import { addressKeysOf, nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, prefixIn } from '../../model/thing.ts'
-import { holds, prefixKey, readAddress, showPrefix, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

@@ -1,11 +1,11 @@
 /** Preshared keys that differ, or stand on one side only. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { presharedKeysAgree } from '../../model/mesh/wireguard-keys.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'

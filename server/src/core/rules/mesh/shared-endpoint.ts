@@ -1,11 +1,11 @@
 /** Two peers behind one address and one port. */
 
+import { say, sentences } from '../../format/say.ts'
+import { kindOfAddress, showAddress } from '../../ip/ip-network.ts'
 import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, peerOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { kindOfAddress, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { type Report, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'

@@ -1,11 +1,11 @@
 /** Two hosts with one private key. */
 
+import { say, sentences } from '../../format/say.ts'
+import { showAddress } from '../../ip/ip-network.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'

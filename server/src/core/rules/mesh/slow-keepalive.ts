@@ -1,10 +1,10 @@
 /** Keepalives that are too rare for address translation, or missing between database nodes. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow, replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

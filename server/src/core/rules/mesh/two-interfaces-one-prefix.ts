@@ -1,13 +1,13 @@
 /** Two interfaces of one host that both want the same route. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, type IpPrefix, prefixKey, showPrefix } from '../../ip/ip-network.ts'
 import type { MeshEnd, MeshHost } from '../../model/mesh/mesh.ts'
 import { isShared } from '../../model/mesh/mesh-ends.ts'
 import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { hostOf, prefixIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { holds, type IpPrefix, prefixKey, showPrefix } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleEnd, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { type Report, rule } from '../rule.ts'
 

@@ -1,9 +1,9 @@
 /** Many prefixes of one peer that are exactly one. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, type IpPrefix, overlap, showPrefix, summarise, widthOf } from '../../ip/ip-network.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { prefixIn } from '../../model/thing.ts'
-import { holds, type IpPrefix, overlap, showPrefix, summarise, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { deleteLines, replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'

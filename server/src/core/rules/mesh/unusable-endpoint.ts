@@ -1,12 +1,12 @@
 /** Endpoints that are this host itself, nobody, or inside the tunnel that they should carry. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, type IpAddress, kindOfAddress, showAddress, showPrefix } from '../../ip/ip-network.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { isShared } from '../../model/mesh/mesh-ends.ts'
 import { nameOfEnd, sameAddress } from '../../model/mesh/mesh-facts.ts'
 import { peerFor, routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
-import { holds, type IpAddress, kindOfAddress, showAddress, showPrefix } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'

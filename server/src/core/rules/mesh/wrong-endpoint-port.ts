@@ -1,10 +1,10 @@
 /** An endpoint's port on which the peer does not listen. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { diallersOf, hostOfEndpoint, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

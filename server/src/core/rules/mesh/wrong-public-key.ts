@@ -1,8 +1,8 @@
 /** A block that was meant for one host and has another key. */
 
+import { say, sentences } from '../../format/say.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'

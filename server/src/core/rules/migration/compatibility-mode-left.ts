@@ -1,12 +1,12 @@
 /** Nodes of 5.0 that write for 4.x, which is gone. */
 
 import { isBetween, linesBetween } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import { textSetting } from '../../model/node/setting.ts'
-import { isRendered } from '../../text/rendered-file.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { isRendered } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,10 +1,10 @@
 /** From 4.0 on one port takes both kinds of connections; nodes of 3.x still dial the one for TLS. */
 import { isBefore, isBetween } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
 import { internodeEncryption } from '../../model/node/encryption.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleOfOldFile } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

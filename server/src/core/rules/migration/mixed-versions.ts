@@ -1,11 +1,11 @@
 /** Nodes of one cluster that state different releases. */
 import { isBefore, isSince } from '../../catalog/release.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { addTo } from '../../collections/groups.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { textSetting } from '../../model/node/setting.ts'
-import { knownValue } from '../../text/fact.ts'
-import { addTo } from '../../text/groups.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,7 +1,7 @@
 /** Upgrades that skip a release which must lie between. */
 
 import { stopOnTheWay } from '../../catalog/upgrade-path.ts'
-import { sentences } from '../../text/say.ts'
+import { sentences } from '../../format/say.ts'
 import { exampleOfOldFile } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,8 +1,8 @@
 /** Files of products that share Cassandra's file names but not its settings. */
 
+import { list } from '../../format/words.ts'
 import { fileThing } from '../../model/thing.ts'
-import { list } from '../../text/words.ts'
-import { foreignDistribution } from '../../verdicts/cassandra-yaml/other-products.ts'
+import { foreignDistribution } from '../../validation/cassandra-yaml/other-products.ts'
 import { rule } from '../rule.ts'
 
 export default rule({

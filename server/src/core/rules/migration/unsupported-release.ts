@@ -1,7 +1,7 @@
 /** A release that gets no more fixes. */
 import { endOfSupport } from '../../catalog/release-support.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { sentences } from '../../text/say.ts'
+import { sentences } from '../../format/say.ts'
 import { exampleOfOldFile } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,9 +1,9 @@
 /** What a planned upgrade needs beside its files, in the order in which it is done. */
 import { isBefore, isSince } from '../../catalog/release.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { javaOfRelease } from '../jvm/java-of-release-table.ts'
 import { rule } from '../rule.ts'

@@ -2,10 +2,10 @@
 
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { acceptsKey } from '../../catalog/settings-catalogue.ts'
+import { say, sentences } from '../../format/say.ts'
 import { judgementOf } from '../../model/node/settings-verdict.ts'
 import { fileThing, settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { refusalsOfLoading } from '../../verdicts/cassandra-yaml/load/load-settings.ts'
+import { refusalsOfLoading } from '../../validation/cassandra-yaml/load/load-settings.ts'
 import { rule } from '../rule.ts'
 
 export default rule({

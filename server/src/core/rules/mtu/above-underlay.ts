@@ -1,9 +1,9 @@
 /** A tunnel MTU whose packets do not fit the network below. */
 import { outerLength } from '../../analysis/network/tunnel-mtu.ts'
+import { say, sentences } from '../../format/say.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,11 +1,11 @@
 /** A TCP clamp that forgets the padding. */
 import { safeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { type MtuBudget, tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { spanOf } from '../../text/span.ts'
+import { spanOf } from '../../source/span.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

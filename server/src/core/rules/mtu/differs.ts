@@ -1,11 +1,11 @@
 /** Two ends of a tunnel with different MTUs. */
 import { pathForUnequalMtus } from '../../analysis/network/tunnel-mtu.ts'
+import { addTo } from '../../collections/groups.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd, outerFamilyOf } from '../../model/mesh/mesh-facts.ts'
 import { declaredUnderlay, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn, tunnelOfEnds } from '../../model/thing.ts'
-import { addTo } from '../../text/groups.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

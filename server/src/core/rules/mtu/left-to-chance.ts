@@ -1,9 +1,10 @@
 /** No MTU on a database node: wg-quick guesses from the local link. */
+
+import { say, sentences } from '../../format/say.ts'
 import type { Mesh, MeshEnd } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { automaticMtuOf, declaredUnderlay, tightestBudget } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

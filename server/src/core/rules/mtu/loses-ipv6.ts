@@ -1,9 +1,9 @@
 /** An MTU at which the kernel takes IPv6 away. */
 
 import { automaticMtu, smallestIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
+import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'

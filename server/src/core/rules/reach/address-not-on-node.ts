@@ -1,10 +1,10 @@
 /** A node told to listen on a tunnel address that is not its own. */
 
+import { say, sentences } from '../../format/say.ts'
+import { showAddress } from '../../ip/ip-network.ts'
 import { endsOfNode, sameAddress } from '../../model/mesh/mesh-facts.ts'
 import { unboundAddresses } from '../../model/mesh/node-faults.ts'
 import { settingOf } from '../../model/thing.ts'
-import { showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { exampleEnd } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'

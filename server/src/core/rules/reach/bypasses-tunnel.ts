@@ -1,13 +1,13 @@
 /** A node in the mesh that is dialled outside it. */
 
+import { say, sentences } from '../../format/say.ts'
+import { type IpAddress, kindOfAddress, readAddress, showAddress } from '../../ip/ip-network.ts'
 import type { Mesh, OwnAddress } from '../../model/mesh/mesh.ts'
 import { covers, endsOfNode, hostOfEndpoint, inTunnelNetwork } from '../../model/mesh/mesh-facts.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { type IpAddress, kindOfAddress, readAddress, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { exampleEnd } from '../example-mesh.ts'
 import { insertBelow, replace } from '../line-edits.ts'

@@ -1,9 +1,9 @@
 /** IPv6 addresses under a Java that was told to stay with IPv4. */
 
+import { say, sentences } from '../../format/say.ts'
+import { readAddress } from '../../ip/ip-network.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingOf } from '../../model/thing.ts'
-import { readAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

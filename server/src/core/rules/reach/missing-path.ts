@@ -1,11 +1,11 @@
 /** A node whose tunnels carry nothing for another node's address. */
 
+import { say, sentences } from '../../format/say.ts'
+import { showAddress, widthOf } from '../../ip/ip-network.ts'
 import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { type MeshMember, type MissingPath, missingPaths } from '../../model/mesh/missing-paths.ts'
 import { tunnelBetween } from '../../model/thing.ts'
-import { showAddress, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { TextEdit } from '../../text/text-edit.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { addBothPeers, addReversePeer } from '../peer-edits.ts'

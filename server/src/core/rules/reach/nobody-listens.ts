@@ -1,10 +1,10 @@
 /** Cassandra announces an address at which it does not listen. */
 
+import { say, sentences } from '../../format/say.ts'
 import { unheardAddress } from '../../model/mesh/node-faults.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { exampleEnd } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'

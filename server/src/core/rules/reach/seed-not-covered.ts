@@ -1,10 +1,10 @@
 /** A seed in the tunnel network that no peer of the node carries. */
 
+import { say, sentences } from '../../format/say.ts'
+import { readAddress, showAddress } from '../../ip/ip-network.ts'
 import { covers, endsOfNode, hasOpenPrefixes, inTunnelNetwork, knowsAllItsPeers } from '../../model/mesh/mesh-facts.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { readAddress, showAddress } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { exampleEnd } from '../example-mesh.ts'
 import { rule } from '../rule.ts'

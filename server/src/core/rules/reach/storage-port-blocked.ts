@@ -1,8 +1,8 @@
 /** A firewall command in a hook that keeps the other nodes out. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { blockedStoragePort } from '../../model/mesh/node-faults.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { rule } from '../rule.ts'

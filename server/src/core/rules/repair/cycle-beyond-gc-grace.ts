@@ -1,14 +1,14 @@
 /** The time that a repair takes counts as well: a deletion may just have missed one. */
 import { cycleSeconds, repairMargin, validationRate } from '../../analysis/time/repair-cycle.ts'
+import { say, sentences } from '../../format/say.ts'
+import { sayTold } from '../../format/told-number.ts'
+import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { tableOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { sayMillis } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

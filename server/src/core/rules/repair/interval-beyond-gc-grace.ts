@@ -1,9 +1,9 @@
 /** Repair must come round before tombstones go. */
 
+import { say, sentences } from '../../format/say.ts'
+import { sayMillis } from '../../format/words.ts'
 import { tableOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { sayMillis } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

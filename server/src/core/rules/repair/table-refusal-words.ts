@@ -1,11 +1,11 @@
 /** What is wrong with an option of a table, as the server that refuses it would say it in plain words. */
 import { takesTableOption } from '../../catalog/cql-table-options.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { sentences } from '../../format/say.ts'
+import { nearestName } from '../../strings/nearest-name.ts'
 import type { CqlTableStatement } from '../../syntax/cql/file.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { sentences } from '../../text/say.ts'
-import type { TableRefusal } from '../../verdicts/cql/table-statement.ts'
-import { expectedWords } from '../../verdicts/cql/table-words.ts'
+import type { TableRefusal } from '../../validation/cql/table-statement.ts'
+import { expectedWords } from '../../validation/cql/table-words.ts'
 
 export function tableRefusalWords(
   refusal: TableRefusal,

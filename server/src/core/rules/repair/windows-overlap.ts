@@ -1,7 +1,8 @@
 /** Repairs of two datacenters at once share the link between them. */
+
+import { sentences } from '../../format/say.ts'
 import { weeklyWindows } from '../../model/keyspace/repair-window.ts'
 import { datacenterNamed } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

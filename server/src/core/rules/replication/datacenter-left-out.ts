@@ -1,10 +1,10 @@
 /** A keyspace that keeps nothing in a datacenter of its cluster. */
 
+import { list } from '../../format/words.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import { stands } from '../../model/keyspace/keyspace-situation.ts'
 import { datacenterNamed } from '../../model/thing.ts'
-import { spanOf } from '../../text/span.ts'
-import { list } from '../../text/words.ts'
+import { spanOf } from '../../source/span.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 import { operationalDatacenters, writtenMap } from './replication-words.ts'

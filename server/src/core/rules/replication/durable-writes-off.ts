@@ -1,6 +1,7 @@
 /** Writes that skip the commit log. */
+
+import { say, sentences } from '../../format/say.ts'
 import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { say, sentences } from '../../text/say.ts'
 import { rule } from '../rule.ts'
 
 export default rule({

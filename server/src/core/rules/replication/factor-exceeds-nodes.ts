@@ -1,13 +1,13 @@
 /** More copies than nodes: the copies are not made, yet consistency levels count them. */
 
+import { say, sentences } from '../../format/say.ts'
+import { count } from '../../format/words.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
 import { datacenterFor } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { count } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 import { entryOfDatacenter } from './replication-words.ts'

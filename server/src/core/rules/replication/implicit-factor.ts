@@ -2,12 +2,12 @@
 
 import { replicationBehaves } from '../../catalog/cql-replication.ts'
 import { linesSince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import { keyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import { datacenterNames, lastStatement, stands } from '../../model/keyspace/keyspace-situation.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
 import { networkTopologyMap, writtenMap } from './replication-words.ts'
 

@@ -4,13 +4,13 @@
  */
 import { keyspacePropertiesOf, longestKeyspaceName, usableStrategies } from '../../catalog/cql-replication.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { datacenterNames } from '../../model/keyspace/keyspace-situation.ts'
+import { spanOf, textAt } from '../../source/span.ts'
+import { nearestName } from '../../strings/nearest-name.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/file.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { say, sentences } from '../../text/say.ts'
-import { spanOf, textAt } from '../../text/span.ts'
-import type { Refusal, RefusalKind } from '../../verdicts/cql/keyspace-verdict.ts'
+import type { Refusal, RefusalKind } from '../../validation/cql/keyspace-verdict.ts'
 import type { Fix } from '../rule.ts'
 import { networkTopologyMap, sayRelease } from './replication-words.ts'
 

@@ -5,7 +5,7 @@ import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { lastStatement } from '../../model/keyspace/keyspace-situation.ts'
 import type { CqlMap } from '../../syntax/cql/file.ts'
-import { propertyOf } from '../../verdicts/cql/replication-map.ts'
+import { propertyOf } from '../../validation/cql/replication-map.ts'
 
 /** A replication map as an operator writes it. */
 export function networkTopologyMap(factors: Iterable<readonly [string, number | string]>): string {

@@ -1,10 +1,10 @@
 /** SimpleStrategy, which knows neither datacenters nor racks. */
 
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
 import { networkTopologyMap } from './replication-words.ts'
 

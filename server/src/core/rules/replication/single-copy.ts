@@ -1,10 +1,11 @@
 /** A keyspace with replication factor 1. */
+
+import { say, sentences } from '../../format/say.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { effectiveFactors } from '../../verdicts/cql/replication-map.ts'
+import { knownValue } from '../../source/fact.ts'
+import { effectiveFactors } from '../../validation/cql/replication-map.ts'
 import { adviseOnFactor, recommendedFactor } from '../replica-advice.ts'
 import { rule } from '../rule.ts'
 

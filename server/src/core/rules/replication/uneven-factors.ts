@@ -1,8 +1,8 @@
 /** Datacenters that serve the same users with different numbers of copies. */
 
+import { list } from '../../format/words.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { list } from '../../text/words.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 import { operationalDatacenters } from './replication-words.ts'

@@ -1,10 +1,10 @@
 /** A keyspace that names a datacenter in which no node is. */
 
 import { replicationBehaves } from '../../catalog/cql-replication.ts'
+import { list } from '../../format/words.ts'
 import { knownDatacenters } from '../../model/keyspace/keyspace-situation.ts'
 import { datacenterFor } from '../../model/thing.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { list } from '../../text/words.ts'
+import { nearestName } from '../../strings/nearest-name.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'

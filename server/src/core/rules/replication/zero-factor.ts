@@ -2,7 +2,7 @@
 import { replicationBehaves } from '../../catalog/cql-replication.ts'
 import { stands } from '../../model/keyspace/keyspace-situation.ts'
 import { datacenterFor } from '../../model/thing.ts'
-import { spanOf } from '../../text/span.ts'
+import { spanOf } from '../../source/span.ts'
 import { rule } from '../rule.ts'
 import { writtenMap } from './replication-words.ts'
 

@@ -1,5 +1,6 @@
 /** Clients that talk to the cluster in plain text. */
 
+import { say, sentences } from '../../format/say.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { clientEncryption } from '../../model/node/encryption.ts'
@@ -7,8 +8,7 @@ import { clientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt } from '../yields.ts'

@@ -1,10 +1,10 @@
 /** Private and preshared keys in files that are shared. */
 
+import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
 import { exampleFile, exampleInterface, exampleKeys, examplePeer, setKey } from '../example-mesh.ts'
 import { deleteLines, insertBelow, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'

@@ -1,11 +1,12 @@
 /** One node sends plain to another that takes TLS only. */
+
+import { say, sentences } from '../../format/say.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { internodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,6 +1,8 @@
 /** Traffic between datacenters that nothing encrypts. */
 
 import { route } from '../../analysis/network/reachability.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { internodeEncryption } from '../../model/node/encryption.ts'
@@ -8,10 +10,8 @@ import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts
 import type { Node } from '../../model/node/node.ts'
 import { topologyGroups } from '../../model/node/topology-agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { projectCluster } from '../../survival/cluster-projection.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { projectCluster } from '../../simulation/cluster-projection.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt } from '../yields.ts'

@@ -1,9 +1,10 @@
 /** TLS that asks nobody who he is. */
+
+import { sentences } from '../../format/say.ts'
 import { clientEncryption, internodeEncryption } from '../../model/node/encryption.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

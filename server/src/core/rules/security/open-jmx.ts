@@ -1,12 +1,12 @@
 /** JMX from outside, without a password, is a remote shell. */
 
+import { sentences } from '../../format/say.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

@@ -1,13 +1,13 @@
 /** A cluster that asks nobody for a password. */
 
+import { say, sentences } from '../../format/say.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { clientExposure } from '../../model/node/exposure.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { classSetting, numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt } from '../yields.ts'

@@ -1,9 +1,10 @@
 /** With `dc` and `rack` a node takes the word of whoever connects for where he is. */
+
+import { say, sentences } from '../../format/say.ts'
 import { internodeEncryption } from '../../model/node/encryption.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

@@ -1,7 +1,8 @@
 /** A password in a file that many people and machines read. */
+
+import { say, sentences } from '../../format/say.ts'
 import { writtenPasswords } from '../../model/node/password-settings.ts'
 import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,10 +1,10 @@
 /** Functions in JavaScript that run in the threads of the server: CVE-2021-44521. */
 import { linesBefore } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

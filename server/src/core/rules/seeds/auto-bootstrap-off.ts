@@ -1,14 +1,14 @@
 /** auto_bootstrap: false is for the first nodes of a datacenter, not for a file that stays. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { type Fact, knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { type Fact, knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'

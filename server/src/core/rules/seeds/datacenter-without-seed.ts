@@ -1,12 +1,12 @@
 /** A datacenter whose nodes ask only nodes of other datacenters. */
 
 import { isBefore, isCertainlySince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { topologyEntry, topologyPlace } from '../../model/node/location.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback, untilNamesAreRight } from '../yields.ts'

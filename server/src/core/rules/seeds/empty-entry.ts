@@ -1,8 +1,8 @@
 /** Empty entries of a seed list: a trailing comma is not harmless before 4.0. */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'

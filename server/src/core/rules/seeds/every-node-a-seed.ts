@@ -1,9 +1,9 @@
 /** A seed does not bootstrap, so a cluster of seeds only cannot be repaired node by node. */
 
+import { say, sentences } from '../../format/say.ts'
 import { commonSeeds } from '../../model/cluster/common-seeds.ts'
 import { rewriteLists, seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'

@@ -1,5 +1,6 @@
 /** Seed lists that never lead from one part of the cluster to the other. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { commonSeeds } from '../../model/cluster/common-seeds.ts'
 import { type ResolvedSeed, rewriteLists, seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
@@ -7,9 +8,8 @@ import { placeOf } from '../../model/node/agreement.ts'
 import { seedsScalar } from '../../model/node/identity-settings.ts'
 import { announcesLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
 import { entryOf, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'

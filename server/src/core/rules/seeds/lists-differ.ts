@@ -1,13 +1,13 @@
 /** All nodes of a cluster should ask the same seeds. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { commonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
 import { rewriteLists, seedMap, seedNodes, seedSpelling } from '../../model/cluster/seed-map.ts'
 import { groupByValue, placeOf, type ValueGroup } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
-import { type Fact, known, knownValue, unknown } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'

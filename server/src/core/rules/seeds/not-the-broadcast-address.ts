@@ -1,11 +1,11 @@
 /** A seed is known by its broadcast address; its listen address is another thing. */
 
+import { say, sentences } from '../../format/say.ts'
 import { seedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'

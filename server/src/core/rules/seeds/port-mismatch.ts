@@ -1,12 +1,12 @@
 /** A seed entry must name the port on which that node listens. */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { type ResolvedSeed, seedMap } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

@@ -1,13 +1,13 @@
 /** A seed address that nobody carries, in a list whose other entries are known. */
 
+import { say, sentences } from '../../format/say.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { seedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
-import { knownValue } from '../../text/fact.ts'
-import { isLoopback } from '../../text/ip-network.ts'
-import { nearestName } from '../../text/nearest-name.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { nearestName } from '../../strings/nearest-name.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'

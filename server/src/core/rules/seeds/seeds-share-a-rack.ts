@@ -1,8 +1,8 @@
 /** Seeds that fail together are one seed. */
 
+import { say, sentences } from '../../format/say.ts'
 import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback, untilNamesAreRight } from '../yields.ts'

@@ -1,8 +1,8 @@
 /** One seed is a single point of failure for every start. */
 
+import { say, sentences } from '../../format/say.ts'
 import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback, untilNamesAreRight } from '../yields.ts'

@@ -1,15 +1,15 @@
 /** Seeds separated by spaces or semicolons. Cassandra splits the list only at commas. */
 
 import { isCertainlySince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { seedsScalar } from '../../model/node/identity-settings.ts'
 import type { Node, SeedEntry } from '../../model/node/node.ts'
 import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { writtenAt } from '../../text/rendered-file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { type Located, type Span, spanOf, textAt } from '../../text/span.ts'
-import type { TextEdit } from '../../text/text-edit.ts'
+import { knownValue } from '../../source/fact.ts'
+import { writtenAt } from '../../source/rendered-file.ts'
+import { type Located, type Span, spanOf, textAt } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 

@@ -1,7 +1,7 @@
 /** What each start-up conflict is, in words. `a` and `b` are the settings as the file calls them. */
 
-import { say } from '../../text/say.ts'
-import type { StartRefusal } from '../../verdicts/cassandra-yaml/start/start-refusal.ts'
+import { say } from '../../format/say.ts'
+import type { StartRefusal } from '../../validation/cassandra-yaml/start/start-refusal.ts'
 import { quoted } from './setting-words.ts'
 
 type Words = (a: string, b: string, refusal: StartRefusal) => string

@@ -2,11 +2,11 @@
 
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
+import { sentences } from '../../format/say.ts'
 import { judgementOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
-import { sentences } from '../../text/say.ts'
 import { deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 

@@ -1,10 +1,10 @@
 /** Entries of a cassandra.yaml by the dotted path that refusals carry, for fixes. */
 
+import { memo } from '../../cache/memo.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
+import type { Span } from '../../source/span.ts'
 import { entryOf, entrySearch, type YamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../text/memo.ts'
-import type { Span } from '../../text/span.ts'
 
 export interface FoundEntry {
   readonly entry: YamlEntry

@@ -4,7 +4,7 @@
  */
 import { type QuantityProblem, type QuantityType, textOfAmount } from '../../catalog/quantity.ts'
 import { namesOf } from '../../catalog/settings-catalogue.ts'
-import { unitOfOldName } from '../../verdicts/cassandra-yaml/load/convert-old-name.ts'
+import { unitOfOldName } from '../../validation/cassandra-yaml/load/convert-old-name.ts'
 
 /** Undefined where it cannot be told. `setting` says what a bare number counted under its old name. */
 export function meantAmount(

@@ -1,5 +1,7 @@
 /** Which setting somebody meant who wrote a key that no release has. */
 
+import { memo, once } from '../../cache/memo.ts'
+import { answersByText } from '../../cache/recent.ts'
 import { type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
 import {
   classShape,
@@ -11,10 +13,8 @@ import {
 } from '../../catalog/settings-catalogue.ts'
 import type { Node } from '../../model/node/node.ts'
 import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { memo, once } from '../../text/memo.ts'
-import { editDistance } from '../../text/nearest-name.ts'
-import { answersByText } from '../../text/recent.ts'
-import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
+import { editDistance } from '../../strings/nearest-name.ts'
+import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { impostorOf } from './impostors-table.ts'
 
 export interface MeantKeys {

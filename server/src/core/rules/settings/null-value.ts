@@ -1,11 +1,11 @@
 /** A key without a value where a value must be. */
 
 import { findPath } from '../../catalog/settings-catalogue.ts'
+import { sentences } from '../../format/say.ts'
 import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
-import { defaultSetting } from '../../verdicts/cassandra-yaml/setting/as-started.ts'
+import type { Span } from '../../source/span.ts'
+import { defaultSetting } from '../../validation/cassandra-yaml/setting/as-started.ts'
 import { beginsItsLine, deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { entryAt } from './entry-words.ts'

@@ -1,9 +1,9 @@
 /** A number beyond what the release takes. */
 
+import { say, sentences } from '../../format/say.ts'
 import { loadRefusalsOf, startRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { wantedWords } from '../../verdicts/cassandra-yaml/start/start-words.ts'
+import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { quoted, wantedType } from './setting-words.ts'

@@ -1,10 +1,10 @@
 /** One key twice in one block: the last counts, silently. */
 
+import { say, sentences } from '../../format/say.ts'
 import { judgementOf, refusesRepeatedKeys } from '../../model/node/settings-verdict.ts'
 import { fileThing, settingOf } from '../../model/thing.ts'
 import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import { entrySearch, tableOf } from '../../syntax/yaml/yaml-tree.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -2,10 +2,10 @@
 import { quantityType, unitsOf } from '../../catalog/quantity.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { enumOf, type FoundProperty } from '../../catalog/settings-catalogue.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import { readInteger } from '../../syntax/yaml/snake-yaml.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import type { TextEdit } from '../../text/text-edit.ts'
-import { converterOf } from '../../verdicts/cassandra-yaml/load/convert-old-name.ts'
+import { converterOf } from '../../validation/cassandra-yaml/load/convert-old-name.ts'
 import { deleteEntry, replace } from '../line-edits.ts'
 
 const secretKey = /(?:password|passphrase|secret|private_key|credential|token)(?!_file)\b|_password\b/i

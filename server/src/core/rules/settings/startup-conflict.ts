@@ -1,7 +1,8 @@
 /** Settings that the start-up validation refuses together. */
+
+import { sentences } from '../../format/say.ts'
 import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { repairsOf } from './conflict-repairs-table.ts'

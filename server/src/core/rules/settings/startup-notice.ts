@@ -4,7 +4,7 @@ import { isBetween, isCertainlySince, isSince } from '../../catalog/release.ts'
 import type { Node } from '../../model/node/node.ts'
 import { startConfigOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
+import { knownValue } from '../../source/fact.ts'
 import {
   amountOf,
   flagOf,
@@ -14,7 +14,7 @@ import {
   placeOf,
   type StartConfig,
   textOf,
-} from '../../verdicts/cassandra-yaml/start/start-config.ts'
+} from '../../validation/cassandra-yaml/start/start-config.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import type { Effect, Report } from '../rule.ts'
 import { rule } from '../rule.ts'

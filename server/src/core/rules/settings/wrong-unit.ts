@@ -2,10 +2,10 @@
 
 import { type QuantityProblem, quantityType } from '../../catalog/quantity.ts'
 import { linesSince } from '../../catalog/release.ts'
+import { sentences } from '../../format/say.ts'
 import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import type { LoadRefusal } from '../../verdicts/cassandra-yaml/load/loaded-value.ts'
+import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { meantAmount } from './meant-amount-words.ts'

@@ -1,9 +1,9 @@
 /** Ec2MultiRegionSnitch announces the public address, whatever cassandra.yaml says. */
 
+import { say, sentences } from '../../format/say.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,7 +1,8 @@
 /** One cluster, one snitch. */
+
+import { say, sentences } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessEntryPointBypassed } from '../yields.ts'

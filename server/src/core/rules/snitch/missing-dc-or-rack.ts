@@ -1,13 +1,14 @@
 /** GossipingPropertyFileSnitch needs both lines of cassandra-rackdc.properties. */
+
+import { say, sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { locationSources } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { datacenterOfPlace, fileThing } from '../../model/thing.ts'
+import { knownValue } from '../../source/fact.ts'
+import { baseName } from '../../source/source-file.ts'
 import { entryFor, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { appendLines, replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'

@@ -1,7 +1,7 @@
 /** Several datacenters are easier to keep right with a file per node than with one file about all. */
 
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { say, sentences } from '../../format/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

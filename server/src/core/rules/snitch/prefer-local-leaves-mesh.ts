@@ -1,11 +1,11 @@
 /** prefer_local takes the nodes of a datacenter out of their tunnels. */
 
+import { say, sentences } from '../../format/say.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { locationSources } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
 import { entryFor } from '../../syntax/properties/properties.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { exampleEnd } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'

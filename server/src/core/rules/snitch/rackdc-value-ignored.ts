@@ -1,9 +1,9 @@
 /** Lines of cassandra-rackdc.properties that count for nothing. */
 
+import { say, sentences } from '../../format/say.ts'
 import { locationSources } from '../../model/node/location.ts'
 import { fileThing, settingIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

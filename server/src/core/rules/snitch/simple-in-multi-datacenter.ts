@@ -1,12 +1,13 @@
 /** SimpleSnitch knows one datacenter; whoever names others gets no replicas there. */
+
+import { say, sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { datacenterNamed } from '../../model/thing.ts'
+import type { Located } from '../../source/span.ts'
 import { entryFor } from '../../syntax/properties/properties.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Located } from '../../text/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { isVariable } from './variable-words.ts'

@@ -1,13 +1,13 @@
 /** PropertyFileSnitch finds every node, itself first, in cassandra-topology.properties. */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { locationSources, topologyEntry, topologyPlace } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { hostOfKey } from '../../model/node/topology-hosts.ts'
 import { fileThing, settingIn } from '../../model/thing.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { ParsedProperties, PropertyEntry } from '../../syntax/properties/properties.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 

@@ -1,8 +1,8 @@
 /** The overall limit comes first. */
 
+import { sayBytes } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { sayBytes } from '../../text/words.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

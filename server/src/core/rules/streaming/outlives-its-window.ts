@@ -1,10 +1,11 @@
 /** A rebuild or a replacement that cannot be through in the time that is given to it. */
+
+import { sentences } from '../../format/say.ts'
+import { sayTold } from '../../format/told-number.ts'
+import { count, sayMillis } from '../../format/words.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import { rebuildTime, replacementTime, type StreamingForecast } from '../../survival/time/streaming-forecast.ts'
-import { sentences } from '../../text/say.ts'
-import type { Located } from '../../text/span.ts'
-import { sayTold } from '../../text/told-number.ts'
-import { count, sayMillis } from '../../text/words.ts'
+import { rebuildTime, replacementTime, type StreamingForecast } from '../../simulation/time/streaming-forecast.ts'
+import type { Located } from '../../source/span.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 

@@ -2,7 +2,7 @@
  * A suppression whose date is past. Judged where findings are hidden (workspace/suppressions.ts), with the date that
  * the host gives.
  */
-import type { Span } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({

@@ -2,8 +2,9 @@
  * A suppression that hides nothing: its finding is gone, or was never there. Judged where findings are hidden
  * (workspace/suppressions.ts).
  */
-import type { Span } from '../../text/span.ts'
-import { list } from '../../text/words.ts'
+
+import { list } from '../../format/words.ts'
+import type { Span } from '../../source/span.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({

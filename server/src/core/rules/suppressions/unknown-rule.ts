@@ -2,7 +2,7 @@
  * A suppression or a severity for a rule that does not exist. Judged where findings are hidden
  * (workspace/suppressions.ts).
  */
-import type { Span } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({

@@ -1,6 +1,6 @@
 /** A suppression without a reason is a question for whoever comes next. */
-import { declarationsOf } from '../../model/declared/foretell-yaml.ts'
-import { suppressionComments } from '../../model/declared/suppression-comment.ts'
+import { declarationsOf } from '../../model/project-config/foretell-yaml.ts'
+import { suppressionComments } from '../../model/project-config/suppression-comment.ts'
 import { fileThing } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
 

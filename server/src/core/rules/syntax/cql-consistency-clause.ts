@@ -1,7 +1,8 @@
 /** A consistency level written into a statement. */
+
+import { sentences } from '../../format/say.ts'
+import { spanOf } from '../../source/span.ts'
 import { consistencyClauses, mayHoldConsistencyClause } from '../../syntax/cql/consistency.ts'
-import { sentences } from '../../text/say.ts'
-import { spanOf } from '../../text/span.ts'
 import { rule } from '../rule.ts'
 
 export default rule({

@@ -1,11 +1,11 @@
 /** Statements about keyspaces and tables that are not CQL to the server. */
 
 import { statementIn } from '../../model/thing.ts'
+import { type Span, spanOf } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import { consistencyClauses } from '../../syntax/cql/consistency.ts'
 import type { CqlStatement } from '../../syntax/cql/file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
-import type { TextEdit } from '../../text/text-edit.ts'
-import { judgeSyntax, type SyntaxVerdict } from '../../verdicts/cql/grammar/statement.ts'
+import { judgeSyntax, type SyntaxVerdict } from '../../validation/cql/grammar/statement.ts'
 import { type Fix, rule } from '../rule.ts'
 
 type Refused = Extract<SyntaxVerdict, { accepted: false }>

@@ -1,7 +1,8 @@
 /** Files that nobody can read as they stand: encrypted, or a pointer to what is kept elsewhere. */
+
+import { say, sentences } from '../../format/say.ts'
 import { fileThing } from '../../model/thing.ts'
 import type { Encryption } from '../../syntax/encrypted-file.ts'
-import { say, sentences } from '../../text/say.ts'
 import { rule } from '../rule.ts'
 
 /** What keeps a file from being read, and how to read it. */

@@ -1,11 +1,11 @@
 /** foretell.yaml holds what no schema of it accepts: a promise that is not read is not kept. */
 
-import type { DeclaredProblem } from '../../model/declared/declared.ts'
-import { declarationsOf } from '../../model/declared/foretell-yaml.ts'
+import { say, sentences } from '../../format/say.ts'
+import type { DeclaredProblem } from '../../model/project-config/declared.ts'
+import { declarationsOf } from '../../model/project-config/foretell-yaml.ts'
 import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { whyNotThere } from '../../text/source-file.ts'
-import { textAt } from '../../text/span.ts'
+import { whyNotThere } from '../../source/source-file.ts'
+import { textAt } from '../../source/span.ts'
 import { rule } from '../rule.ts'
 import { sayYamlProblem } from './yaml-problem-words.ts'
 

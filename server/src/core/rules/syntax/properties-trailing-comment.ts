@@ -1,5 +1,6 @@
 /** A comment behind a value of a properties file is part of the value. */
 
+import { sentences } from '../../format/say.ts'
 import {
   datacenterOfPlace,
   type FileThing,
@@ -8,7 +9,6 @@ import {
   rackOfPlace,
   settingIn,
 } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,6 +1,8 @@
 /** New nodes for which token allocation needs more racks than are in the ring when they join in an unlucky order. */
 
 import { linesSince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
 import { seedsOfNodes } from '../../model/cluster/seed-map.ts'
@@ -8,8 +10,6 @@ import { allocationFactorKey, allocationFactorOf } from '../../model/node/alloca
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange, untilNamesAreRight } from '../yields.ts'

@@ -1,6 +1,7 @@
 /** Token allocation needs as many racks as the factor it is told, or one. */
 
 import { linesSince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
@@ -8,8 +9,7 @@ import { allocationFactorKey, allocationFactorOf } from '../../model/node/alloca
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange, untilNamesAreRight } from '../yields.ts'

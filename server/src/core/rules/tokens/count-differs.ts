@@ -1,9 +1,9 @@
 /** A node's number of tokens is its share of the data. */
 
+import { say, sentences } from '../../format/say.ts'
+import { trimNumber } from '../../format/words.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'

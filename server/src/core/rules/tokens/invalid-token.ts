@@ -1,9 +1,9 @@
 /** A token that the partitioner cannot have. */
 
+import { say, sentences } from '../../format/say.ts'
 import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { wantedWords } from '../../verdicts/cassandra-yaml/start/start-words.ts'
+import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'
 

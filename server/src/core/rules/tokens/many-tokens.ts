@@ -1,12 +1,12 @@
 /** The more tokens a node has, the more nodes share ranges with it. */
 
 import { linesSince } from '../../catalog/release.ts'
+import { say, sentences } from '../../format/say.ts'
+import { list } from '../../format/words.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { list } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'

@@ -1,8 +1,8 @@
 /** A token belongs to one node of the whole cluster. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'

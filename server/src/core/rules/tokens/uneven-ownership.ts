@@ -1,11 +1,11 @@
 /** Tokens that are all written down, and share the ring unevenly. */
 
+import { say, sentences } from '../../format/say.ts'
+import { trimNumber } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
-import { trimNumber } from '../../text/words.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange, unlessTokensStay, whileNodesJoin } from '../yields.ts'

@@ -1,10 +1,10 @@
 /** Datacenters that hold the same copies should have the same shape. */
 
+import { say, sentences } from '../../format/say.ts'
+import { count } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { say, sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'

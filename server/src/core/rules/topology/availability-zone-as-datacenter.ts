@@ -1,7 +1,7 @@
 /** Zones of one region are racks of one datacenter. */
 
-import { addTo } from '../../text/groups.ts'
-import { say, sentences } from '../../text/say.ts'
+import { addTo } from '../../collections/groups.ts'
+import { say, sentences } from '../../format/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

@@ -1,9 +1,9 @@
 /** With fewer racks than copies, some rack holds several copies. */
 
+import { say, sentences } from '../../format/say.ts'
+import { count } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { say, sentences } from '../../text/say.ts'
-import { count } from '../../text/words.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'

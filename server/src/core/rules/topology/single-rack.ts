@@ -1,8 +1,8 @@
 /** A datacenter in one rack, as far as Cassandra knows. */
 
+import { say, sentences } from '../../format/say.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'

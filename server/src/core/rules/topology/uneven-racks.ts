@@ -1,9 +1,9 @@
 /** Each rack gets a copy, however few nodes it has. */
 
+import { say, sentences } from '../../format/say.ts'
+import { count, trimNumber } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { say, sentences } from '../../text/say.ts'
-import { count, trimNumber } from '../../text/words.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight, whileNodesJoin } from '../yields.ts'

@@ -1,9 +1,9 @@
 /** Names that are not what the operator meant, or that other tools cannot write. */
 
+import { say, sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { datacenterOfPlace, rackOfPlace } from '../../model/thing.ts'
-import type { Fact } from '../../text/fact.ts'
-import { say, sentences } from '../../text/say.ts'
+import type { Fact } from '../../source/fact.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 

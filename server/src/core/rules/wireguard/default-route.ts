@@ -1,9 +1,9 @@
 /** All traffic of a database node into the tunnel. */
 
+import { say, sentences } from '../../format/say.ts'
+import { prefixOf, showPrefix } from '../../ip/ip-network.ts'
 import { prefixIn } from '../../model/thing.ts'
-import { knownValue } from '../../text/fact.ts'
-import { prefixOf, showPrefix } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
+import { knownValue } from '../../source/fact.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

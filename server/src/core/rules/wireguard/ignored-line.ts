@@ -1,7 +1,7 @@
 /** Lines that wg-quick passes over without a word. */
 
+import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

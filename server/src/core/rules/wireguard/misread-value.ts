@@ -1,11 +1,11 @@
 /** Values that are accepted, but as something else than they look like. */
 
+import { say, sentences } from '../../format/say.ts'
+import { holds, prefixOf, showAddress, showPrefix, widthOf } from '../../ip/ip-network.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
 import { prefixIn, settingIn } from '../../model/thing.ts'
+import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardEndpoint, WireGuardKey, WrittenPrefix } from '../../syntax/wireguard/file.ts'
-import { holds, prefixOf, showAddress, showPrefix, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
-import type { Span } from '../../text/span.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'

@@ -1,9 +1,9 @@
 /** An interface that never gets a private key. */
 
+import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
-import { baseName } from '../../text/source-file.ts'
-import { spanOf } from '../../text/span.ts'
+import { baseName } from '../../source/source-file.ts'
+import { spanOf } from '../../source/span.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { rule } from '../rule.ts'

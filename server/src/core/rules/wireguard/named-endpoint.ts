@@ -1,8 +1,8 @@
 /** Endpoints by name: resolved once, and all of the interface waits for it. */
 
+import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
-import { isLeftOpen } from '../../verdicts/wireguard/unfilled-values.ts'
+import { isLeftOpen } from '../../validation/wireguard/unfilled-values.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

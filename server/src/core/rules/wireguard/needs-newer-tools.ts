@@ -1,8 +1,8 @@
 /** What only newer wireguard-tools understand. */
 
+import { say, sentences } from '../../format/say.ts'
 import { hasTools } from '../../model/mesh/wireguard-keys.ts'
 import { settingIn } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'

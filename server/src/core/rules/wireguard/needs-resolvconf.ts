@@ -1,7 +1,7 @@
 /** DNS on a database node: one more program that must be there. */
 
+import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,7 +1,7 @@
 /** A file for AmneziaWG, which plain WireGuard refuses. */
 
+import { say, sentences } from '../../format/say.ts'
 import { fileThing } from '../../model/thing.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

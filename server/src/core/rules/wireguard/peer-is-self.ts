@@ -1,9 +1,9 @@
 /** A block that is this host's own: by its key, or by the address in AllowedIPs. */
 
+import { say, sentences } from '../../format/say.ts'
+import { prefixOf, samePrefix, showAddress, widthOf } from '../../ip/ip-network.ts'
 import { publicKeyOfFile } from '../../model/mesh/wireguard-keys.ts'
 import { peerOf, settingIn } from '../../model/thing.ts'
-import { prefixOf, samePrefix, showAddress, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

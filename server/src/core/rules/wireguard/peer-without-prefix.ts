@@ -1,7 +1,7 @@
 /** A peer that may send and get nothing. */
 
+import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

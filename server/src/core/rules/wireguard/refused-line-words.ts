@@ -1,6 +1,7 @@
 /** The words for lines that wg does not know, and the spelling that was probably meant. */
+
+import { editDistance } from '../../strings/nearest-name.ts'
 import type { ParsedWireGuard, WireGuardRefusal, WireGuardRefusalKind } from '../../syntax/wireguard/file.ts'
-import { editDistance } from '../../text/nearest-name.ts'
 
 const interfaceKeys = [
   'PrivateKey',

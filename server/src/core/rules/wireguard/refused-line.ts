@@ -1,10 +1,10 @@
 /** Lines that wg does not know: it stops there, and the interface is not configured. */
 
+import { sentences } from '../../format/say.ts'
 import { fileThing, settingIn } from '../../model/thing.ts'
+import { spanOf, textAt } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardRefusal } from '../../syntax/wireguard/file.ts'
-import { sentences } from '../../text/say.ts'
-import { spanOf, textAt } from '../../text/span.ts'
-import { isUnfilled } from '../../verdicts/wireguard/unfilled-values.ts'
+import { isUnfilled } from '../../validation/wireguard/unfilled-values.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { deleteLines, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'

@@ -1,8 +1,8 @@
 /** A key that is set twice in a section, where only the last one counts; and a second [Interface]. */
 
+import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { deleteLines, lineNumber } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'

@@ -1,10 +1,10 @@
 /** Two blocks for one public key: wg makes them one peer. */
 
+import { say, sentences } from '../../format/say.ts'
 import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { peerOf } from '../../model/thing.ts'
+import { textAt } from '../../source/span.ts'
 import type { WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { textAt } from '../../text/span.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { deleteLines, insertBelow, lineNumber } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,7 +1,7 @@
 /** SaveConfig: the file is not the operator's any more. */
 
+import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,7 +1,7 @@
 /** Lines that wg-quick chews on for seconds. */
 
+import { say, sentences } from '../../format/say.ts'
 import { hasTools } from '../../model/mesh/wireguard-keys.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'

@@ -1,10 +1,10 @@
 /** One prefix on several peers: the last one takes it. */
 
+import { say, sentences } from '../../format/say.ts'
+import { hasHostBits, prefixKey, prefixOf, showAddress, showPrefix, widthOf } from '../../ip/ip-network.ts'
 import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { peerOf, prefixIn } from '../../model/thing.ts'
 import type { ParsedWireGuard, WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
-import { hasHostBits, prefixKey, prefixOf, showAddress, showPrefix, widthOf } from '../../text/ip-network.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'

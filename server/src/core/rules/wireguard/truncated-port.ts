@@ -1,8 +1,8 @@
 /** Ports that do not fit 16 bits: what is over is cut off without a word. */
 
+import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
 import type { WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 

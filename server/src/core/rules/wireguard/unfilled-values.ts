@@ -1,9 +1,9 @@
 /** A file that still waits for its keys and addresses. */
 
+import { say, sentences } from '../../format/say.ts'
 import { fileThing } from '../../model/thing.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { say, sentences } from '../../text/say.ts'
-import { type UnfilledValue, unfilledValues } from '../../verdicts/wireguard/unfilled-values.ts'
+import { type UnfilledValue, unfilledValues } from '../../validation/wireguard/unfilled-values.ts'
 import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'

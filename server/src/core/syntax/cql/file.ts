@@ -2,8 +2,8 @@
  * What a CQL file says as far as availability and durability go: keyspace statements, tables' options, levels; with
  * places.
  */
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Located, Span } from '../../text/span.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../merge-conflict.ts'
 import type { CqlTokenTree } from './token-tree.ts'
 

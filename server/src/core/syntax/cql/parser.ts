@@ -1,6 +1,6 @@
 /** Parses a CQL file: cut into statements, each of them read forgivingly. */
-import { hasTemplateSuffix, holdsControlStructure } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
+import { hasTemplateSuffix, holdsControlStructure } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCql } from './file.ts'
 import { readStatement } from './reader.ts'

@@ -1,5 +1,5 @@
 /** Columns and keys of CREATE TABLE as the forgiving reader takes them. */
-import { spanOf } from '../../text/span.ts'
+import { spanOf } from '../../source/span.ts'
 import { isSymbol, isWord, peek, takeSymbol, takeTwoWords } from './cursor.ts'
 import type { CqlColumn, CqlName, CqlTableStatement } from './file.ts'
 import type { CqlToken } from './lexer.ts'

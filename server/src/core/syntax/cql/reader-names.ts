@@ -1,7 +1,7 @@
 /** Where the forgiving reader stands, and names of keyspaces, tables and columns as it takes them. */
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import { type CqlCursor, isWord, peek, takeSymbol } from './cursor.ts'
 import type { CqlName } from './file.ts'
 import type { CqlToken, CqlTokenKind } from './lexer.ts'

@@ -1,6 +1,6 @@
 /** `WITH name = value AND …` as the forgiving reader takes it: constants, maps and the order of clustering columns. */
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import { located, spanOf } from '../../text/span.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
+import { located, spanOf } from '../../source/span.ts'
 import { isSymbol, isWord, peek, skipGroup, takeSymbol, takeTwoWords, takeWord } from './cursor.ts'
 import type { CqlConstant, CqlMap, CqlMapEntry, CqlName, CqlProperty } from './file.ts'
 import type { CqlToken } from './lexer.ts'

@@ -3,9 +3,9 @@
  * names, keys and values. Any tokens have an answer. Whether the server takes the statement is judged elsewhere
  * (verdicts/cql/grammar).
  */
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Located, located, spanOf } from '../../text/span.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Located, located, spanOf } from '../../source/span.ts'
 import { isSymbol, isWord, peek, takeWord } from './cursor.ts'
 import type {
   CqlDropOrUse,

@@ -1,6 +1,6 @@
 /** Whether a text is CQL: by its statements, and where they prove nothing, by what no CQL has. */
 
-import { textBefore } from '../../text/text-ends.ts'
+import { textBefore } from '../../strings/text-ends.ts'
 import { mayHoldConsistencyClause } from './consistency.ts'
 import { commentEnd, tokenizeCql } from './lexer.ts'
 import { cutStatements } from './statements.ts'

@@ -3,7 +3,7 @@
  * The nesting is kept beside a flat list, an opening bracket knowing where its group ends, so that a million brackets
  * inside each other cost no stack and no objects; and it is made when somebody asks, as most statements nest nothing.
  */
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
 import { type CqlComment, type CqlToken, lexerAt, scanTo } from './lexer.ts'
 
 export interface CqlTokenTree {

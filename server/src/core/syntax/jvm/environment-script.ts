@@ -2,10 +2,10 @@
  * cassandra-env.sh, read without running it: variables set to literals, flags added to JVM_OPTS, and under which
  * conditions.
  */
-import { hasTemplateSuffix, holdsControlStructure, holdsPlaceholder } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { spanOf } from '../../text/span.ts'
-import { textBefore } from '../../text/text-ends.ts'
+import { hasTemplateSuffix, holdsControlStructure, holdsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { spanOf } from '../../source/span.ts'
+import { textBefore } from '../../strings/text-ends.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { depthAfter } from '../yaml/template-depth.ts'
 import type { JvmOptionLine, ParsedEnvironmentScript, ScriptAssignment } from './jvm-options.ts'

@@ -4,9 +4,9 @@ import {
   holdsControlStructure,
   holdsPlaceholder,
   withoutTemplateSuffix,
-} from '../../text/placeholder.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
+} from '../../source/placeholder.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 import { depthAfter } from '../yaml/template-depth.ts'
 import { speaksOfCassandra } from './recognition.ts'

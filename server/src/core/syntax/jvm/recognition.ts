@@ -1,6 +1,6 @@
 /** Whether a jvm.options is Cassandra's: Elasticsearch, Logstash and others have files of that name and form. */
-import { baseName, folderOf, type SourceFile } from '../../text/source-file.ts'
-import { textBefore } from '../../text/text-ends.ts'
+import { baseName, folderOf, type SourceFile } from '../../source/source-file.ts'
+import { textBefore } from '../../strings/text-ends.ts'
 
 const otherPrograms = /(?:^|[/_.-])(?:elasticsearch|logstash|kibana|opensearch|kafka|neo4j|solr)(?:[/_.-]|$)/i
 /** Lines for some Java releases only: `14-:-XX…`. */

@@ -1,9 +1,9 @@
 /** cassandra-rackdc.properties and cassandra-topology.properties as java.util.Properties reads them, with places. */
 
-import { isInOpenBranch } from '../../text/open-branches.ts'
-import { hasTemplateSuffix, holdsControlStructure, holdsPlaceholder } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
+import { isInOpenBranch } from '../../source/open-branches.ts'
+import { hasTemplateSuffix, holdsControlStructure, holdsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 
 export interface PropertyEntry {

@@ -1,5 +1,5 @@
 /** Test, third-party and generated code, by the conventions of each language. Its schema is not the cluster's. */
-import { baseName, type SourceFile } from '../../text/source-file.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
 
 export type SourceRole = 'application' | 'test' | 'vendored' | 'generated'
 

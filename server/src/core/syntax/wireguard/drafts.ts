@@ -1,9 +1,9 @@
 /** What a WireGuard file's sections gather while its lines are read: last one wins for single values, lists grow. */
 
-import { absent, type Fact, known, unknown } from '../../text/fact.ts'
-import { hasHostBits } from '../../text/ip-network.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Span, spanOf, textAt } from '../../text/span.ts'
+import { hasHostBits } from '../../ip/ip-network.ts'
+import { absent, type Fact, known, unknown } from '../../source/fact.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Span, spanOf, textAt } from '../../source/span.ts'
 import type {
   SecretPlace,
   WireGuardEndpoint,

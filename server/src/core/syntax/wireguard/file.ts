@@ -1,10 +1,11 @@
 /**
  * A WireGuard .conf as wg-quick and wg read it, with places. Key material never leaves the parser: only a place stays.
  */
-import type { Fact } from '../../text/fact.ts'
-import type { IpAddress } from '../../text/ip-network.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Located, Span } from '../../text/span.ts'
+
+import type { IpAddress } from '../../ip/ip-network.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../merge-conflict.ts'
 
 /** Keys that wg reads itself. */

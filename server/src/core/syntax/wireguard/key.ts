@@ -3,8 +3,8 @@
  * is handed out but public ones.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { memo, once } from '../../text/memo.ts'
-import { textAt } from '../../text/span.ts'
+import { memo, once } from '../../cache/memo.ts'
+import { textAt } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer } from './file.ts'
 import { withoutWhiteSpace } from './lines.ts'
 

@@ -1,9 +1,9 @@
 /** The lines of a WireGuard file: which tool takes each one, which key it sets, and why nobody does. */
 
-import { isInOpenBranch } from '../../text/open-branches.ts'
-import { holdsPlaceholder } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
+import { isInOpenBranch } from '../../source/open-branches.ts'
+import { holdsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import type {
   WgKey,
   WgQuickKey,

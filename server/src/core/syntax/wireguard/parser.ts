@@ -3,9 +3,9 @@
  * wg removes every white space from what is left, matches keys without case, and stops at the first line it does not
  * know. This parser goes on and lists them all.
  */
-import { hasTemplateSuffix, holdsControlStructure } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Located, located, type Span, spanOf, textAt } from '../../text/span.ts'
+import { hasTemplateSuffix, holdsControlStructure } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Located, located, type Span, spanOf, textAt } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import {
   finishInterface,

@@ -1,5 +1,5 @@
 /** The name of a peer as generators and people write it: in a comment above or below `[Peer]`. */
-import { withoutEnding } from '../../text/text-ends.ts'
+import { withoutEnding } from '../../strings/text-ends.ts'
 
 const label = /^(?:friendly_name|(?:client|peer|node|host|server|machine)(?:[ _-]?name)?|name|hostname)\s*[:=]\s*(\S+)/i
 const hostLike = /^[A-Za-z0-9](?:[A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/

@@ -1,5 +1,5 @@
 /** The value of an Endpoint with the places of its parts: a mesh of 200 hosts has 40,000 of them, and few are asked. */
-import { type Span, spanOf } from '../../text/span.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import type { WireGuardEndpoint, WireGuardSetting } from './file.ts'
 import { isWhiteSpace } from './lines.ts'
 import type { HostAndPort } from './values.ts'

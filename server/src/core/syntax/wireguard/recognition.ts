@@ -1,6 +1,6 @@
 /** Whether a .conf file is WireGuard's: by name `wg` + digits + `.conf`, else by content. */
-import { withoutTemplateSuffix } from '../../text/placeholder.ts'
-import { baseName } from '../../text/source-file.ts'
+import { withoutTemplateSuffix } from '../../source/placeholder.ts'
+import { baseName } from '../../source/source-file.ts'
 
 const nameOfWireGuard = /^wg\d+\.conf$/i
 const interfaceKey =

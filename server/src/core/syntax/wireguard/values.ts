@@ -3,9 +3,9 @@
  * keys, marks and intervals through its own checks. Every reader is total: a value or the reason for refusing it.
  */
 
-import { keyPattern } from '../../text/hidden-secret.ts'
-import { readIpv4, readIpv6 } from '../../text/ip-literal.ts'
-import type { IpAddress } from '../../text/ip-network.ts'
+import { readIpv4, readIpv6 } from '../../ip/ip-literal.ts'
+import type { IpAddress } from '../../ip/ip-network.ts'
+import { keyPattern } from '../../source/hidden-secret.ts'
 import type { WireGuardRefusalKind } from './file.ts'
 import { udpServices } from './services-table.ts'
 

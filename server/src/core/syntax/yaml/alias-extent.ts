@@ -2,7 +2,7 @@
  * How much an alias stands for. Two aliases of the line before, line after line, make millions of values of a few
  * hundred bytes: SnakeYAML takes that, and whoever walks the tree would not come back.
  */
-import { memo } from '../../text/memo.ts'
+import { memo } from '../../cache/memo.ts'
 import type { YamlNode } from './yaml-tree.ts'
 
 interface Extent {

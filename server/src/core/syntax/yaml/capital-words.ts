@@ -4,7 +4,7 @@
  */
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
-import type { SourceFile } from '../../text/source-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from './yaml-tree.ts'
 
 const capitalWord = /^[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+$/

@@ -4,8 +4,8 @@
  */
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { linesAccepting, topKeys } from '../../catalog/settings-catalogue.ts'
-import { editDistance } from '../../text/nearest-name.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import { editDistance } from '../../strings/nearest-name.ts'
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/)
 

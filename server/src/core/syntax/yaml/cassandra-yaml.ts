@@ -1,8 +1,8 @@
 /** cassandra.yaml and foretell.yaml, parsed. Both are YAML; cassandra.yaml may also be a template. */
-import { memo } from '../../text/memo.ts'
-import { hasTemplateSuffix, withoutTemplateSuffix } from '../../text/placeholder.ts'
-import { baseName, type SourceFile } from '../../text/source-file.ts'
-import { spanOf } from '../../text/span.ts'
+import { memo } from '../../cache/memo.ts'
+import { hasTemplateSuffix, withoutTemplateSuffix } from '../../source/placeholder.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import { spanOf } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml, ParsedForetellYaml } from '../parsed-file.ts'
 import { withCapitalWords } from './capital-words.ts'

@@ -4,10 +4,10 @@
  * a whole.
  */
 
-import { answersByText, type RecentAnswers, recentAnswers } from '../../text/recent.ts'
-import type { SourceFile } from '../../text/source-file.ts'
-import type { Span } from '../../text/span.ts'
-import { piecesOf } from '../../text/text-pieces.ts'
+import { answersByText, type RecentAnswers, recentAnswers } from '../../cache/recent.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import { piecesOf } from '../../source/text-pieces.ts'
 import { withCapitalWords } from './capital-words.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { parseYamlDocument } from './yaml-document.ts'

@@ -2,8 +2,8 @@
  * The text of a scalar with the place of each of its characters: quotes, escapes, folded lines and the indentation of
  * block texts are gone, and what is left still knows where it stands.
  */
-import { copied, joined, made, noText, type PlacedText } from '../../text/placed-text.ts'
-import { type Span, spanOf } from '../../text/span.ts'
+import { copied, joined, made, noText, type PlacedText } from '../../source/placed-text.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import type { YamlScalar } from './yaml-tree.ts'
 
 export function placedScalar(scalar: YamlScalar): PlacedText {

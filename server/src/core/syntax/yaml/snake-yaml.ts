@@ -3,7 +3,7 @@
  * serves Cassandra 3.11 to 4.1, 2.x serves 5.0 and later; the one difference that matters is which texts count as
  * numbers.
  */
-import { javaDouble } from '../../text/java-number.ts'
+import { javaDouble } from '../../strings/java-number.ts'
 
 export type ScalarType = 'bool' | 'int' | 'float' | 'merge' | 'null' | 'timestamp' | 'str'
 export type SnakeYaml = 'snake-1' | 'snake-2'

@@ -2,8 +2,8 @@
  * What the building of a YAML tree carries along: the tokens and how far they are read, names of anchors, and the
  * problems so far.
  */
-import type { SourceFile } from '../../text/source-file.ts'
-import { type Span, spanOf } from '../../text/span.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { type Span, spanOf } from '../../source/span.ts'
 import type { PlainYamlProblemKind, YamlFault, YamlProblem } from './yaml-problem.ts'
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 import type { YamlNode, YamlScalar } from './yaml-tree.ts'

@@ -4,7 +4,7 @@
  * scalar means is not decided here.
  */
 
-import type { SourceFile } from '../../text/source-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { roomForAliases } from './alias-extent.ts'
 import { addProblem, comes, peek, take, UnexpectedToken, type YamlBuilder } from './yaml-builder.ts'
 import { findControlCharacter } from './yaml-characters.ts'

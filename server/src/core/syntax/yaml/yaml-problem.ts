@@ -2,7 +2,7 @@
  * What SnakeYAML refuses in a text, as kinds with the facts that a message needs. The sentences stand in
  * rules/syntax/yaml-problem-words.ts.
  */
-import type { Span } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
 
 /** Kinds whose name says everything. */
 export type PlainYamlProblemKind =

@@ -3,9 +3,9 @@
  * count.
  */
 
-import { isInOpenBranch } from '../../text/open-branches.ts'
-import { hasTemplateSuffix } from '../../text/placeholder.ts'
-import type { SourceFile } from '../../text/source-file.ts'
+import { isInOpenBranch } from '../../source/open-branches.ts'
+import { hasTemplateSuffix } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 
 export interface MaskedYaml {
   /** Of the same length as the file's text. */

@@ -2,7 +2,7 @@
  * The shape of a parsed YAML document: nodes with their places, scalars as written. What a plain scalar means is
  * decided by its reader, not here.
  */
-import type { Span } from '../../text/span.ts'
+import type { Span } from '../../source/span.ts'
 
 export type YamlNode = YamlMapping | YamlSequence | YamlScalar
 

@@ -2,9 +2,9 @@
  * Which files of a workspace are Ansible's, by their paths: looked at once, and only where a template of Cassandra's or
  * WireGuard's files lies.
  */
-import { memo } from '../../../text/memo.ts'
-import { withoutTemplateSuffix } from '../../../text/placeholder.ts'
-import { baseName, commonFolder, folderOf, joinPath, type SourceFile } from '../../../text/source-file.ts'
+import { memo } from '../../../cache/memo.ts'
+import { withoutTemplateSuffix } from '../../../source/placeholder.ts'
+import { baseName, commonFolder, folderOf, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { playsOf } from '../plays/playbooks.ts'
 import { isInventory } from './inventory-sources.ts'

@@ -1,7 +1,7 @@
 /** The hosts that a play names: groups, hosts, wildcards, `&` for both, `!` for all but. */
 
-import { matchIn, readPattern } from '../../../text/linear-pattern.ts'
-import { matchesWildcards } from '../../../text/wildcards.ts'
+import { matchIn, readPattern } from '../../../strings/linear-pattern.ts'
+import { matchesWildcards } from '../../../strings/wildcards.ts'
 import type { Inventory, InventoryHost } from './inventory.ts'
 
 export function chosenHosts(pattern: string, inventory: Inventory): readonly InventoryHost[] {

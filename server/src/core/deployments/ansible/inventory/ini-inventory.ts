@@ -2,11 +2,12 @@
  * Inventories in INI form. Each line is an excerpt: an edit of one leaves hosts and variables of the others the same
  * objects.
  */
-import { excerptsOf, wholeExcerpt } from '../../../text/excerpt.ts'
-import { memo } from '../../../text/memo.ts'
-import type { Recall } from '../../../text/recall.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
-import { type Span, spanOf } from '../../../text/span.ts'
+
+import { memo } from '../../../cache/memo.ts'
+import type { Recall } from '../../../cache/recall.ts'
+import { excerptsOf, wholeExcerpt } from '../../../source/excerpt.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
+import { type Span, spanOf } from '../../../source/span.ts'
 import { type Value, whole } from '../jinja/value.ts'
 import { readHostPattern } from './host-range.ts'
 import type { HostLine, InventoryPart } from './inventory-parts.ts'

@@ -1,5 +1,5 @@
 /** What one inventory file says, before files are put together. */
-import type { Span } from '../../../text/span.ts'
+import type { Span } from '../../../source/span.ts'
 import type { Value } from '../jinja/value.ts'
 
 export interface HostLine {

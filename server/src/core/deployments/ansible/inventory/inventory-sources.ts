@@ -3,9 +3,9 @@
  * are several inventories.
  */
 
-import { addTo } from '../../../text/groups.ts'
-import type { Recall } from '../../../text/recall.ts'
-import { baseName, folderOf, type SourceFile } from '../../../text/source-file.ts'
+import type { Recall } from '../../../cache/recall.ts'
+import { addTo } from '../../../collections/groups.ts'
+import { baseName, folderOf, type SourceFile } from '../../../source/source-file.ts'
 import { looksLikeIniInventory, readIniInventory } from './ini-inventory.ts'
 import { assembleInventory, type Inventory } from './inventory.ts'
 import { readYamlInventory, yamlInventoryRoot } from './yaml-inventory.ts'

@@ -1,7 +1,7 @@
 /** Hosts and groups of an inventory, put together from its files in Ansible's order. */
 
-import { addTo } from '../../../text/groups.ts'
-import type { Span } from '../../../text/span.ts'
+import { addTo } from '../../../collections/groups.ts'
+import type { Span } from '../../../source/span.ts'
 import type { Value } from '../jinja/value.ts'
 import { mostHosts } from './host-range.ts'
 import type { HostLine, InventoryPart } from './inventory-parts.ts'

@@ -1,6 +1,6 @@
 /** Values in an INI inventory: Python literals where they are one, else texts. */
-import type { Span } from '../../../text/span.ts'
-import { withoutAround } from '../../../text/text-ends.ts'
+import type { Span } from '../../../source/span.ts'
+import { withoutAround } from '../../../strings/text-ends.ts'
 import { parseExpression } from '../jinja/expression-parser.ts'
 import type { Expression } from '../jinja/expression-tree.ts'
 import { dictionary, list, nothing, type Value, whole } from '../jinja/value.ts'

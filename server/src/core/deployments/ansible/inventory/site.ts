@@ -2,8 +2,8 @@
  * An inventory with the files of variables beside it and beside its playbook: what every host of it has, whatever play
  * runs there.
  */
-import type { Recall } from '../../../text/recall.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
+import type { Recall } from '../../../cache/recall.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
 import { dictionary, list, text, type Value } from '../jinja/value.ts'
 import type { Inventory, InventoryGroup, InventoryHost } from './inventory.ts'
 import { readVariables, type Variables } from './variables-file.ts'

@@ -2,14 +2,15 @@
  * Files of variables (group_vars, host_vars, defaults, vars) as Ansible loads them: YAML 1.1 with `!vault` and
  * `!unsafe`. Each variable is remembered by its own text, so that an edit of one leaves the others the same.
  */
+
+import { memo } from '../../../cache/memo.ts'
+import type { Recall } from '../../../cache/recall.ts'
+import { type Excerpts, excerptsOf } from '../../../source/excerpt.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
+import { type Span, spanOf } from '../../../source/span.ts'
 import { readBoolean, readInteger } from '../../../syntax/yaml/snake-yaml.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { type Excerpts, excerptsOf } from '../../../text/excerpt.ts'
-import { memo } from '../../../text/memo.ts'
-import type { Recall } from '../../../text/recall.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
-import { type Span, spanOf } from '../../../text/span.ts'
 import { plainType } from '../jinja/python-yaml.ts'
 import { dictionary, list, nothing, text, truth, unknownValue, type Value, whole } from '../jinja/value.ts'
 

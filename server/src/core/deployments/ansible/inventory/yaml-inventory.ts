@@ -1,10 +1,11 @@
 /** Inventories in YAML form: groups with `hosts`, `children` and `vars`. */
+
+import { memo } from '../../../cache/memo.ts'
+import type { Recall } from '../../../cache/recall.ts'
+import { type Excerpts, excerptsOf, wholeExcerpt } from '../../../source/excerpt.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlEntry, YamlMapping, YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import { type Excerpts, excerptsOf, wholeExcerpt } from '../../../text/excerpt.ts'
-import { memo } from '../../../text/memo.ts'
-import type { Recall } from '../../../text/recall.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
 import { type Value, whole } from '../jinja/value.ts'
 import { readHostPattern } from './host-range.ts'
 import type { HostLine, InventoryPart } from './inventory-parts.ts'

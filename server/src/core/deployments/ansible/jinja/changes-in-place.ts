@@ -1,5 +1,5 @@
 /** Calls that change a list or a dictionary where it lies: `{% set _ = seeds.append(host) %}`. */
-import { memo } from '../../../text/memo.ts'
+import { memo } from '../../../cache/memo.ts'
 import type { Expression } from './expression-tree.ts'
 import { changesInPlace } from './methods.ts'
 

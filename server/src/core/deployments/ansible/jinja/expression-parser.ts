@@ -1,5 +1,5 @@
 /** Jinja's expressions, by its own order of operators. Whatever it would refuse, and what is too deep, has no tree. */
-import { type Span, spanOf } from '../../../text/span.ts'
+import { type Span, spanOf } from '../../../source/span.ts'
 import { expressionTokens, type JinjaSource, type JinjaToken } from './expression-tokens.ts'
 import type { Argument, BinaryOperator, Comparison, Expression } from './expression-tree.ts'
 import { nothing, text, truth, type Value, whole } from './value.ts'

@@ -1,5 +1,5 @@
 /** Words of a Jinja expression, with their places. */
-import type { Span } from '../../../text/span.ts'
+import type { Span } from '../../../source/span.ts'
 
 /** A text with Jinja in it: a template, or a variable's value. */
 export interface JinjaSource {

@@ -1,5 +1,5 @@
 /** The shape of a Jinja expression, each part with the place where a template or a variable has it. */
-import type { Span } from '../../../text/span.ts'
+import type { Span } from '../../../source/span.ts'
 import type { Value } from './value.ts'
 
 export interface Argument {

@@ -1,6 +1,6 @@
 /** Values of variables with the templates in them filled in, as Ansible does whenever one is read. */
-import { memo } from '../../../text/memo.ts'
-import { type Span, spanOf } from '../../../text/span.ts'
+import { memo } from '../../../cache/memo.ts'
+import { type Span, spanOf } from '../../../source/span.ts'
 import { evaluate } from './evaluation.ts'
 import type { Evaluation } from './filter.ts'
 import { collector, render, type Template } from './rendering.ts'

@@ -1,6 +1,6 @@
 /** Filters that make texts of texts. */
 
-import { type PatternMatch, replaceIn } from '../../../text/linear-pattern.ts'
+import { type PatternMatch, replaceIn } from '../../../strings/linear-pattern.ts'
 import { argument, type Filter, known } from './filter.ts'
 import { capitalized, splitText, titled } from './methods.ts'
 import { patternOf } from './patterns.ts'

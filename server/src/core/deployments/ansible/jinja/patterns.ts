@@ -1,5 +1,5 @@
 /** Regular expressions of templates: those that mean the same in Python and here. All others are unknown. */
-import { type LinearPattern, matchIn, readPattern } from '../../../text/linear-pattern.ts'
+import { type LinearPattern, matchIn, readPattern } from '../../../strings/linear-pattern.ts'
 import { writtenOut } from './python-text.ts'
 import { type Given, isOpen, type Value } from './value.ts'
 

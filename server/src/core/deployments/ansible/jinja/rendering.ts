@@ -2,7 +2,7 @@
  * Templates filled in, statement by statement. What files decide is decided; a condition or a loop that they do not
  * tell stays in the text as it is, so that whoever reads it knows that it may or may not be there.
  */
-import type { Span } from '../../../text/span.ts'
+import type { Span } from '../../../source/span.ts'
 import { changesIn } from './changes-in-place.ts'
 import { decide, evaluate, textOf } from './evaluation.ts'
 import type { JinjaSource } from './expression-tokens.ts'

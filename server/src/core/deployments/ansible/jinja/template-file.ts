@@ -1,6 +1,6 @@
 /** A whole file as a template, parsed once, and the line breaks at the ends of texts. */
-import { memo } from '../../../text/memo.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
+import { memo } from '../../../cache/memo.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
 import { wholeFile } from './expression-parser.ts'
 import type { Template } from './rendering.ts'
 import { parseTemplate } from './template-parser.ts'

@@ -2,7 +2,7 @@
  * What a variable or an expression of Ansible comes to. Values know where they are written, so that the texts made of
  * them do. `undefined` is what no file sets; `unknown` is what files cannot tell: facts, secrets, results of tasks.
  */
-import type { Span } from '../../../text/span.ts'
+import type { Span } from '../../../source/span.ts'
 
 interface Placed {
   /** Where it is written: in a file of variables, an inventory, a template. Missing for what is computed. */

@@ -2,9 +2,9 @@
  * Repositories without a playbook that can be read: templates by their names, hosts by the names of their groups.
  */
 
-import { addTo } from '../../../text/groups.ts'
-import { withoutTemplateSuffix } from '../../../text/placeholder.ts'
-import { baseName, folderOf, type SourceFile } from '../../../text/source-file.ts'
+import { addTo } from '../../../collections/groups.ts'
+import { withoutTemplateSuffix } from '../../../source/placeholder.ts'
+import { baseName, folderOf, type SourceFile } from '../../../source/source-file.ts'
 import { homeOf } from '../inventory/ansible-files.ts'
 import type { Inventory, InventoryHost } from '../inventory/inventory.ts'
 import { type Repository, readRole } from './roles.ts'

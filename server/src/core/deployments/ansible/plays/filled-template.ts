@@ -2,9 +2,9 @@
  * A template's text for one host, with its places. A mesh of 300 hosts has 90,000 peers: places that stand again and
  * again are made once.
  */
-import type { RenderedFile, RenderedPiece } from '../../../text/rendered-file.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
-import { type Span, spanOf } from '../../../text/span.ts'
+import type { RenderedFile, RenderedPiece } from '../../../source/rendered-file.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
+import { type Span, spanOf } from '../../../source/span.ts'
 import type { Budget, Evaluation } from '../jinja/filter.ts'
 import { type RenderedOutput, render } from '../jinja/rendering.ts'
 import { breaksAtEnd, parseTemplateFile } from '../jinja/template-file.ts'

@@ -1,9 +1,9 @@
 /** One file that a task writes for one host: whether it does, where the template is, and the text that it becomes. */
 
-import { withoutTemplateSuffix } from '../../../text/placeholder.ts'
-import { type RenderedFile, renderedText } from '../../../text/rendered-file.ts'
-import { baseName, joinPath, type SourceFile } from '../../../text/source-file.ts'
-import { spanOf } from '../../../text/span.ts'
+import { withoutTemplateSuffix } from '../../../source/placeholder.ts'
+import { type RenderedFile, renderedText } from '../../../source/rendered-file.ts'
+import { baseName, joinPath, type SourceFile } from '../../../source/source-file.ts'
+import { spanOf } from '../../../source/span.ts'
 import { evaluationOf, type HostView } from '../inventory/host-variables.ts'
 import { decide } from '../jinja/evaluation.ts'
 import { parseExpression } from '../jinja/expression-parser.ts'

@@ -1,8 +1,9 @@
 /** Plays of a repository: which hosts, which roles, which tasks, which variables. */
+
+import { memo } from '../../../cache/memo.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { entryOf, type YamlMapping } from '../../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../../text/memo.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
 import { valueOfNode } from '../inventory/variables-file.ts'
 import { unknownValue, type Value } from '../jinja/value.ts'
 import { roleNames } from './roles.ts'

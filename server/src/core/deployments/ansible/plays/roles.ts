@@ -1,8 +1,9 @@
 /** Roles of a repository: defaults, variables, tasks and templates, with the roles that they depend on. */
+
+import { memo } from '../../../cache/memo.ts'
+import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { entryOf, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../../text/memo.ts'
-import { baseName, isInFolder, joinPath, type SourceFile } from '../../../text/source-file.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import type { AnsibleFiles } from '../inventory/ansible-files.ts'
 import { readVariables, type Variables } from '../inventory/variables-file.ts'

@@ -2,10 +2,11 @@
  * What tasks do that matters for a node's files: templates that they write, variables that they set. Read from
  * playbooks and roles, blocks and included files among them.
  */
+
+import { memo } from '../../../cache/memo.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import { entryOf, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../../text/memo.ts'
-import type { SourceFile } from '../../../text/source-file.ts'
 import { textOrTemplate, valueOfNode } from '../inventory/variables-file.ts'
 import { text, unknownValue, type Value } from '../jinja/value.ts'
 

@@ -2,8 +2,8 @@
  * The files that a play writes for a node, each with where it comes from and the variables that it sees. Tasks of roles
  * and included files are followed by their names.
  */
-import { memo } from '../../../text/memo.ts'
-import { folderOf, joinPath, type SourceFile } from '../../../text/source-file.ts'
+import { memo } from '../../../cache/memo.ts'
+import { folderOf, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import type { PlayVariables } from '../inventory/host-variables.ts'
 import { readVariables, type Variables } from '../inventory/variables-file.ts'
 import { text, unknownValue, type Value } from '../jinja/value.ts'

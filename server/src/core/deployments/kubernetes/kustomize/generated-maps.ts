@@ -1,8 +1,9 @@
 /** ConfigMaps that a kustomization makes of files and values beside it. */
+
+import { baseName, folderOf, joinPath, type SourceFile } from '../../../source/source-file.ts'
+import { type Span, spanOf } from '../../../source/span.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../../text/source-file.ts'
-import { type Span, spanOf } from '../../../text/span.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { itemsOf, textOf } from '../fields.ts'
 import type { KubernetesObject } from '../objects.ts'

@@ -2,10 +2,11 @@
  * Kustomize: a folder's objects are those of other folders and files with changes of its own. What another one builds
  * on is no cluster by itself, and a patch is no object.
  */
+
+import { memo } from '../../../cache/memo.ts'
+import { baseName, folderOf, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
-import { memo } from '../../../text/memo.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../../text/source-file.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { fieldOf, itemsOf, textOf } from '../fields.ts'
 import { type KubernetesObject, manifestsOf, objectsOf } from '../objects.ts'

@@ -1,6 +1,7 @@
 /** Fields that a kustomization states by names of its own: numbers of replicas, images, and what is renamed. */
+
+import { textBefore } from '../../../strings/text-ends.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
-import { textBefore } from '../../../text/text-ends.ts'
 import { fieldOf, itemsOf, textOf } from '../fields.ts'
 import type { KubernetesObject } from '../objects.ts'
 import { patchedByPaths } from './json-patch.ts'

@@ -1,0 +1,34 @@
+/** What a rename is made of: the word at the cursor, what may take its place, and the edits; or why there is none. */
+import { positionAt } from '../../source/line-index.ts'
+import type { Span } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
+
+/** Why something keeps its name, for the person who asked. */
+export interface Refusal {
+  readonly refused: string
+}
+
+export const refuse = (refused: string): Refusal => ({ refused })
+
+export function isRefusal(answer: object): answer is Refusal {
+  return 'refused' in answer
+}
+
+/** Something with a name, as it stands at the cursor. */
+export interface Renameable {
+  readonly span: Span
+  readonly name: string
+  /** What kind of thing it is, as shapes of clusters tell names apart. */
+  readonly kind: 'address' | 'cluster' | 'datacenter' | 'key' | 'keyspace' | 'node' | 'rack'
+  /** The cluster, or for a rack its datacenter, that the name counts in. */
+  readonly within: object | undefined
+  /** What another name does to what runs, where its kind alone does not say it. */
+  readonly warning?: string
+  /** All edits for another name. */
+  readonly rename: (newName: string) => readonly TextEdit[] | Refusal
+}
+
+/** `db1/wg0.conf, line 4` */
+export function placeInWords({ file, start }: Span): string {
+  return `${file.path}, line ${positionAt(file, start).line + 1}`
+}

@@ -1,0 +1,95 @@
+/**
+ * A report as a list of blocks, so that the terminal and Markdown show the same content. In any text, backticks mark a
+ * command or a setting; everything else is plain text that may come from the user's files.
+ */
+
+import { markdownCode, markdownWords } from '../format/names-as-data.ts'
+import { type Status, statuses } from '../simulation/summary-lines.ts'
+
+export type { Status }
+
+export interface StatusLine {
+  readonly status: Status
+  readonly text: string
+}
+
+/** A cell with a status is colored like a line with that status. */
+export type Cell = string | StatusLine
+
+export type Block =
+  | { readonly kind: 'title'; readonly text: string }
+  | { readonly kind: 'statuses'; readonly lines: readonly StatusLine[] }
+  | {
+      readonly kind: 'table'
+      readonly heading: string
+      /** The terminal leaves the header out if `hideHeader` is set. */
+      readonly columns: readonly string[]
+      readonly hideHeader?: boolean
+      readonly rows: readonly (readonly Cell[])[]
+      readonly notes?: readonly string[]
+    }
+  | { readonly kind: 'list'; readonly heading: string; readonly items: readonly string[] }
+  | { readonly kind: 'footnote'; readonly text: string }
+
+export const cellText = (cell: Cell): string => (typeof cell === 'string' ? cell : cell.text)
+
+/** No block for an empty list. */
+export function listBlock(heading: string, items: readonly string[]): readonly Block[] {
+  return items.length > 0 ? [{ kind: 'list', heading, items }] : []
+}
+
+/** Failures first, with at most `maxPerStatus` lines of each status. No block without lines. */
+export function statusBlock(all: readonly StatusLine[], maxPerStatus: number): readonly Block[] {
+  const lines = statuses.flatMap(status => {
+    const matching = all.filter(line => line.status === status)
+    if (matching.length <= maxPerStatus) return matching
+    const text = `${matching.length - maxPerStatus + 1} more. Use \`--verbose\` to see all.`
+    return [...matching.slice(0, maxPerStatus - 1), { status, text }]
+  })
+  return lines.length > 0 ? [{ kind: 'statuses', lines }] : []
+}
+
+export const noClusterText = 'No Cassandra cluster was found. Run `foretell nodes` to see which files were read.'
+
+export function renderMarkdown(blocks: readonly Block[]): string {
+  return `${blocks.map(renderBlock).join('\n\n')}\n`
+}
+
+function renderBlock(block: Block): string {
+  const bullets = (items: readonly string[]) => items.map(item => `- ${renderText(item)}`).join('\n')
+  switch (block.kind) {
+    case 'title':
+      return `## ${renderText(block.text)}`
+    case 'statuses':
+      return block.lines.map(({ status, text }) => `- **${status}** ${renderText(text)}`).join('\n')
+    case 'list':
+      return `### ${renderText(block.heading)}\n\n${bullets(block.items)}`
+    case 'footnote':
+      return renderText(block.text)
+    case 'table': {
+      const table = markdownTable(
+        block.columns.map(renderText),
+        block.rows.map(row => row.map(renderCell)),
+      )
+      return [`### ${renderText(block.heading)}`, table, bullets(block.notes ?? [])].filter(Boolean).join('\n\n')
+    }
+  }
+}
+
+function renderCell(cell: Cell): string {
+  const text = renderText(cellText(cell))
+  return typeof cell !== 'string' && cell.status === 'FAIL' ? `**${text}**` : text
+}
+
+function renderText(text: string): string {
+  const parts = text.split('`')
+  if (parts.length % 2 === 0) return markdownWords(text)
+  return parts
+    .map((part, index) => (index % 2 === 0 || part === '' ? markdownWords(part) : markdownCode(part)))
+    .join('')
+}
+
+/** The cells must be escaped already. */
+export function markdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [columns, columns.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
+}

@@ -1,0 +1,83 @@
+/**
+ * The report of `simulate` for people: results with failures first, tables, what to do, the timeline, the assumptions.
+ */
+import { durationText } from '../analysis/failure/timeline.ts'
+import { sayTold } from '../format/told-number.ts'
+import { count, list } from '../format/words.ts'
+import { type Block, listBlock, noClusterText, statusBlock } from './document.ts'
+import type { ClusterFailure, FailurePage, FailureReport } from './failure-report.ts'
+import { buildOutcomeTables } from './outcome-tables.ts'
+import { describeCluster, describeMissingFacts, largestFirst } from './scenario-lines.ts'
+import { buildFootnote } from './table-selection.ts'
+
+/** Limits that keep a cluster with dozens of keyspaces on about one screen. `--verbose` lifts them. */
+const maxLinesPerStatus = 6
+const maxTables = 3
+
+export function buildFailureDocument(
+  { report, pages }: { readonly report: FailureReport; readonly pages: readonly FailurePage[] },
+  verbose: boolean,
+): readonly Block[] {
+  if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
+  return largestFirst(pages).flatMap(page => buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose))
+}
+
+function buildClusterBlocks(failure: ClusterFailure, page: FailurePage, verbose: boolean): readonly Block[] {
+  const lines = failure.says.map(({ status, says }) => ({ status, text: says }))
+  const tables = buildOutcomeTables(page, verbose)
+  const shown = verbose ? tables : tables.slice(0, maxTables)
+  const hidden = tables.length > shown.length ? ` and ${count(tables.length - shown.length, 'more table')}` : ''
+  const hasLevelInUse = shown.some(table => table.hasLevelInUse)
+  return [
+    { kind: 'title', text: `${describeCluster(page.scenario.cluster)}: ${describeFailure(failure, page)}` },
+    ...statusBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
+    ...shown.map(({ block }) => block),
+    ...buildFootnote(page.scenario, hasLevelInUse, verbose || shown.length === 0 ? undefined : `all levels${hidden}`),
+    ...listBlock('What to do', page.toDo),
+    ...listBlock('Load and recovery time', page.times),
+    ...buildTimeline(page.timeline),
+    ...listBlock(
+      'Assumptions',
+      failure.assuming.filter(text => !page.scenario.notices.includes(text)),
+    ),
+    ...listBlock('Not known', describeMissingFacts(failure.unknown)),
+  ]
+}
+
+const targetNouns: Readonly<Record<string, string>> = {
+  node: 'node',
+  rack: 'rack',
+  dc: 'datacenter',
+  tunnel: 'tunnel',
+  gateway: 'gateway',
+}
+
+/** `datacenter amsterdam is down for 6 h (db1, db2, db3)`. */
+function describeFailure({ lost }: ClusterFailure, { targets, forSeconds }: FailurePage): string {
+  if (targets.length === 0) return 'all nodes are up'
+  const parts = Object.entries(targetNouns).flatMap(([kind, noun]) => {
+    const names = targets.filter(target => target.startsWith(`${kind}:`)).map(target => target.slice(kind.length + 1))
+    return names.length > 0 ? `${noun}${names.length > 1 ? 's' : ''} ${list(names, 6)}` : []
+  })
+  const duration = forSeconds === undefined ? '' : ` for ${durationText(forSeconds)}`
+  const namesNodes = lost.nodes.length === 0 || targets.every(target => target.startsWith('node:'))
+  const nodes = lost.nodes.length > 4 ? count(lost.nodes.length, 'node') : lost.nodes.join(', ')
+  return `${list(parts, 5)} ${targets.length === 1 ? 'is' : 'are'} down${duration}${namesNodes ? '' : ` (${nodes})`}`
+}
+
+function buildTimeline(timeline: ClusterFailure['timeline']): readonly Block[] {
+  // Hints that expire after no more are stored change nothing.
+  const lastStored = Math.max(0, ...timeline.filter(({ event }) => event === 'hints-stop').map(({ after }) => after))
+  const rows = timeline
+    .filter(({ event, after }) => event !== 'hints-expire' || after < lastStored)
+    .map(({ event, after, text }) => [formatMoment(event, after), text])
+  return rows.length > 0
+    ? [{ kind: 'table', heading: 'Timeline', columns: ['After', 'Event'], hideHeader: true, rows }]
+    : []
+}
+
+function formatMoment(event: ClusterFailure['timeline'][number]['event'], after: number): string {
+  if (event === 'hints-full') return sayTold({ value: after, unit: 's', relation: 'about' })
+  if (event === 'hints-delivered') return sayTold({ value: after, unit: 's', relation: 'atLeast' })
+  return durationText(Math.round(after))
+}

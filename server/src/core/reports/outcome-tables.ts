@@ -1,0 +1,94 @@
+/**
+ * The tables of `simulate`: for each keyspace and coordinator, the replicas that each consistency level needs and has.
+ */
+import { isWhollyLost } from '../analysis/failure/lost-things.ts'
+import { isLikelyPartial } from '../analysis/failure/outcome.ts'
+import { type PlacedReplication, totalFactor } from '../analysis/ring/cluster-shape.ts'
+import { groupBy } from '../collections/groups.ts'
+import { formatUnavailableShare } from '../format/percent.ts'
+import { capitalize } from '../format/words.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { findTightestRequirement } from '../simulation/tightest-requirement.ts'
+import type { Block, Cell, StatusLine } from './document.ts'
+import type { ComparedOutcome, FailurePage } from './failure-report.ts'
+import { type KeyspaceRows, listAlternatives, mergeOperations, selectRows, type TableLine } from './table-selection.ts'
+
+export interface OutcomeTable {
+  readonly block: Block
+  readonly hasLevelInUse: boolean
+}
+
+/** The tables with the most failing rows come first. A datacenter that is down has no coordinator, and no table. */
+export function buildOutcomeTables(page: FailurePage, verbose: boolean): readonly OutcomeTable[] {
+  const { shape } = projectCluster(page.scenario.cluster)
+  const outcomes = page.outcomes.filter(({ clientDatacenter }) => !isWhollyLost(shape, page.loss, clientDatacenter))
+  return selectRows(outcomes, { ...page, verbose })
+    .flatMap(keyspaces => buildKeyspaceTables(keyspaces, page, verbose))
+    .sort((a, b) => b.failures - a.failures)
+}
+
+function buildKeyspaceTables(
+  { heading, replication, rows, levelsInUse }: KeyspaceRows<ComparedOutcome>,
+  { scenario, isPartitioned }: FailurePage,
+  verbose: boolean,
+): readonly (OutcomeTable & { readonly failures: number })[] {
+  const linesOf = (outcomes: readonly ComparedOutcome[], local: string) =>
+    mergeOperations(outcomes, levelsInUse, outcome => formatCells(outcome, replication, local))
+  const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)]
+  const alike = groupBy(byClient, ([, outcomes]) =>
+    JSON.stringify(linesOf(outcomes, '').map(({ label, cells }) => [label, cells])),
+  )
+  const hasSeveralDatacenters = scenario.cluster.datacenters.length > 1
+  return [...alike.values()].map(same => {
+    const clients = same.map(([client]) => client)
+    const lines = linesOf(same[0]![1], hasSeveralDatacenters ? ` in ${same.length > 1 ? 'local DC' : clients[0]}` : '')
+    const failing = lines.filter(
+      ({ rows: [outcome] }) => outcome!.verdict !== 'survives' || outcome!.dependsOnCoordinator,
+    )
+    return {
+      block: {
+        kind: 'table',
+        heading: `${heading}${hasSeveralDatacenters ? `, coordinator in ${listAlternatives(clients)}` : ''}`,
+        columns: ['Consistency level', 'Replicas needed', isPartitioned ? 'Reachable' : 'Up', 'Result'],
+        rows: lines.map(({ label, cells }) => [label, ...cells]),
+        // Where nodes are only down, the numbers are the explanation.
+        notes: explain(verbose ? failing : failing.slice(0, isPartitioned ? 1 : 0), clients.length > 1),
+      },
+      hasLevelInUse: lines.some(({ rows: [outcome] }) => levelsInUse.has(outcome!.level)),
+      failures: failing.filter(({ rows: [outcome] }) => outcome!.before !== 'fails').length,
+    }
+  })
+}
+
+function explain(lines: readonly TableLine<ComparedOutcome>[], namesClient: boolean): readonly string[] {
+  const notes = lines.map(({ rows: [outcome] }) => {
+    const { because, level, clientDatacenter } = outcome!
+    const sentence = because.includes(level) ? because : `at ${level}, ${because}`
+    return `${namesClient ? `From ${clientDatacenter}, ${sentence}` : capitalize(sentence)}.`
+  })
+  return [...new Set(notes)]
+}
+
+/** `local` names the coordinator's datacenter, with its preposition. */
+function formatCells(outcome: ComparedOutcome, replication: PlacedReplication, local: string): readonly Cell[] {
+  const { required, clientDatacenter } = outcome
+  const { needed, alive, datacenter, full, batchlog, joining } = findTightestRequirement(required)
+  const perDatacenter = required.filter(each => !each.full)
+  const isSameEverywhere =
+    perDatacenter.length > 1 && perDatacenter.every(each => each.needed === needed && each.alive === alive)
+  let scope = datacenter === clientDatacenter && perDatacenter.length === 1 ? local : ` in ${datacenter}`
+  if (datacenter === null) scope = full || needed === 0 ? '' : ` of ${totalFactor(replication)}`
+  else if (isSameEverywhere) scope = ' in each DC'
+  const kind = (batchlog && ' batchlog nodes') || (full && ' full') || ''
+  return [`${needed}${kind}${scope}`, joining ? 'empty' : String(alive), formatResult(outcome)]
+}
+
+function formatResult(outcome: ComparedOutcome): StatusLine {
+  const { verdict, before, dependsOnCoordinator, ring } = outcome
+  if (verdict === 'survives')
+    return dependsOnCoordinator ? { status: 'WARN', text: 'fails on some coordinators' } : { status: 'OK', text: 'ok' }
+  if (verdict === 'fails')
+    return before === 'fails' ? { status: 'NOTE', text: 'always unavailable' } : { status: 'FAIL', text: 'unavailable' }
+  if (!isLikelyPartial(outcome)) return { status: 'UNKNOWN', text: 'unknown' }
+  return { status: 'FAIL', text: `${formatUnavailableShare(ring) ?? 'partly'} unavailable` }
+}

@@ -1,0 +1,75 @@
+/** What a report has to say about its scenario: the assumptions it rests on, and what it could not simulate. */
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import { groupBy } from '../collections/groups.ts'
+import { capitalize, count } from '../format/words.ts'
+import { isComplete } from '../model/cluster/cluster.ts'
+import { keyspaceSettingsOfNode } from '../model/keyspace/keyspace-settings.ts'
+import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'
+import type { MissingFact } from '../simulation/cluster-projection.ts'
+import type { Scenario } from '../simulation/scenario.ts'
+import { describeKeyspaces } from '../simulation/summary-lines.ts'
+import type { StatusLine } from './document.ts'
+import type { SelectedScenario } from './select-scenarios.ts'
+
+/** The production cluster should not scroll away behind a one-node development cluster. */
+export function largestFirst<T extends { readonly scenario: Scenario }>(pages: readonly T[]): readonly T[] {
+  return pages.toSorted((a, b) => b.scenario.cluster.nodes.length - a.scenario.cluster.nodes.length)
+}
+
+/** `Cluster orders (Cassandra 5.0)`. */
+export function describeCluster({ name, release }: Scenario['cluster']): string {
+  return `Cluster ${name} (Cassandra ${release.line}${release.stated ? '' : ' assumed'})`
+}
+
+export function describeScenario(
+  { scenario, unassigned }: Pick<SelectedScenario, 'scenario' | 'unassigned'>,
+  filter: SimulationFilter,
+): readonly StatusLine[] {
+  const { cluster, notices, skippedKeyspaces } = scenario
+  const isRelevant = (name: string) =>
+    name === authKeyspaceName
+      ? findLogins(cluster) !== undefined
+      : (filter.keyspaces?.includes(name) ??
+        !cluster.keyspaces.some(each => each.name === name && (each.isSystem || each.replication.kind === 'local')))
+  const unfitting = unassigned
+    .filter(({ name }) => !cluster.keyspaces.some(keyspace => keyspace.name === name))
+    .map(({ name, file }) => [name, `${file} fits no cluster (see \`foretell nodes\`)`] as const)
+  const skipped = groupBy(
+    [...[...skippedKeyspaces].filter(([name]) => isRelevant(name)), ...unfitting],
+    ([, reason]) => reason,
+  )
+  const mayHaveMoreNodes = !isComplete({ ...cluster, nodesWithoutDatacenter: [] })
+  const nodes = count(cluster.nodes.length, 'node')
+  return [
+    ...notices.map((text): StatusLine => ({ status: 'NOTE', text })),
+    ...(mayHaveMoreNodes
+      ? [{ status: 'NOTE', text: `The cluster may have more nodes than the ${nodes} in these files.` } as const]
+      : []),
+    ...[...skipped].map(([reason, entries]): StatusLine => {
+      const subject = describeKeyspaces(entries.map(([name]) => name))
+      return { status: 'UNKNOWN', text: `${subject}: not simulated, because ${reason}.` }
+    }),
+    ...(isAuthenticationUnknown(cluster)
+      ? [{ status: 'UNKNOWN', text: 'Logins: not simulated, because the authenticator is unknown.' } as const]
+      : []),
+  ]
+}
+
+function isAuthenticationUnknown(cluster: Scenario['cluster']): boolean {
+  return (
+    findLogins(cluster) === undefined &&
+    cluster.nodes.some(node => node.yaml?.root && keyspaceSettingsOfNode(node).loginRequired.kind === 'unknown')
+  )
+}
+
+/**
+ * The missing facts that no status line covers, as sentences. Facts that are missing for one reason share a sentence.
+ */
+export function describeMissingFacts(facts: readonly MissingFact[]): readonly string[] {
+  const rest = facts.filter(({ fact }) => !/^(?:other nodes$|replication of |placement of )/.test(fact))
+  return [...groupBy(rest, ({ fact, why }) => `${fact.split(' of ')[0]} ${why}`).values()].map(([first, ...others]) => {
+    const { fact, why } = first!
+    if (fact === 'tokens') return `${capitalize(why)}.`
+    return `${capitalize(fact)}${others.length > 0 ? ` and ${others.length} more` : ''}: ${why}.`
+  })
+}

@@ -1,0 +1,117 @@
+/**
+ * Which rows the tables of `simulate` and `resilience` show, and how they are merged and labeled.
+ *
+ * By default there are rows for the common consistency levels and those in use, from the datacenters that have clients.
+ * Only keyspaces with the same replication share a table, so a number is never shown for a keyspace it does not hold
+ * for.
+ */
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
+import { commonLevels, levelOrder } from '../analysis/requests/level-order.ts'
+import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
+import { groupBy } from '../collections/groups.ts'
+import { sentences } from '../format/say.ts'
+import { projectCluster } from '../simulation/cluster-projection.ts'
+import { operationNouns } from '../simulation/operation-words.ts'
+import { keyspacesLike, type PlacedAs } from '../simulation/placed-alike.ts'
+import { formatReplication } from '../simulation/replication-option.ts'
+import type { Scenario } from '../simulation/scenario.ts'
+import type { Outcome } from '../simulation/simulated-loss.ts'
+import { describeKeyspaces } from '../simulation/summary-lines.ts'
+import { commitLevelOf } from '../simulation/workload-requests.ts'
+import { listWorkloadRequests } from '../simulation/workloads-in-use.ts'
+import type { Block, Cell } from './document.ts'
+
+export type RequestRow = Pick<Outcome, 'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'>
+
+export interface Selection {
+  readonly scenario: Scenario
+  readonly filter: SimulationFilter
+  readonly placedAs: PlacedAs
+  readonly verbose: boolean
+}
+
+/** The rows of keyspaces that have the same replication. */
+export interface KeyspaceRows<R> {
+  /** `Keyspace shop (RF east: 3, west: 3)`. */
+  readonly heading: string
+  readonly replication: PlacedReplication
+  readonly rows: readonly R[]
+  /** Declared in foretell.yaml for one of the keyspaces. */
+  readonly levelsInUse: ReadonlySet<ConsistencyLevel>
+}
+
+/** `rows` cover the first keyspace of each replication. */
+export function selectRows<R extends RequestRow>(
+  rows: readonly R[],
+  { scenario: { cluster }, filter, placedAs, verbose }: Selection,
+): readonly KeyspaceRows<R>[] {
+  const requestsByKeyspace = groupBy(listWorkloadRequests(cluster, filter), ({ keyspace }) => keyspace)
+  const common = commonLevels(cluster.datacenters.length)
+  return [...groupBy(rows, ({ keyspace }) => keyspace)].flatMap(([first, keyspaceRows]) => {
+    const keyspaces = keyspacesLike(placedAs, new Set([first])).filter(name => verbose || requestsByKeyspace.has(name))
+    if (keyspaces.length === 0) return []
+    const requests = keyspaces.flatMap(name => requestsByKeyspace.get(name) ?? [])
+    const isShown = ({ operation, level, commitLevel, clientDatacenter }: R) => {
+      if (commitLevel !== commitLevelOf(operation, level).commitLevel) return false
+      if (verbose) return true
+      const fromHere = requests.filter(({ client, failover }) => [client, ...failover].includes(clientDatacenter))
+      const isCommon = operation === 'lwt' ? filter.operations !== undefined : common.includes(level)
+      return (
+        fromHere.some(request => request.level === level && request.operation === operation) ||
+        (fromHere.length > 0 && (isCommon || filter.levels !== undefined))
+      )
+    }
+    const { replication } = projectCluster(cluster).keyspaces.find(({ name }) => name === first)!
+    return {
+      heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as PlacedReplication)})`,
+      replication: replication as PlacedReplication,
+      rows: keyspaceRows.filter(isShown),
+      levelsInUse: new Set(requests.filter(({ isDeclared }) => isDeclared).map(({ level }) => level)),
+    }
+  })
+}
+
+/** One line of a table, with the rows that it stands for. */
+export interface TableLine<R> {
+  readonly label: string
+  readonly cells: readonly Cell[]
+  readonly rows: readonly R[]
+}
+
+/** One line per consistency level, or one per operation where they differ. `rows` are of one client datacenter. */
+export function mergeOperations<R extends RequestRow>(
+  rows: readonly R[],
+  levelsInUse: ReadonlySet<ConsistencyLevel>,
+  formatCells: (row: R) => readonly Cell[],
+): readonly TableLine<R>[] {
+  return levelOrder.flatMap(level => {
+    const atLevel = rows.filter(row => row.level === level)
+    const variants = [...groupBy(atLevel, row => JSON.stringify(formatCells(row))).values()]
+    return variants.map(same => {
+      const isPartial = variants.length > 1 || level === 'ANY'
+      const nouns = same.map(({ operation }) => (operation === 'lwt' ? 'LWT' : operationNouns[operation]))
+      const label = `${level}${isPartial ? ` (${nouns.join(', ')})` : ''}${levelsInUse.has(level) ? ' *' : ''}`
+      return { label, cells: formatCells(same[0]!), rows: same }
+    })
+  })
+}
+
+/** `east`, `east or west`, `east, north or west`. */
+export function listAlternatives(names: readonly string[]): string {
+  return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names.join('')
+}
+
+/** `hiddenDetail` is what `--verbose` would add. It is undefined in verbose output. */
+export function buildFootnote(
+  scenario: Scenario,
+  hasLevelInUse: boolean,
+  hiddenDetail: string | undefined,
+): readonly Block[] {
+  const text = sentences(
+    hasLevelInUse && '* used by your clients (foretell.yaml).',
+    hiddenDetail && `Use \`--verbose\` for ${hiddenDetail}.`,
+    scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.',
+  )
+  return text === '' ? [] : [{ kind: 'footnote', text }]
+}

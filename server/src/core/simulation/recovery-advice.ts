@@ -1,0 +1,240 @@
+/**
+ * What an operator has to do after an outage, and by when: wait for hints, repair before gc_grace_seconds ends, or
+ * replace the nodes once tombstones may have been purged.
+ */
+
+import { type LostThings, lostThings } from '../analysis/failure/lost-things.ts'
+import { durationText, usualGcGrace } from '../analysis/failure/timeline.ts'
+import type { Loss } from '../analysis/network/reachability.ts'
+import { say, sentences } from '../format/say.ts'
+import { list, sayMillis } from '../format/words.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { seedMap, seedNodes } from '../model/cluster/seed-map.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { placedReplication } from '../model/keyspace/workload.ts'
+import type { Node } from '../model/node/node.ts'
+import { numberSetting, textSetting } from '../model/node/setting.ts'
+import { knownValue } from '../source/fact.ts'
+import { projectCluster } from './cluster-projection.ts'
+import { clockOf, type LossClock } from './loss-timeline.ts'
+import type { Scenario } from './scenario.ts'
+import { outcomeForSure } from './simulated-loss.ts'
+import { hintForecast } from './time/hint-forecast.ts'
+import { isFailure } from './workload-fates.ts'
+import { datacentersWithCopies } from './workload-requests.ts'
+
+interface Outage {
+  readonly scenario: Scenario
+  readonly loss: Loss
+  readonly down: LostThings
+  readonly downNodes: readonly Node[]
+  readonly clock: LossClock
+  /** Seconds for which hints cover every write; 0 if some writes get none. */
+  readonly hintSeconds: number
+  /** max_hints_size_per_host is reached before the hint window ends. */
+  readonly isHintStorageFull: boolean
+  /** The shortest gc_grace_seconds above 0. */
+  readonly graceSeconds: number
+}
+
+/** Paragraphs, the most important first. Without `forSeconds`, they cover every possible duration of the outage. */
+export function adviseRecovery(
+  scenario: Scenario,
+  loss: Loss,
+  keyspaces: readonly string[] | undefined,
+  forSeconds: number | undefined,
+): readonly string[] {
+  if (!isFailure(loss)) return []
+  const { cluster } = scenario
+  const { shape, network, nodes } = projectCluster(cluster)
+  const downNodes = nodes.filter((_, index) => loss.hosts.has(index))
+  if (downNodes.length === nodes.length) {
+    const crash = nodes.length > 1 && describeCrash(downNodes)
+    return [sentences('Nothing is written while every node is down, so a clean restart needs no repair.', crash)]
+  }
+  const clock = clockOf(cluster, loss, keyspaces)
+  const graceSeconds = findGraceSeconds(cluster, clock)
+  const window = Math.min(clock.maxHintWindow, graceSeconds, clock.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
+  const fullAfter = findHintStorageLimit(cluster, loss, forSeconds ?? window)
+  const outage: Outage = {
+    scenario,
+    loss,
+    down: lostThings(shape, network, loss),
+    downNodes,
+    clock,
+    hintSeconds: clock.whyNoHints === undefined ? Math.min(window, fullAfter) : 0,
+    isHintStorageFull: fullAfter < window,
+    graceSeconds,
+  }
+  const advice = forSeconds === undefined ? adviseAnyDuration(outage) : adviseDuration(outage, forSeconds)
+  const withoutGrace = (clock.tables ?? []).filter(({ gcGraceSeconds }) => gcGraceSeconds === 0)
+  if (withoutGrace.length === 0 || clock.whyNoHints !== undefined) return advice
+  return [...advice, say`Repair [table|tables] ${withoutGrace} after any outage, because gc_grace_seconds is 0.`]
+}
+
+/** A keyspace whose tables are not in the files is taken to have the default. */
+function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: LossClock): number {
+  const graces = tables.map(({ gcGraceSeconds }) => gcGraceSeconds).filter(seconds => seconds > 0)
+  const hasUnseenTables = graces.length === 0 || keyspaces.some(each => !each.isSystem && each.tables.length === 0)
+  return Math.min(...graces, hasUnseenTables ? usualGcGrace : Number.POSITIVE_INFINITY)
+}
+
+/** Seconds until coordinators drop hints for lack of space. Known only if foretell.yaml declares a write rate. */
+function findHintStorageLimit(cluster: Cluster, loss: Loss, outageSeconds: number): number {
+  const forecast = hintForecast(cluster, loss, outageSeconds)
+  const seconds = forecast && 'backlog' in forecast ? forecast.backlog.capReachedSeconds : undefined
+  return seconds ?? Number.POSITIVE_INFINITY
+}
+
+function adviseAnyDuration(outage: Outage): readonly string[] {
+  const { hintSeconds, graceSeconds } = outage
+  const grace = durationText(graceSeconds)
+  const repair = `${describeRepair(outage)} Finish ${describeDeadline(outage)}.`
+  const late = `Down for more than ${grace}: ${adviseAfterGrace(outage).join(' ')}`
+  if (hintSeconds === 0) return [`${describeMissingHints(outage)}, so any outage needs a repair. ${repair}`, late]
+  const window = durationText(Math.round(hintSeconds))
+  return [
+    sentences(`Down for up to ${window}: Hints replace the missed writes.`, describeCrash(outage.downNodes)),
+    `Down for longer: ${repair}`,
+    late,
+  ]
+}
+
+function adviseDuration(outage: Outage, seconds: number): readonly string[] {
+  const { down, hintSeconds, graceSeconds } = outage
+  if (seconds >= graceSeconds) return adviseAfterGrace(outage)
+  const deadline = `Finish the repair ${describeDeadline(outage)}, or deleted data can come back.`
+  if (seconds > hintSeconds)
+    return [`${describeMissingHints(outage)}, so this outage needs a repair. ${describeRepair(outage)}`, deadline]
+  const crash = describeCrash(outage.downNodes)
+  const window = durationText(Math.round(hintSeconds))
+  const stale =
+    down.kind === 'way' ? 'each side misses the writes of the other' : `${list(down.names)} can return stale data`
+  return [
+    sentences(
+      `Hints are stored for ${window}, so ${crash ? 'after a clean shutdown ' : ''}no repair is needed.`,
+      `Until the hints are delivered, ${stale}.`,
+      down.kind === 'datacenter' && 'Send clients back only after that.',
+    ),
+    ...(crash ? [crash] : []),
+  ]
+}
+
+/** With periodic sync a node acknowledges a write before it is on disk, so no coordinator stores a hint for it. */
+function describeCrash(nodes: readonly Node[]): string | false {
+  const periodic = nodes.filter(node => (knownValue(textSetting(node, 'commitlog_sync')) ?? 'periodic') === 'periodic')
+  if (periodic.length === 0) return false
+  const periods = periodic.map(node => knownValue(numberSetting(node, 'commitlog_sync_period')) ?? 0)
+  const period = periods.reduce((a, b) => Math.max(a, b))
+  const writes = period > 0 ? `the last ${sayMillis(period)} of writes` : 'the last writes'
+  return `After a crash or power loss, repair anyway, because ${writes} may not be on disk (commitlog_sync: periodic).`
+}
+
+function describeMissingHints({ clock, hintSeconds, isHintStorageFull }: Outage): string {
+  if (clock.whyNoHints !== undefined)
+    return `${clock.hintsEnabled ? 'Some writes get no hints' : 'No hints are stored'} (${clock.whyNoHints})`
+  const window = durationText(Math.round(hintSeconds))
+  if (isHintStorageFull) return `Hint storage is full after about ${window} (max_hints_size_per_host)`
+  return hintSeconds === clock.maxHintWindow
+    ? `Hints are stored for ${window} (max_hint_window)`
+    : `Hints expire after ${window}`
+}
+
+const describeDeadline = ({ graceSeconds }: Outage): string =>
+  `within ${durationText(graceSeconds)} of the start of the outage (gc_grace_seconds)`
+
+function describeRepair({ down, downNodes }: Outage): string {
+  const run = 'Run `nodetool repair --full` on'
+  if (down.kind === 'way') return `${run} each node of one side, one at a time.`
+  const where =
+    downNodes.length > 5
+      ? `each node of ${list(down.names)}`
+      : list(
+          downNodes.map(({ name }) => name),
+          5,
+        )
+  const order = downNodes.length > 1 ? ', one at a time' : ''
+  const clients = down.kind === 'datacenter' ? `, before you send clients back to ${list(down.datacenters)}` : ''
+  return `${run} ${where}${order}${clients}.`
+}
+
+function adviseAfterGrace(outage: Outage): readonly string[] {
+  const { scenario, down, downNodes } = outage
+  const names = list(down.names)
+  if (down.kind === 'way')
+    return [
+      'Do not reconnect the two sides as they are, because deleted data can come back.',
+      'Writes that only one side has must be copied out before you remove that side and add it again with empty nodes.',
+    ]
+  const atRisk = findKeyspacesAtRisk(outage)
+  if (atRisk.length > 0)
+    return [
+      say`Do not remove or replace ${names}. [Keyspace|Keyspaces] ${atRisk} may have data with no other replica.`,
+      'Restart with the old data and run a repair. Expect some deleted data to come back.',
+    ]
+  const isUnverified = scenario.assumedKeyspaces.size > 0 || scenario.skippedKeyspaces.size > 0
+  return [
+    sentences(
+      `Do not restart ${names} with the old data, because deleted data can come back.`,
+      isUnverified && 'Keep the disks until you have checked that every keyspace has replicas elsewhere.',
+    ),
+    down.kind === 'datacenter' ? describeRebuild(outage) : describeReplacement(scenario.cluster, downNodes),
+  ]
+}
+
+/** Keyspaces for which it is not certain that every range has a replica on a node that is up, whatever the network. */
+function findKeyspacesAtRisk({ scenario: { cluster }, loss }: Outage): readonly string[] {
+  const { network: _, ...view } = projectCluster(cluster).view
+  const survivor = view.shape.nodes.find((node, index) => !loss.hosts.has(index) && !view.joining?.has(node.datacenter))
+  return cluster.keyspaces.flatMap(keyspace => {
+    const replication = placedReplication(keyspace)
+    if (!replication || (keyspace.isSystem && keyspace.name !== authKeyspaceName)) return []
+    const holders = datacentersWithCopies(cluster, replication).filter(name => !view.joining?.has(name))
+    if (holders.length === 0) return []
+    // Replicas in a joining datacenter are still empty.
+    const filled =
+      replication.kind === 'simple'
+        ? replication
+        : { ...replication, factors: new Map([...replication.factors].filter(([name]) => holders.includes(name))) }
+    const read = survivor && ({ operation: 'read', level: 'ONE', datacenter: survivor.datacenter } as const)
+    return read && outcomeForSure(view, filled, read, loss)?.verdict === 'survives' ? [] : keyspace.name
+  })
+}
+
+function describeRebuild({ scenario: { cluster }, down }: Outage): string {
+  const { joining } = projectCluster(cluster).view
+  const holders = cluster.keyspaces
+    .flatMap(keyspace => placedReplication(keyspace) ?? [])
+    .map(replication => datacentersWithCopies(cluster, replication))
+    .filter(names => names.some(name => down.datacenters.includes(name)))
+  const source = cluster.datacenters.find(
+    ({ name }) =>
+      !down.datacenters.includes(name) && !joining?.has(name) && holders.every(names => names.includes(name)),
+  )
+  const rebuild = source
+    ? `run \`nodetool rebuild -- ${source.name}\` on each`
+    : 'rebuild each keyspace from a datacenter that has it'
+  return `Remove ${list(down.names)}, add it again with empty nodes, and ${rebuild}.`
+}
+
+/** StorageService.prepareForReplacement rejects a node that is in its own seed list, because seeds do not bootstrap. */
+function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
+  const which = nodes.length === 1 ? nodes[0]!.name : 'the nodes one at a time'
+  const form = nodes[0]!.deployment?.form
+  if (form === 'k8ssandra' || form === 'cass-operator')
+    return `Have the operator replace ${which} (a CassandraTask with \`command: replacenode\`), then run a repair.`
+  const allSeeds = new Set([...seedMap(cluster).resolved.values()].flatMap(list => [...seedNodes(list)]))
+  const seeds = nodes.filter(node => allSeeds.has(node))
+  const addresses = nodes.map(node => knownValue(node.addresses.effectiveBroadcast))
+  const isSingle = nodes.length === 1
+  const flag = `\`-Dcassandra.replace_address_first_boot=${(isSingle && addresses[0]) || 'ADDRESS'}\``
+  const named = nodes.flatMap(({ name }, index) => (addresses[index] ? `${addresses[index]} for ${name}` : []))
+  const address =
+    named.length < nodes.length || nodes.length > 5 ? 'the one that `nodetool status` shows as DN' : list(named, 5)
+  return sentences(
+    seeds.length > 0 &&
+      say`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
+    `Replace ${which} with an empty node started with ${flag}, then run a repair.`,
+    !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
+  )
+}

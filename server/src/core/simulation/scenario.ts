@@ -1,0 +1,244 @@
+/**
+ * The cluster that `simulate` and `resilience` answer for: the one in the files, with assumptions where they are silent
+ * and with any replication that the user asked to try.
+ *
+ * Rules, assertions and restart batches work on the original cluster, so an assumption made here never reaches them.
+ */
+import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
+import { type PlacedReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
+import { memoByKey } from '../cache/memo.ts'
+import { say } from '../format/say.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Datacenter } from '../model/cluster/datacenter.ts'
+import type { Keyspace } from '../model/keyspace/keyspace.ts'
+import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'
+import { placedReplication } from '../model/keyspace/workload.ts'
+import { keyspaceName } from '../model/names.ts'
+import { absent, known } from '../source/fact.ts'
+import { located, type Span } from '../source/span.ts'
+import type { Replication } from '../validation/cql/replication.ts'
+import { assumeDatacenters } from './assumed-datacenter.ts'
+import { replicationView } from './cluster-projection.ts'
+import { formatReplication, parseReplication, type RequestedReplication } from './replication-option.ts'
+
+/** Not a valid CQL name, so it cannot collide with a real keyspace. */
+export const assumedKeyspaceName = '(assumed)'
+
+const assumedFactor = 3
+
+export interface ScenarioOptions {
+  /** As `parseReplication` accepts it. It replaces the replication of `keyspace`, or else of every user keyspace. */
+  readonly replication?: string | undefined
+  readonly keyspace?: string | undefined
+}
+
+export interface Scenario {
+  /** The original object if nothing is assumed or replaced. */
+  readonly cluster: Cluster
+  /** Sentences to show above the results. They also appear in `assuming`. */
+  readonly notices: readonly string[]
+  /** Keyspaces whose replication is a guess, because no file states one. */
+  readonly assumedKeyspaces: ReadonlySet<string>
+  /** Keyspaces that cannot be simulated, each with the reason as a clause. */
+  readonly skippedKeyspaces: ReadonlyMap<string, string>
+  /** Some nodes are in the placeholder datacenter, which has no clients. */
+  readonly hasUnplacedNodes: boolean
+  /** Undefined without authentication, or if `system_auth` cannot be simulated. */
+  readonly logins: LoginScenario | undefined
+}
+
+export interface LoginScenario {
+  readonly level: ConsistencyLevel
+  readonly replication: PlacedReplication
+  /** No file states the replication, so it is Cassandra's default. */
+  readonly isAssumed: boolean
+  readonly assuming: readonly string[]
+}
+
+export function buildScenario(cluster: Cluster, { replication, keyspace }: ScenarioOptions = {}): Scenario {
+  const isKeyspaceRelevant = replication !== undefined || keyspace === authKeyspaceName
+  return cachedScenario(cluster, JSON.stringify({ replication, keyspace: isKeyspaceRelevant ? keyspace : undefined }))
+}
+
+const cachedScenario = memoByKey((original: Cluster, key: string): Scenario => {
+  const options: ScenarioOptions = JSON.parse(key)
+  const parsed = options.replication === undefined ? undefined : parseReplication(options.replication)
+  const requested = parsed && !('problem' in parsed) ? parsed : undefined
+  const placement = assumeDatacenters(original, namedDatacenters(original, requested))
+  const keyspaces: Keyspace[] = []
+  const cluster: Cluster = { ...original, datacenters: placement?.datacenters ?? original.datacenters, keyspaces }
+  // Replication and clients are resolved against the real datacenters, where there are any.
+  const home = original.datacenters.length > 0 ? original : cluster
+  const { replications, isAssumed } = chooseReplications(original, cluster, requested, options.keyspace)
+  const skippedKeyspaces = new Map<string, string>()
+  for (const name of new Set([...original.keyspaces.map(({ name }) => name), ...replications.keys()])) {
+    const keyspace = makeKeyspace(original, home, name, replications.get(name))
+    const reason = findSkipReason(keyspace, cluster)
+    if (reason !== undefined) skippedKeyspaces.set(name, reason)
+    if (!needsUnplacedNodes(keyspace, cluster)) keyspaces.push(keyspace)
+  }
+  const [changed] = replications.values()
+  const isUnchanged = !placement && replications.size === 0
+  return {
+    cluster: isUnchanged ? original : cluster,
+    notices: [
+      ...(changed ? [describeChange(original, [...replications.keys()], changed, isAssumed)] : []),
+      ...(placement ? [placement.assumption] : []),
+    ],
+    assumedKeyspaces: new Set(isAssumed ? replications.keys() : []),
+    skippedKeyspaces,
+    hasUnplacedNodes: placement?.hasUnplacedNodes ?? false,
+    logins: skippedKeyspaces.has(authKeyspaceName)
+      ? undefined
+      : buildLoginScenario(original, keyspaces, !isAssumed && replications.has(authKeyspaceName)),
+  }
+})
+
+function namedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
+  if (requested?.kind === 'networkTopology') return [...requested.factors.keys()]
+  return keyspaces.flatMap(({ replication }) =>
+    replication.kind === 'network-topology' ? replication.factors.map(({ datacenter }) => datacenter.value) : [],
+  )
+}
+
+/** Keyspaces that get a replication other than the one in the files, by name. All of them get the same one. */
+function chooseReplications(
+  original: Cluster,
+  cluster: Cluster,
+  requested: RequestedReplication | undefined,
+  only: string | undefined,
+): { readonly replications: ReadonlyMap<string, PlacedReplication>; readonly isAssumed: boolean } {
+  const userKeyspaces = original.keyspaces.filter(({ isSystem }) => !isSystem)
+  const logins = findLogins(original)
+  const replace = (names: readonly string[], replication: PlacedReplication) => ({
+    replications: new Map(names.map(name => [name, replication])),
+    isAssumed: requested === undefined,
+  })
+  if (requested) {
+    const replication = requested.kind === 'uniform' ? inEachDatacenter(cluster, () => requested.factor) : requested
+    if (only !== undefined) return replace([only], replication)
+    return replace(
+      userKeyspaces.length > 0 ? userKeyspaces.map(({ name }) => name) : inventNames(original),
+      replication,
+    )
+  }
+  if (only === authKeyspaceName && logins && !logins.keyspace)
+    return replace([only], simpleStrategy(logins.defaultFactor))
+  const hasSchema = userKeyspaces.some(keyspace => findSkipReason({ ...keyspace, cluster }, cluster) === undefined)
+  const replication = inEachDatacenter(cluster, ({ nodes }) => Math.min(assumedFactor, nodes.length))
+  return replace(hasSchema ? [] : inventNames(original), replication)
+}
+
+/** Workloads in foretell.yaml name the keyspaces that a missing schema would create. */
+function inventNames({ declared, keyspaces }: Cluster): readonly string[] {
+  const names = declared.workloads
+    .map(({ keyspace }) => keyspace as string)
+    .filter(name => name !== authKeyspaceName && !keyspaces.some(keyspace => keyspace.name === name))
+  return names.length > 0 ? [...new Set(names)] : [assumedKeyspaceName]
+}
+
+const simpleStrategy = (all: number): PlacedReplication => ({ kind: 'simple', factor: { all, transient: 0 } })
+
+function inEachDatacenter({ datacenters }: Cluster, factorIn: (datacenter: Datacenter) => number): PlacedReplication {
+  const real = datacenters.filter(({ name }) => name !== unknownDatacenter || datacenters.length === 1)
+  const factors = real.map(datacenter => [datacenter.name, { all: factorIn(datacenter), transient: 0 }] as const)
+  return { kind: 'networkTopology', factors: new Map(factors) }
+}
+
+function makeKeyspace(
+  original: Cluster,
+  home: Cluster,
+  name: string,
+  replication: PlacedReplication | undefined,
+): Keyspace {
+  const { span } = original.nodes[0]!
+  const keyspace: Keyspace = original.keyspaces.find(each => each.name === name) ?? {
+    kind: 'keyspace',
+    name: keyspaceName(name),
+    nameSpan: span,
+    statement: span,
+    replication: { kind: 'local', span },
+    durableWrites: known(true),
+    tables: [],
+    isSystem: name === authKeyspaceName,
+    features: [],
+    statements: [],
+    refusedDrops: [],
+    cluster: home,
+    release: original.release,
+  }
+  return {
+    ...keyspace,
+    cluster: home,
+    replication: replication ? asStatement(replication, span) : keyspace.replication,
+  }
+}
+
+function asStatement(replication: PlacedReplication, span: Span): Replication {
+  const factor = (total: number) => known({ total, transient: 0 })
+  if (replication.kind === 'simple') return { kind: 'simple', factor: factor(replication.factor.all), span }
+  const factors = [...replication.factors]
+    .filter(([, { all }]) => all > 0)
+    .map(([name, { all }]) => ({ datacenter: located(name, span), factor: factor(all) }))
+  return { kind: 'network-topology', factors, otherDatacenters: absent, span }
+}
+
+function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefined {
+  const replication = replicationView(keyspace)
+  if (typeof replication === 'string') return `its replication is unknown (${replication})`
+  if (replication.kind === 'local') return 'it uses LocalStrategy'
+  if (replication.kind === 'unrecognised')
+    return replication.name === ''
+      ? 'no file states its replication'
+      : `its strategy (${replication.name}) is unknown or not supported`
+  if (!placedReplication(keyspace)) return 'its replication depends on the Cassandra version, which is unknown'
+  return needsUnplacedNodes(keyspace, cluster) ? 'its replicas are on nodes whose datacenter is unknown' : undefined
+}
+
+/** Without the nodes of the placeholder datacenter, the keyspace would look short of replicas that it really has. */
+function needsUnplacedNodes(keyspace: Keyspace, { datacenters }: Cluster): boolean {
+  const replication = replicationView(keyspace)
+  if (typeof replication === 'string' || replication.kind !== 'networkTopology') return false
+  if (!datacenters.some(({ name }) => name === unknownDatacenter)) return false
+  const size = (name: string) => datacenters.find(datacenter => datacenter.name === name)?.nodes.length ?? 0
+  return [...replication.factors].some(([name, { all }]) => name !== unknownDatacenter && size(name) < all)
+}
+
+function describeChange(
+  original: Cluster,
+  names: readonly string[],
+  replication: PlacedReplication,
+  isAssumed: boolean,
+): string {
+  const text = formatReplication(replication)
+  if (!isAssumed) return `These results assume the replication you entered (${text}). It is not read from a file.`
+  if (names.includes(authKeyspaceName)) return describeDefaultAuthReplication(replication)
+  const hasSchema = original.keyspaces.some(({ isSystem }) => !isSystem)
+  const problem = hasSchema ? 'No keyspace in the files can be simulated' : 'No schema was found for this cluster'
+  const subject = names.includes(assumedKeyspaceName)
+    ? `these results are for an assumed keyspace (${text})`
+    : say`the replication of [keyspace|keyspaces] ${names} is assumed (${text})`
+  return `${problem}, so ${subject}. Add the output of \`DESCRIBE SCHEMA\` as a .cql file to get real results.`
+}
+
+const describeDefaultAuthReplication = (replication: PlacedReplication): string =>
+  `No file states the replication of system_auth, so the default is assumed (${formatReplication(replication)}).`
+
+function buildLoginScenario(
+  original: Cluster,
+  keyspaces: readonly Keyspace[],
+  isReplaced: boolean,
+): LoginScenario | undefined {
+  const logins = findLogins(original)
+  if (!logins) return undefined
+  const keyspace = logins.keyspace || isReplaced ? keyspaces.find(({ name }) => name === authKeyspaceName) : undefined
+  const replication = (keyspace && placedReplication(keyspace)) ?? simpleStrategy(logins.defaultFactor)
+  const { level, isLevelAssumed } = logins
+  const assuming = [
+    ...(keyspace ? [] : [describeDefaultAuthReplication(replication)]),
+    ...(isLevelAssumed
+      ? [`Logins read system_auth at ${level}, the default of Cassandra ${original.release.line}.`]
+      : []),
+  ]
+  return { level, replication, isAssumed: !keyspace, assuming }
+}

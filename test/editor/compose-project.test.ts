@@ -1,0 +1,52 @@
+/** In a compose file: hovers, definitions and lenses of the nodes that it declares. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
+import { definitionAt } from '../../server/src/core/editor/definition.ts'
+import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { renameableAt } from '../../server/src/core/editor/rename/rename.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
+import { snapshotOf } from '../check.ts'
+import { parseFixture } from '../fixture.ts'
+
+const path = 'compose.yaml'
+const text = readFileSync(join(import.meta.dirname, '../../samples/compose-two-datacenters', path), 'utf8')
+const snapshot = snapshotOf(parseFixture(`#- ${path}\n${text}`))
+const hover = (word: string) => hoverAt(snapshot, path, text.indexOf(word) + 1)?.markdown
+
+test('a variable is explained as the setting that it becomes', () => {
+  expect(hover('GossipingPropertyFileSnitch')).toContain('**endpoint_snitch**')
+  expect(hover('GossipingPropertyFileSnitch')).toContain('The 5 other nodes of shop agree.')
+})
+
+test('names are those of datacenters, nodes and keyspaces', () => {
+  expect(hover('amsterdam')).toBe(
+    'Datacenter **amsterdam** of cluster **shop**: 3 nodes\n\n- rack **r1**: ams1\n- rack **r2**: ams2\n- rack **r3**: ams3\n\nSeeds: ams1, ams2',
+  )
+  expect(hover('ams3:')).toBe(
+    'Node **ams3** (amsterdam/r3)\n\nCluster **shop** · Cassandra 5.0 · 16 tokens · GossipingPropertyFileSnitch',
+  )
+  expect(hover('orders WITH')).toContain('**amsterdam** RF 3 on 3 nodes in 3 racks')
+})
+
+test('a seed leads to its service, and renames it', () => {
+  const seed = text.indexOf('ams1,ams2') + 1
+  expect(definitionAt(snapshot, path, seed)?.targets.map(place => place.start)).toEqual([text.indexOf('ams1:')])
+  expect(renameableAt(snapshot, path, seed)).toMatchObject({ name: 'ams1' })
+})
+
+test('each service and keyspace has its lenses', () => {
+  expect(codeLensesOf(snapshot, path).map(({ span, title }) => `${textAt(span)}: ${title}`)).toEqual([
+    'ams1: Simulate outage of ams1…',
+    'amsterdam: Simulate outage of datacenter amsterdam…',
+    'ams2: Simulate outage of ams2…',
+    'ams3: Simulate outage of ams3…',
+    'fra1: Simulate outage of fra1…',
+    'frankfurt: Simulate outage of datacenter frankfurt…',
+    'fra2: Simulate outage of fra2…',
+    'fra3: Simulate outage of fra3…',
+    'orders: LOCAL_QUORUM tolerates one node, rack or remote datacenter down',
+    'orders: Simulate failure…',
+  ])
+})

@@ -1,0 +1,186 @@
+/** What each format says and offers at the cursor, `$0`, in a cluster of two datacenters of three nodes. */
+import { expect, test } from 'vitest'
+import { completionsAt } from '../../server/src/core/editor/completion.ts'
+import { definitionAt, referencesAt } from '../../server/src/core/editor/definition.ts'
+import { documentLinksOf } from '../../server/src/core/editor/document-links.ts'
+import { foldingRangesOf } from '../../server/src/core/editor/folding.ts'
+import { formattingOf } from '../../server/src/core/editor/formatting.ts'
+import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { linkedNamesAt } from '../../server/src/core/editor/linked-editing.ts'
+import { selectionsAt } from '../../server/src/core/editor/selection.ts'
+import { positionAt } from '../../server/src/core/source/line-index.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
+import { snapshotOf } from '../check.ts'
+import { parseFixture } from '../fixture.ts'
+
+function open(files: string) {
+  const fixture = parseFixture(`#- cluster: 2x3\n${files}\n`)
+  const snapshot = snapshotOf(fixture)
+  const { file, offset } = fixture.cursor ?? { file: fixture.files.at(-1)!, offset: 0 }
+  return { snapshot, file: snapshot.parsed.get(file.path)!.file, path: file.path, offset }
+}
+
+const schema = `#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE TABLE shop.orders (id uuid, day date, PRIMARY KEY (id, day));
+`
+const ring = (cursor: string) => `#- dc1/db1/cassandra.yaml
+cluster_name: prod
+listen_address: 10.20.1.11
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+initial_token: ${cursor}
+seed_provider: [{ class_name: SimpleSeedProvider, parameters: [{ seeds: 10.20.1.12 }] }]
+#- dc1/db2/cassandra.yaml
+cluster_name: prod
+listen_address: 10.20.1.12
+initial_token: 100`
+
+test.each([
+  [
+    '#- dc1/db1/jvm11-server.options\n-XX:Max$0GCPauseMillis=300',
+    ['a goal, not a promise', 'Java 11: whole number from 1.'],
+  ],
+  ['#- dc1/db1/jvm-server.options\n-XX:+Use$0BiasedLocking', ['Java 8, 11 and 17: on with +', 'Java 21: **refused**']],
+  ['#- dc1/db1/jvm-server.options\n-Xm$0x4G', ['Greatest size of the heap']],
+  ['#- dc1/db1/cassandra-env.sh\nMAX_HEAP$0_SIZE="4G"', ['works it out from the memory of the machine']],
+  ['#- dc1/db1/cassandra-env.sh\nJVM_OPTS="$JVM_OPTS -XX:+Always$0PreTouch"', ['Touches every page']],
+  ['#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\nprefer$0_local=true', ['Only the word true counts']],
+  ['#- dc1/db1/cassandra-rackdc.properties\ndc=d$0c1\nrack=r1', ['Datacenter **dc1** of cluster **prod**: 3 nodes']],
+  ['#- dc1/db1/cassandra-topology.properties\ndef$0ault=dc1:r1', ['no line of their own']],
+  [`${schema}CONSISTENCY LOCAL_Q$0UORUM`, ['**shop**: needs 2 of 3 for clients in dc1, dc2 (1 spare)']],
+  [`${schema}CONSISTENCY EACH_Q$0UORUM`, ['2 of 3 in dc1 and 2 of 3 in dc2 (1 spare)']],
+  [
+    schema.replace("'dc1': 3", "'dc1': $03"),
+    ['**3 copies** of each row in **dc1**, on 3 nodes in 3 racks', 'is 2: 1 may be down'],
+  ],
+  [schema.replace('NetworkTop', 'Network$0Top'), ['for each datacenter, on nodes of different racks']],
+  [
+    schema.replace('shop.orders', 'shop.or$0ders').replace('));', ')) WITH default_time_to_live = 86400;'),
+    ['2 columns; a partition for each `id`, its rows in order of `day`', 'remembered for 10 d', 'expire after 1 d'],
+  ],
+  [`${schema}ALTER TABLE shop.orders WITH gc$0_grace_seconds = 3600`, ['has to be repaired within this time']],
+  [`${schema}-- foretell: ignore seeds/too-$0few because`, ['**seeds/too-few** · warning', 'live seed to join']],
+  [
+    ring('-100,$05000000000000000000'),
+    ['**db1**: ends the range from 100, 27.1 % of the ring', 'Before it **db2** at 100'],
+  ],
+])('hover on %s', (files, words) => {
+  const { snapshot, path, offset } = open(files)
+  const markdown = hoverAt(snapshot, path, offset)?.markdown
+  for (const word of words) expect(markdown).toContain(word)
+})
+
+test.each([
+  ['#- dc1/db1/jvm11-server.options\n-XX:MaxGC$0', ['-XX:MaxGCPauseMillis', '-Xmx'], ['-XX:+ZGenerational']],
+  ['#- dc1/db1/cassandra-env.sh\nMAX_$0', ['MAX_HEAP_SIZE', 'JMX_PORT'], ['-Xmx']],
+  ['#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nra$0', ['rack', 'prefer_local'], ['dc']],
+  ['#- dc1/db1/cassandra-rackdc.properties\ndc=dc2\nrack=$0', ['r1', 'r2', 'r3'], ['']],
+  ['#- dc1/db1/cassandra-rackdc.properties\ndc=$0', ['dc1', 'dc2'], ['']],
+  ['#- new.cql\nCREATE $0', ['KEYSPACE', 'TABLE'], []],
+  ['#- new.cql\n$0', ['CREATE KEYSPACE'], []],
+  ['#- library.cql\nlibrary $0', [], ['KEYSPACE', 'CREATE KEYSPACE']],
+  ['#- dc1/db1/cassandra-topology.properties\n10.20.1.11=$0', ['dc1:r1', 'dc2:r3'], []],
+  ['#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc1:r1\n1$0', ['10.20.1.12'], ['10.20.1.11']],
+  [`${schema}CREATE $0`, ['KEYSPACE', 'MATERIALIZED VIEW'], []],
+  [`${schema}ALTER TABLE $0`, ['shop.orders'], []],
+  [`${schema}SELECT * FROM shop.$0`, ['orders'], []],
+  [`${schema}CREATE TABLE shop.new (id $0`, ['uuid', 'frozen'], []],
+  [`${schema}CREATE TABLE shop.new (id uuid, PRIMARY KEY (id, day $0`, [], ['uuid']],
+  [`${schema}-- foretell: $0`, ['ignore', 'ignore-file'], []],
+  [`${schema}-- foretell: ignore $0`, ['seeds/too-few'], []],
+  ['#- dc1/db1/cassandra.yaml\ncluster_name: $0', ['prod'], ['Test Cluster']],
+])('completion in %s', (files, offered, missing) => {
+  const { snapshot, path, offset } = open(files)
+  const labels = completionsAt(snapshot, path, offset).map(({ label }) => label)
+  expect(labels).toEqual(expect.arrayContaining(offered))
+  for (const label of missing) expect(labels).not.toContain(label)
+})
+
+test('a rack leads to its nodes from a topology file, and back', () => {
+  const { snapshot, path, offset } = open(
+    '#- dc1/db1/cassandra.yaml\ncluster_name: prod\nendpoint_snitch: PropertyFileSnitch\nlisten_address: 10.20.1.11\n#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc$01:r1',
+  )
+  expect(definitionAt(snapshot, path, offset)?.targets.length).toBeGreaterThan(0)
+  expect(referencesAt(snapshot, path, offset).map(textAt)).toContain('dc1')
+})
+
+test('an address of a topology file is that of the node', () => {
+  const { snapshot, path, offset } = open('#- dc1/db1/cassandra-topology.properties\n10.20.1$0.12=dc1:r1')
+  expect(hoverAt(snapshot, path, offset)?.markdown).toContain('Node **db2**')
+  expect(definitionAt(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual(['dc1/db2/cassandra.yaml'])
+})
+
+test('a table leads to its CREATE TABLE, in whichever schema it stands', () => {
+  const { snapshot, path, offset } = open(`${schema}#- change.cql\nUSE shop;\nALTER TABLE ord$0ers ADD note text;`)
+  expect(definitionAt(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual(['schema.cql'])
+  expect(referencesAt(snapshot, path, offset).map(({ file }) => file.path)).toEqual(['change.cql', 'schema.cql'])
+})
+
+test('formatting changes what stands between a key and its value, and nothing that means something', () => {
+  const format = (files: string) => {
+    const { snapshot, file, path } = open(files)
+    return applyEdits(file, formattingOf(snapshot, path))
+  }
+  expect(format('#- cassandra-rackdc.properties\ndc = dc1 \nrack:r1\nprefer_local true\ndc_suffix=')).toBe(
+    'dc=dc1 \nrack=r1\nprefer_local=true\ndc_suffix=\n\n',
+  )
+  expect(format('#- wg0.conf\n[Interface]\nListenPort=51820\nMTU   =1420 # small')).toBe(
+    '[Interface]\nListenPort = 51820\nMTU = 1420 # small\n\n',
+  )
+  expect(format('#- wg0.conf\n[Interface]\nTable  ')).toBe('[Interface]\nTable  \n\n')
+})
+
+test('a selection grows from the word to the file', () => {
+  const grown = (files: string) => {
+    const { snapshot, path, offset } = open(files)
+    return selectionsAt(snapshot, path, offset).map(textAt)
+  }
+  expect(grown("#- a.cql\nUSE shop;\nALTER KEYSPACE a WITH replication = {'class': 'Simp$0le'};").slice(0, 5)).toEqual([
+    'Simple',
+    "'Simple'",
+    "'class': 'Simple'",
+    "{'class': 'Simple'}",
+    "ALTER KEYSPACE a WITH replication = {'class': 'Simple'};",
+  ])
+  expect(
+    grown('#- dc1/db1/cassandra.yaml\nclient_encryption_options:\n  enabled: tr$0ue\n  optional: true').slice(0, 4),
+  ).toEqual([
+    'true',
+    'enabled: true',
+    'enabled: true\n  optional: true',
+    'client_encryption_options:\n  enabled: true\n  optional: true',
+  ])
+})
+
+test('comments, blocks and functions are folded', () => {
+  const folds = (files: string) => {
+    const { snapshot, path } = open(files)
+    return foldingRangesOf(snapshot, path)!.map(({ span, kind }) => {
+      const [from, to] = [span.start, span.end].map(at => positionAt(span.file, at).line + 1)
+      return `${from}-${to} ${kind}`
+    })
+  }
+  expect(folds('#- wg0.conf\n# a\n# b\n[Interface]\nMTU = 1420\n\n[Peer]\nPersistentKeepalive = 25\n')).toEqual([
+    '3-4 region',
+    '6-7 region',
+    '1-2 comment',
+  ])
+  expect(folds('#- cassandra-env.sh\nif a; then\n  JVM_OPTS="$JVM_OPTS -Xss1m"\n\n  b\nfi\nc')).toEqual(['1-4 region'])
+})
+
+test('rules and files that are named lead there', () => {
+  const { snapshot, path } = open(
+    `${schema}-- foretell: ignore seeds/too-few because\nSOURCE 'more/b.cql'\n#- more/b.cql\nUSE shop;`,
+  )
+  expect(documentLinksOf(snapshot, 'schema.cql').map(({ url, path: file }) => file ?? url?.split('#')[1])).toEqual([
+    'seedstoo-few',
+    'more/b.cql',
+  ])
+  expect(documentLinksOf(snapshot, path)).toEqual([])
+})
+
+test('a column and its place in the key are one name', () => {
+  const { snapshot, path, offset } = open(schema.replace('day date', 'd$0ay date'))
+  expect(linkedNamesAt(snapshot, path, offset).map(textAt)).toEqual(['day', 'day'])
+})

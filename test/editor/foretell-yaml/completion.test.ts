@@ -1,0 +1,125 @@
+/** What foretell.yaml is offered at the cursor (`$0`): the first words, and what one of them writes. */
+import { expect, test } from 'vitest'
+import { completionsAt } from '../../../server/src/core/editor/completion.ts'
+import { textAt } from '../../../server/src/core/source/span.ts'
+import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { snapshotOf } from '../../check.ts'
+import { parseFixture } from '../../fixture.ts'
+
+const around = `#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE KEYSPACE "Carts" WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+`
+
+function offers(text: string) {
+  const fixture = parseFixture(`${around}${text}\n`)
+  const { file, offset } = fixture.cursor!
+  return completionsAt(snapshotOf(fixture), file.path, offset)
+}
+
+const labels = (text: string) => offers(text).map(({ label }) => label)
+
+test.each([
+  ['$0', ['cassandra', 'upgradeTo', 'java', 'wireguardTools', 'clusters']],
+  ['cassandra: "5.0"\n$0', ['upgradeTo', 'java']],
+  ['network:\n  $0', ['underlayMtu', 'links']],
+  ['network:\n  underlayMtu: 1500\n  li$0', ['links']],
+  ['workloads:\n  - { keyspace: shop, $0 }', ['read', 'write', 'serial', 'strong', 'clients', 'failover']],
+  ['workloads:\n  - keyspace: shop\n    read: ONE\n    $0', ['write', 'serial', 'strong', 'clients', 'failover']],
+  ['workloads:\n- keyspace: shop\n  $0\n- keyspace: Carts', ['read', 'write', 'serial', 'strong']],
+  ['workloads:\n  - { keyspace: $0 }', ['shop', 'Carts']],
+  ['workloads:\n  - { keyspace: shop, clients: [dc1, $0] }', ['dc1', 'dc2']],
+  ['workloads:\n  - { serial: $0 }', ['SERIAL', 'LOCAL_SERIAL']],
+  ['nodes:\n  $0', ['db1', 'db2', 'db3', 'db4', 'db5', 'db6']],
+  ['nodes:\n  db1: {}\n  $0', ['db2', 'db3', 'db4', 'db5', 'db6']],
+  ['nodes:\n  db1: { state: $0', ['new', 'joining']],
+  ['nodes:\n  db1:\n    memory: 64$0', ['64MiB', '64GiB', '64TiB', '64MB', '64GB', '64TB']],
+  ['nodes:\n  db1: { rack: r$0', ['r1', 'r2', 'r3']],
+  ['datacenters:\n  dc1: { role: $0 }', ['operational', 'analytics', 'search']],
+  ['repair: { windows: { $0 } }', ['dc1', 'dc2']],
+  ['rules:\n  seeds/too-few: $0', ['off', 'error', 'warning', 'info', 'hint']],
+  ['suppress:\n  - { rule: x, entity: node$0 }', ['datacenter:prod/dc1', 'datacenter:prod/dc2', 'node:prod/db1']],
+  ['longestOutage: 6$0', ['6ms', '6s', '6m', '6h', '6d', '6w']],
+  ['cassandra: $0', ['3.11', '4.0', '4.1', '5.0', '6.0']],
+  ['# cass$0', []],
+  ['unheardOf:\n  $0', []],
+])('%j offers %j', (text, wanted) => {
+  expect(labels(text).slice(0, wanted.length || undefined)).toEqual(wanted)
+})
+
+test.each([
+  [
+    '',
+    [
+      'every',
+      'keyspace',
+      'shop',
+      'Carts',
+      'datacenter',
+      'node',
+      'dc1',
+      'dc2',
+      'db1',
+      'db2',
+      'db3',
+      'db4',
+      'db5',
+      'db6',
+      'hints',
+    ],
+  ],
+  ['every ', ['keyspace', 'datacenter', 'node']],
+  ['shop lwt ', ['SERIAL', 'LOCAL_SERIAL', 'from', 'survives', 'stays']],
+  ['shop LOCAL_QUORUM from ', ['dc1', 'dc2']],
+  ['shop QUORUM from dc1 survives ', ['any', '1', '2', 'node', 'rack', 'datacenter', 'tunnel', 'gateway']],
+  ['shop survives any 2 ', ['nodes', 'racks', 'datacenters', 'tunnels', 'gateways']],
+  ['shop survives rack ', ['dc1/r1', 'dc1/r2', 'dc1/r3', 'dc2/r1', 'dc2/r2', 'dc2/r3']],
+  ['shop survives datacenter dc1 ', ['and', 'for']],
+  ['shop survives any 1 rack for ', ['3h', '6h', '1d']],
+  ['every datacenter reaches every ', ['other', 'datacenter', 'node']],
+  ['dc1 ', ['reaches', 'rebuilds']],
+  ['shop survives any 1 rack for 6h ', []],
+  ['shop falls ', []],
+])('a promise goes on after %j', (begun, wanted) => {
+  expect(labels(`assertions:\n  - ${begun}$0`)).toEqual(wanted)
+  if (wanted.length > 0) expect(labels(`assertions: ["${begun}$0`)).toEqual(wanted)
+})
+
+test.each([
+  ['wo$0', 'workloads', 'wo', /^workloads:\n {2}- \{ keyspace: \$\{1:shop\}, read: .*clients: \[\$\{4:dc1\}\] \}\$0$/],
+  ['suppress:\n  - { rule: seeds/to$0 }', 'seeds/too-few', 'seeds/to', /^seeds\/too-few$/],
+  ['datacenters:\n  d$0', 'dc1', 'd', /^dc1: \{ \$0 \}$/],
+  ['workloads:\n  - keyspace: shop\n    clients: $0', 'dc1', '', /^\[dc1\]$/],
+  ['assertions:\n  - shop surv$0', 'survives', 'surv', /^survives$/],
+  ['rules:\n  seeds/too-few: $0', 'off', '', /^"off"$/],
+])('%j: %s stands for %j', (text, label, replaced, insertText) => {
+  const offer = offers(text).find(one => one.label === label)!
+  expect(textAt(offer.replace)).toBe(replaced)
+  expect(offer.insertText).toMatch(insertText)
+})
+
+test('answers at every place of a file that is cut anywhere, on the line of the cursor', () => {
+  const fixture = parseFixture(`${around}cassandra: "5.0"
+network: { links: [{ between: [dc1, "dc2"], roundTrip: 8ms }] }
+workloads:
+- keyspace: shop
+  clients: [dc1]
+suppress:
+  - { rule: seeds/too-few, reason: 'it''s known' } # why
+assertions:
+  - shop LOCAL_QUORUM from dc1 survives rack "dc1/r1" and any 2 nodes for 6h
+`)
+  const whole = fixture.files.find(({ path }) => path === 'foretell.yaml')!.text
+  const workspace = createWorkspace({ today: '2026-06-01' })
+  workspace.apply({ set: fixture.files })
+  for (let at = 0; at <= whole.length; at++)
+    for (const text of [whole, whole.slice(0, at)]) {
+      workspace.apply({ set: [{ path: 'foretell.yaml', text }] })
+      for (const { replace } of completionsAt(workspace.snapshot(), 'foretell.yaml', at)) {
+        const isAround = replace.start <= at && at <= replace.end && !textAt(replace).includes('\n')
+        expect(isAround, JSON.stringify(text.slice(Math.max(0, at - 30), at))).toBe(true)
+      }
+    }
+})

@@ -1,0 +1,49 @@
+/** What foretell.yaml says at the cursor (`$0`). */
+import { expect, test } from 'vitest'
+import { hoverAt } from '../../../server/src/core/editor/hover.ts'
+import { snapshotOf } from '../../check.ts'
+import { parseFixture } from '../../fixture.ts'
+
+const around = `#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+`
+
+function hover(text: string): string | undefined {
+  const fixture = parseFixture(`${around}${text}\n`)
+  const { file, offset } = fixture.cursor!
+  return hoverAt(snapshotOf(fixture), file.path, offset)?.markdown
+}
+
+test.each([
+  ['longest$0Outage: 6h', '**longestOutage**: duration (ms, s, m, h, d, w)\n\nThe longest outage'],
+  ['network: { links: [{ between: [dc1, dc2], round$0Trip: 8ms }] }', '**roundTrip**: duration (ms, s, m, h, d, w)'],
+  ['nodes:\n  db1:\n    mem$0ory: 64GiB', '**memory**: size (MiB, GiB, TiB, MB, GB, TB)\n\nMemory of the machine.'],
+  ['workloads: [{ keyspace: shop, clients: [d$0c1] }]', 'Datacenter **dc1** of cluster **prod**: 3 nodes'],
+  ['workloads: [{ keyspace: sh$0op }]', '**shop**'],
+  ['suppress: [{ rule: seeds/too-$0few, reason: x }]', '**'],
+  ['unheard$0Of: 1', undefined],
+])('%j: %j', (text, begins) => {
+  const said = hover(text)
+  if (begins === undefined) expect(said).toBeUndefined()
+  else expect(said).toContain(begins)
+})
+
+test.each([
+  ['shop LOCAL_QUORUM from dc1 survives$0 any 1 rack', /^\*\*Kept\.\*\* Not with 2 racks lost: .*r\d/],
+  ['shop QUORUM from dc1 survives$0 any 1 datacenter', /^\*\*Not kept\*\*: .*dc2/],
+  ['shop LOCAL_QUORUM from d$0c1 survives any 1 rack', /^\*\*Kept\.\*\* (?:.|\n)*---\n\nDatacenter \*\*dc1\*\*/],
+  ['every datacenter reaches$0 every other', /^\*\*Cannot be told\*\*: no WireGuard file/],
+])('the truth of "%s"', (promise, says) => {
+  expect(hover(`assertions:\n  - ${promise}`)).toMatch(says)
+})
+
+test('a link names the requests that wait for it, and how long at least', () => {
+  const link = 'network: { links: [{ between: [dc1, dc2], round$0Trip: 80ms }] }'
+  const workload = (serial: string) => `workloads: [{ keyspace: shop, serial: ${serial}, clients: [dc1] }]`
+  expect(hover(`${link}\n${workload('SERIAL')}`)).toContain(
+    '- lightweight transactions of shop at SERIAL from dc1: at least 320 ms',
+  )
+  expect(hover(`${link}\n${workload('LOCAL_SERIAL')}`)).toContain('No declared request waits for the way')
+})

@@ -1,0 +1,93 @@
+/** Settings inside of operators' resources are settings: found, explained and completed where they stand. */
+import { describe, expect, test } from 'vitest'
+import { completionsAt } from '../../server/src/core/editor/completion.ts'
+import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { textAt } from '../../server/src/core/source/span.ts'
+import { checkFix, checkOnly, snapshotOf } from '../check.ts'
+import { parseFixture } from '../fixture.ts'
+
+const k8ssandra = (settings: string) => `#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata:
+  name: orders
+spec:
+  cassandra:
+    serverVersion: 4.1.8
+    config:
+      cassandraYaml:
+${settings}
+    datacenters:
+      - metadata:
+          name: dc1
+        size: 3
+        racks: [{name: r1}, {name: r2}, {name: r3}]
+`
+
+const datacenter = (settings: string, version = '4.1.8') => `#- dc1.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata:
+  name: dc1
+spec:
+  clusterName: orders
+  serverType: cassandra
+  serverVersion: ${version}
+  size: 3
+  racks: [{name: r1}, {name: r2}, {name: r3}]
+  config:
+    cassandra-yaml:
+${settings}
+`
+
+function offered(text: string) {
+  const fixture = parseFixture(text)
+  const { file, offset } = fixture.cursor!
+  return completionsAt(snapshotOf(fixture), file.path, offset)
+}
+
+describe('what Cassandra refuses is marked where it is written', () => {
+  test('a value of the wrong kind', () => {
+    checkOnly(
+      'settings',
+      k8ssandra(`        concurrent_reads: many
+#                         ^^^^ error[settings/wrong-type]: concurrent_reads`),
+    )
+  })
+  test('a key that the release does not know', () => {
+    checkOnly(
+      'settings',
+      datacenter(`      start_rpc: false
+#     ^^^^^^^^^ 💡 error[settings/key-from-another-version]: removed in 4.0`),
+    )
+    checkOnly('settings', datacenter('      start_rpc: false', '3.11.17'))
+  })
+  test('and its fix takes the line out of the resource', () => {
+    checkFix(
+      'settings/key-from-another-version',
+      datacenter('      start_rpc: false\n      num_tokens: 16'),
+      datacenter('      num_tokens: 16'),
+    )
+  })
+})
+
+test('a setting is explained', () => {
+  const fixture = parseFixture(k8ssandra('        hinted_handoff_en$0abled: true'))
+  const { file, offset } = fixture.cursor!
+  const hover = hoverAt(snapshotOf(fixture), file.path, offset)
+  expect(JSON.stringify(hover)).toContain('hint')
+})
+
+describe('a word that is being typed is completed', () => {
+  test.each([
+    ['alone', k8ssandra('        hinted_h$0')],
+    ['before others', k8ssandra('        hinted_h$0\n        num_tokens: 16')],
+    ['behind others', datacenter('      num_tokens: 16\n      hinted_h$0')],
+  ])('%s', (_, text) => {
+    const item = offered(text).find(({ label }) => label === 'hinted_handoff_enabled')
+    expect(item && textAt(item.replace)).toBe('hinted_h')
+  })
+  test('by the release of the resource', () => {
+    expect(offered(datacenter('      start_r$0', '3.11.17')).map(({ label }) => label)).toContain('start_rpc')
+  })
+})

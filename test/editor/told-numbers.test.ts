@@ -1,0 +1,126 @@
+/**
+ * No number that is foretold stands on a face for people without its relation: at least, about or exactly. What a file
+ * declares or a setting says is no foretelling, and stands as it is written. And what is not declared is never filled in.
+ */
+import { describe, expect, test } from 'vitest'
+import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
+import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { renderMarkdown } from '../../server/src/core/reports/document.ts'
+import { buildFailureDocument } from '../../server/src/core/reports/failure-document.ts'
+import { failureReport } from '../../server/src/core/reports/failure-report.ts'
+import { snapshotOf } from '../check.ts'
+import { runCommand } from '../cli/run-command.ts'
+import { parseFixture } from '../fixture.ts'
+
+const workload = (load: string) => `workloads:
+  - { keyspace: shop, read: QUORUM, write: QUORUM, serial: SERIAL, clients: [dc1]${load} }
+`
+const declared = (load: string) => `
+#- cluster: 2x3
+#- foretell.yaml
+cassandra: "5.0"
+network: { links: [{ between: [dc1, dc2], roundTrip: 83ms }] }
+datacenters: { dc1: { load: 777GB, capacity: { readsPerSecond: 999 }, windows: { rebuild: 59m, replace: 58m } }, dc2: { load: 777GB } }
+repair: { interval: 9d, throughput: 7MB/s }
+longestOutage: 2h
+${workload(load)}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE TABLE shop.carts (id int PRIMARY KEY);
+#- dc1/db1/cassandra.yaml
+cluster_name: prod
+num_tokens: 16
+listen_address: 10.20.1.11
+rpc_address: 10.20.1.11
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+hinted_handoff_throttle: 1024KiB
+stream_throughput_outbound: 24MiB/s
+compaction_throughput: 64MiB/s
+write_request_timeout: 2s
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12"
+`
+const everything = declared(', writesPerSecond: 4000, readsPerSecond: 3000, meanWriteSize: 333B')
+
+/** Every face that tells a number, with the text that a person reads there. */
+async function faces(text: string): Promise<ReadonlyMap<string, string>> {
+  const fixture = parseFixture(text)
+  const snapshot = snapshotOf(fixture)
+  const files = new Map(fixture.files.map(file => [file.path, file.text]))
+  const hover = (path: string, word: string) =>
+    hoverAt(snapshot, path, files.get(path)!.indexOf(word) + 1)?.markdown ?? ''
+  const found = new Map([
+    ['hover of the keyspace', hover('schema.cql', 'shop')],
+    ['hover of a link', hover('foretell.yaml', 'roundTrip')],
+    [
+      'lenses',
+      codeLensesOf(snapshot, 'schema.cql')
+        .map(({ title }) => title)
+        .join('\n'),
+    ],
+  ])
+  for (const name of [
+    'hinted_handoff_throttle',
+    'stream_throughput_outbound',
+    'compaction_throughput',
+    'write_request_timeout',
+  ])
+    found.set(`hover of ${name}`, hover('dc1/db1/cassandra.yaml', name))
+  for (const lose of ['dc:dc2', 'node:db2'])
+    for (const forSeconds of [undefined, 7200, 50_000]) {
+      const asked = { lose: [lose], ...(forSeconds === undefined ? {} : { forSeconds }) }
+      const { report, pages } = failureReport(snapshot, asked)
+      found.set(
+        `${lose} for ${forSeconds}`,
+        renderMarkdown(buildFailureDocument({ report: report!, pages: pages! }, false)),
+      )
+    }
+  found.set('check', (await runCommand(['check', '--format', 'concise'], files)).output)
+  found.set(
+    'simulate',
+    (await runCommand(['simulate', '--lose', 'dc:dc2', '--for', '2h'], files, { columns: 500 })).output,
+  )
+  return found
+}
+
+const amount =
+  /(?:(at least|about|exactly) )?(?<![\w.])(\d+(?:\.\d+)?) (ms|s|min|h|d|bytes|KiB|MiB|GiB|kB|MB|GB|TB|%)(?:\/s)?(?!\w)/g
+/** As foretell.yaml, a setting, a default of the release or the length of the asked loss says it. */
+const written = new Set(
+  '83 ms,777 GB,59 min,58 min,9 d,2 h,7 MB,333 bytes,2 s,10 s,3 h,10 d,1 h,13.9 h,18 s,18.4 s,27.6 s,25 MB,1 MiB,24 MiB,64 MiB'.split(
+    ',',
+  ),
+)
+
+describe('with everything declared', async () => {
+  const all = await faces(everything)
+
+  test.each([...all.keys()])('%s tells every number with its relation', name => {
+    const bare = [...all.get(name)!.matchAll(amount)].filter(
+      ([, relation, number, unit]) => relation === undefined && !written.has(`${number} ${unit}`),
+    )
+    expect(
+      bare.map(({ 0: text, index }) => all.get(name)!.slice(Math.max(0, index - 60), index + text.length)),
+    ).toEqual([])
+  })
+
+  test('and never a zero', () => {
+    for (const text of all.values()) expect(text).not.toMatch(/(?:at least|about|exactly) 0(?:\.0+)? /)
+  })
+
+  test('they do tell numbers', () => {
+    const telling = [...all].filter(([, text]) => /(?:at least|about) \d/.test(text)).map(([name]) => name)
+    expect(telling).toEqual([...all.keys()])
+  })
+})
+
+test('without a mean write size nothing is said of hints', async () => {
+  const all = await faces(declared(', writesPerSecond: 4000'))
+  for (const [name, text] of all) expect(text, name).not.toMatch(/hint delivery (?:takes|after)|of hints are stored/i)
+  expect(all.get('simulate')).toContain('How long hints take: foretell.yaml does not state meanWriteSize of shop')
+})

@@ -1,0 +1,62 @@
+/** Globs of foretell.yaml: what they match, which parts they name, and that nobody can hang us with one. */
+import { describe, expect, test } from 'vitest'
+import { declarationsOf } from '../../../server/src/core/model/project-config/foretell-yaml.ts'
+import {
+  matchesPattern,
+  namesInPath,
+  parsePathPattern,
+} from '../../../server/src/core/model/project-config/path-pattern.ts'
+import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
+
+const names = (pattern: string, path: string) => {
+  const found = namesInPath(parsePathPattern(pattern), path)
+  return found && Object.fromEntries(found)
+}
+
+test.each([
+  ['attic/**', 'attic/db1/cassandra.yaml', true],
+  ['attic', 'attic/db1/cassandra.yaml', true],
+  ['./attic/', 'attic/db1/cassandra.yaml', true],
+  ['attic', 'atticus/cassandra.yaml', false],
+  ['**/old*/*.conf', 'a/b/older/wg0.conf', true],
+  ['**/wg?.conf', 'wg0.conf', true],
+  ['*/wg0.conf', 'a/b/wg0.conf', false],
+  ['a.b', 'axb', false],
+  ['{1}/x', 'a/x', true],
+])('%s and %s: %s', (pattern, path, matches) => expect(matchesPattern(path, [pattern], '')).toBe(matches))
+
+describe('named parts', () => {
+  test.each([
+    ['{datacenter}/{node}/**', 'dc1/db1/conf/cassandra.yaml', { datacenter: 'dc1', node: 'db1' }],
+    ['{datacenter}-{node}.yaml', 'us-east-db1.yaml', { datacenter: 'us-east', node: 'db1' }],
+    ['**/{node}/*.yaml', 'sites/dc1/db1/cassandra.yaml', { node: 'db1' }],
+    ['{node}/{node}.yaml', 'db1/db1.yaml', { node: 'db1' }],
+    ['{node}/{node}.yaml', 'db1/db2.yaml', undefined],
+    ['hosts/{node}', 'hosts/', undefined],
+  ])('%s of %s', (pattern, path, found) => expect(names(pattern, path)).toEqual(found))
+})
+
+test('a pattern of stars is answered, however long the name', () => {
+  const name = `${'a'.repeat(4000)}/${'a'.repeat(4000)}`
+  for (const pattern of [`${'*a'.repeat(200)}b`, `${'**/'.repeat(200)}b`, `${'{n}a'.repeat(20)}b`])
+    expect(matchesPattern(name, [pattern], '')).toBe(false)
+})
+
+test.each([
+  ['{1}/x', 'one pattern for each, without braces'],
+  ['{db1,db2}/**', 'one pattern for each, without braces'],
+  [String.raw`hosts\db1`, 'a pattern with / between folders'],
+  ['../other/**', 'a pattern below the folder of this file'],
+  ['C:/conf/**', 'a pattern below the folder of this file'],
+  ['!db1', 'a pattern of what is meant'],
+])('%s is a finding at its place', (pattern, taken) => {
+  const text = `exclude: ['${pattern}', 'attic/**']\n`
+  const { exclude, problems } = declarationsOf(parseForetellYaml({ path: 'foretell.yaml', text }))
+  expect(exclude).toEqual(['attic/**'])
+  expect(problems).toEqual([
+    expect.objectContaining({
+      detail: expect.stringContaining(`exclude[0] takes ${taken}`),
+      span: expect.objectContaining({ start: 10, end: 12 + pattern.length }),
+    }),
+  ])
+})

@@ -1,0 +1,62 @@
+/**
+ * Samples whose folders are the commits of a procedure: the first one is written by hand, the others are what its plan
+ * leaves. `UPDATE=1 npx vitest run test/plans/samples-of-plans.test.ts` writes them anew.
+ */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import type { PlanRequest } from '../../server/src/core/plans/procedure.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
+import { filesOfSample, planFor, situationOf } from './plan-of.ts'
+
+interface SampleOfPlan {
+  readonly sample: string
+  readonly first: string
+  readonly name: string
+  readonly request: Partial<PlanRequest>
+  /** The number of the step whose files a folder has, from 1. */
+  readonly folders: Readonly<Record<string, number>>
+}
+
+const porto = [1, 2, 3].map(at => ({ name: `db${at + 3}`, address: `10.30.2.1${at}`, rack: `r${at}` }))
+
+const samples: readonly SampleOfPlan[] = [
+  {
+    sample: 'adding-a-datacenter',
+    first: '1-one-datacenter',
+    name: 'add-datacenter',
+    request: { datacenter: 'porto', hosts: porto },
+    folders: { '2-nodes-started': 1, '3-copies-kept': 2, '4-filled': 3, '5-with-seeds': 4 },
+  },
+  {
+    sample: 'rolling-upgrade',
+    first: '1-before',
+    name: 'upgrade',
+    request: { to: '5.0' },
+    folders: { '2-one-upgraded': 2, '3-all-upgraded': 5, '4-upgrading': 6, '5-finished': 7 },
+  },
+]
+
+const byPath = (files: readonly SourceFile[]) => Object.fromEntries(files.map(({ path, text }) => [path, text]))
+
+test.each(samples)('samples/$sample is what its plan writes', ({ sample, first, name, request, folders }) => {
+  const files = filesOfSample(sample)
+  const below = (folder: string) =>
+    files.flatMap(({ path, text }) =>
+      path.startsWith(`${folder}/`) ? [{ path: path.slice(folder.length + 1), text }] : [],
+    )
+  const plan = planFor(name, request, situationOf(below(first)))
+  for (const [folder, step] of Object.entries(folders)) {
+    const written = [...plan.steps[step - 1]!.after.snapshot.parsed.values()].map(({ file }) => file)
+    if (process.env.UPDATE === '1') write(join(import.meta.dirname, '../../samples', sample, folder), written)
+    else expect(byPath(below(folder)), folder).toEqual(byPath(written))
+  }
+})
+
+function write(root: string, files: readonly SourceFile[]): void {
+  rmSync(root, { recursive: true, force: true })
+  for (const { path, text } of files) {
+    mkdirSync(dirname(join(root, path)), { recursive: true })
+    writeFileSync(join(root, path), text)
+  }
+}

@@ -1,0 +1,99 @@
+/** What foretell.yaml declares as joining or new holds nothing yet, and every face knows it. */
+import { describe, expect, test } from 'vitest'
+import { failureReport } from '../../server/src/core/reports/failure-report.ts'
+import { resilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { findingsOf, snapshotOf } from '../check.ts'
+import { parseFixture } from '../fixture.ts'
+
+const joining = `
+#- cluster: 2x3
+#- foretell.yaml
+datacenters: { dc2: { state: joining } }
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
+assertions:
+  - shop survives datacenter dc1
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`
+
+const verdicts = (text: string, lose: readonly string[], operation: string) =>
+  new Map(
+    failureReport(snapshotOf(parseFixture(text)), {
+      lose,
+      operation,
+      keyspace: 'shop',
+    }).report!.clusters[0]!.outcomes.map(({ level, clientDatacenter, verdict, because }) => [
+      `${level} from ${clientDatacenter}`,
+      { verdict, because },
+    ]),
+  )
+
+describe('a joining datacenter', () => {
+  test('takes writes', () => {
+    const found = verdicts(joining, ['dc:dc1'], 'write')
+    expect(found.get('LOCAL_QUORUM from dc2')?.verdict).toBe('survives')
+  })
+
+  test('answers no reads, and says why', () => {
+    const found = verdicts(joining, [], 'read')
+    expect(found.get('LOCAL_QUORUM from dc2')).toEqual({
+      verdict: 'fails',
+      because: 'dc2 is joining, so its replicas respond but have no data until nodetool rebuild has finished',
+    })
+    // The nearest copies answer, and they are empty.
+    expect(found.get('ONE from dc2')?.verdict).toBe('fails')
+    expect(found.get('LOCAL_QUORUM from dc1')?.verdict).toBe('survives')
+    expect(found.get('QUORUM from dc1')?.verdict).toBe('fails')
+  })
+
+  test('may answer reads of others that are not confined to their datacenter', () => {
+    const found = verdicts(joining, [], 'read')
+    expect(found.get('LOCAL_ONE from dc1')?.verdict).toBe('survives')
+    expect(found.get('ONE from dc1')).toEqual({
+      verdict: 'unknown',
+      because:
+        'only reads at LOCAL_ levels are certain to stay in dc1; dc2 is joining and has no data until nodetool rebuild has finished',
+    })
+    expect(verdicts(joining, ['dc:dc2'], 'read').get('ONE from dc1')?.verdict).toBe('survives')
+    const promise = joining.replace('shop survives datacenter dc1', 'shop read ONE from dc1 survives any 1 node')
+    expect(findingsOf('assertions/undecidable', promise).map(({ message }) => message)).toEqual([
+      expect.stringContaining('dc2 is joining and may answer, and holds no data until nodetool rebuild has ended'),
+    ])
+  })
+
+  test('is no failover', () => {
+    const lost = verdicts(joining, ['dc:dc1'], 'read').get('LOCAL_QUORUM from dc1')!
+    expect(lost.because).toBe(
+      'no node is up in dc1 to coordinate; after a failover to dc2 it would also fail; dc2 is joining and has no data until nodetool rebuild has finished',
+    )
+    expect(findingsOf('assertions/failed', joining)).toHaveLength(1)
+    expect(findingsOf('assertions/failed', joining.replace('state: joining', 'role: operational'))).toEqual([])
+  })
+
+  test('is told where the clients go when theirs is lost', () => {
+    const unpromised = joining.replace(/assertions:\n.*\n/, '')
+    const found = findingsOf('failure/lost-with-one-datacenter', unpromised)
+    expect(found.map(({ message }) => message)).toEqual([
+      expect.stringContaining('also after failover: dc2 is joining and holds no data yet'),
+    ])
+  })
+
+  test('is as ordinary as the others where the whole cluster is new', () => {
+    const all = joining.replace('dc2: { state: joining }', 'dc1: { state: new }, dc2: { state: new }')
+    expect(verdicts(all, [], 'read').get('QUORUM from dc2')?.verdict).toBe('survives')
+  })
+})
+
+test('a new node of a datacenter with data is neither counted nor asked', () => {
+  const text = joining
+    .replace('dc2: { state: joining }', '')
+    .replace('datacenters:', 'nodes: { db3: { state: new } }\ndatacenters:')
+  const snapshot = snapshotOf(parseFixture(text))
+  const [row] = resilienceReport(snapshot, { level: 'LOCAL_QUORUM', operation: 'read', clientDatacenter: 'dc1' })
+    .report!.clusters[0]!.rows
+  expect(row!.smallestFatal.nodes).toMatchObject({ size: 1 })
+  const { outcomes } = failureReport(snapshot, { lose: [], level: 'LOCAL_QUORUM', operation: 'read' }).report!
+    .clusters[0]!
+  expect(outcomes[0]!.assuming).toContain('db3 is new and has no data yet.')
+})

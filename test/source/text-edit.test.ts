@@ -1,0 +1,30 @@
+/**
+ * Edits are applied in the order of their places, whatever order they come in; of two that overlap the first counts.
+ */
+import { expect, test } from 'vitest'
+import { spanOf } from '../../server/src/core/source/span.ts'
+import { applyEdits, type TextEdit } from '../../server/src/core/source/text-edit.ts'
+
+const file = { path: 'cassandra.yaml', text: 'abcdefgh' }
+const edit = (start: number, end: number, newText: string, at = file): TextEdit => ({
+  at: spanOf(at, start, end),
+  newText,
+})
+
+test('in any order', () => {
+  const edits = [edit(6, 7, 'G'), edit(0, 1, 'A'), edit(3, 3, '+')]
+  expect(applyEdits(file, edits)).toBe('Abc+defGh')
+  expect(applyEdits(file, edits.toReversed())).toBe('Abc+defGh')
+})
+test('edits that touch both count', () => {
+  expect(applyEdits(file, [edit(0, 2, '1'), edit(2, 4, '2')])).toBe('12efgh')
+  expect(applyEdits(file, [edit(2, 4, '2'), edit(2, 2, '+')]), 'an insertion before what it stands at').toBe('ab+2efgh')
+})
+test('of two that begin at one place the shorter counts, of two that overlap the one that begins first', () => {
+  expect(applyEdits(file, [edit(2, 6, 'long'), edit(2, 3, 'C')])).toBe('abCdefgh')
+  expect(applyEdits(file, [edit(2, 3, 'C'), edit(2, 6, 'long')])).toBe('abCdefgh')
+  expect(applyEdits(file, [edit(3, 5, '?'), edit(1, 4, '!')])).toBe('a!efgh')
+})
+test('those of other files do nothing', () => {
+  expect(applyEdits(file, [edit(0, 8, '', { path: 'other.yaml', text: file.text })])).toBe(file.text)
+})

@@ -1,0 +1,205 @@
+/**
+ * One setting through its three doors: as written, as loaded, as started. Whatever the release's name and spelling,
+ * with the release's default where the file is silent, and unknown where nobody can tell.
+ */
+
+import { describe, expect, test } from 'vitest'
+import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { type Fact, knownValue } from '../../../server/src/core/source/fact.ts'
+import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
+import { settingAsLoaded } from '../../../server/src/core/validation/cassandra-yaml/setting/as-loaded.ts'
+import {
+  defaultSetting,
+  settingAsStarted,
+} from '../../../server/src/core/validation/cassandra-yaml/setting/as-started.ts'
+import {
+  classAsWritten,
+  settingAsWritten,
+} from '../../../server/src/core/validation/cassandra-yaml/setting/as-written.ts'
+import { askedFile } from '../../../server/src/core/validation/cassandra-yaml/setting/resolve-setting.ts'
+import { shownName } from '../../../server/src/core/validation/cassandra-yaml/setting/written-setting.ts'
+
+const yamlOf = (text: string, path = 'cassandra.yaml') => parseCassandraYaml({ path, text })
+const started = (text: string, line: ReleaseLine, name: string) => settingAsStarted(yamlOf(text), line, name)
+const asLoaded = (yaml: ReturnType<typeof yamlOf>, line: ReleaseLine, name: string) =>
+  settingAsLoaded(askedFile(yaml, line), name)
+const template = (text: string) => yamlOf(text, 'cassandra.yaml.j2')
+const why = (fact: Fact<unknown>) => (fact.kind === 'unknown' ? fact.why : fact)
+
+describe('as started, by the newest name', () => {
+  test.each<[string, ReleaseLine, string, unknown]>([
+    ['read_request_timeout_in_ms: 7000', '3.11', 'read_request_timeout', 7000],
+    ['read_request_timeout_in_ms: 7000', '4.1', 'read_request_timeout', 7000],
+    ['read_request_timeout: 7s', '5.0', 'read_request_timeout', 7000],
+    ['max_hint_window_in_ms: 10800000', '4.0', 'max_hint_window', 10800000],
+    ['commitlog_segment_size_in_mb: 32', '4.0', 'commitlog_segment_size', 33554432],
+    ['commitlog_segment_size: 32MiB', '4.1', 'commitlog_segment_size', 33554432],
+    ['compaction_throughput_mb_per_sec: 64', '4.0', 'compaction_throughput', 67108864],
+    ['compaction_throughput: 64MiB/s', '5.0', 'compaction_throughput', 67108864],
+    ['num_tokens: 16', '5.0', 'num_tokens', 16],
+    ['num_tokens: 0x10', '5.0', 'num_tokens', 16],
+    [
+      'server_encryption_options: {internode_encryption: all}',
+      '4.1',
+      'server_encryption_options.internode_encryption',
+      'all',
+    ],
+    [
+      'server_encryption_options: {enable_legacy_ssl_storage_port: true}',
+      '4.0',
+      'server_encryption_options.legacy_ssl_storage_port_enabled',
+      true,
+    ],
+    ['enable_materialized_views: true', '4.1', 'materialized_views_enabled', true],
+    ['sstable.selected_format: bti', '5.0', 'sstable.selected_format', 'bti'],
+    ['sstable: {selected_format: bti}', '5.0', 'sstable.selected_format', 'bti'],
+    ['data_file_directories: [/a, /b]', '5.0', 'data_file_directories', ['/a', '/b']],
+    ['authenticator: Foo', '5.0', 'authenticator', { class_name: 'Foo', parameters: {} }],
+  ])('%s, %s', (text, line, name, wanted) => {
+    const fact = started(`${text}\n`, line, name)
+    expect(fact).toMatchObject({ kind: 'known', value: wanted })
+    expect(fact).toHaveProperty('span')
+  })
+  test('of two the last counts', () => {
+    expect(started('num_tokens: 8\nnum_tokens: 16\n', '4.1', 'num_tokens')).toMatchObject({ value: 16 })
+  })
+  test('an old name that is a setting of its own in a release is not the new one', () => {
+    // 4.1 has both; 5.0 makes one of them the old name of the other.
+    expect(started('keyspace_count_warn_threshold: 5000\n', '4.1', 'keyspaces_warn_threshold')).toEqual({
+      kind: 'known',
+      value: -1,
+    })
+  })
+})
+
+describe('defaults have no place', () => {
+  test.each<[ReleaseLine, string, unknown]>([
+    ['3.11', 'read_request_timeout', 5000],
+    ['5.0', 'read_request_timeout', 5000],
+    ['4.0', 'num_tokens', 1],
+    ['5.0', 'storage_compatibility_mode', 'CASSANDRA_4'],
+    ['6.0', 'storage_compatibility_mode', 'NONE'],
+    ['4.1', 'server_encryption_options.internode_encryption', 'none'],
+    ['4.1', 'authenticator', 'AllowAllAuthenticator'],
+    ['3.11', 'commitlog_sync_batch_window_in_ms', Number.NaN],
+  ])('%s %s', (line, name, wanted) => {
+    expect(started('cluster_name: x\n', line, name)).toEqual({ kind: 'known', value: wanted })
+    expect(defaultSetting(line, name)).toEqual({ kind: 'known', value: wanted })
+  })
+  test('a block that is set has the defaults of its class', () => {
+    const options = 'jmx_server_options: {remote: true}\n'
+    expect(started(options, '6.0', 'jmx_server_options.authenticate')).toEqual({ kind: 'known', value: false })
+    expect(started('cluster_name: x\n', '6.0', 'jmx_server_options.authenticate').kind).toBe('absent')
+  })
+  test('sizes and durations inside of a block count in one unit', () => {
+    expect(knownValue(defaultSetting('5.0', 'sai_options'))).toMatchObject({ segment_write_buffer_size: 1073741824 })
+  })
+  test('absent where the release has no such setting, or works it out', () => {
+    expect(started('cluster_name: x\n', '3.11', 'storage_compatibility_mode').kind).toBe('absent')
+    expect(started('cluster_name: x\n', '4.1', 'concurrent_compactors').kind).toBe('absent')
+  })
+})
+
+describe('unknown', () => {
+  test.each<[string, ReleaseLine, string, string]>([
+    ['num_tokens: many', '4.1', 'num_tokens', 'num_tokens has a value that Cassandra refuses'],
+    ['read_request_timeout: 7s', '4.0', 'read_request_timeout', 'read_request_timeout is no setting of 4.0'],
+    ['default_keyspace_rf: 3', '3.11', 'default_keyspace_rf', 'default_keyspace_rf is no setting of 3.11'],
+    [
+      'server_encryption_options: {internode_encryption: everywhere}',
+      '4.1',
+      'server_encryption_options.internode_encryption',
+      'Cassandra refuses a line beside server_encryption_options.internode_encryption',
+    ],
+  ])('what the release refuses: %s, %s', (text, line, name, said) => {
+    expect(why(started(`${text}\n`, line, name))).toBe(said)
+  })
+  test('beside what is refused in a block, what was loaded is known', () => {
+    const text = 'server_encryption_options: {internode_encryption: all, kyestore: x}\n'
+    expect(started(text, '4.1', 'server_encryption_options.internode_encryption')).toMatchObject({ value: 'all' })
+    expect(started(text, '4.1', 'server_encryption_options.keystore').kind).toBe('unknown')
+  })
+  test('without a file', () => expect(why(settingAsStarted(undefined, '4.1', 'num_tokens'))).toBe('no cassandra.yaml'))
+  test('a placeholder', () => {
+    const yaml = template('cluster_name: {{ name }}\ndata_file_directories: ["{{ a }}", /b]\n')
+    expect(why(settingAsStarted(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
+    expect(why(settingAsStarted(yaml, '4.1', 'data_file_directories'))).toBe('data_file_directories is a placeholder')
+    expect(why(settingAsWritten(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
+  })
+  test('branches of a template', () => {
+    const yaml = template('{% if a %}\nnum_tokens: 8\n{% else %}\nnum_tokens: 16\n{% endif %}\n')
+    const said = 'num_tokens is set in several branches of the template'
+    expect(why(settingAsStarted(yaml, '4.1', 'num_tokens'))).toBe(said)
+    expect(why(asLoaded(yaml, '4.1', 'num_tokens'))).toBe(said)
+    expect(why(settingAsWritten(yaml, '4.1', 'num_tokens'))).toBe(said)
+  })
+  test('a template may bring any key', () => {
+    const yaml = template('{% include "more" %}\nsstable: {format: {}}\n')
+    expect(why(settingAsStarted(yaml, '5.0', 'num_tokens'))).toBe('num_tokens may be set elsewhere')
+    expect(why(settingAsStarted(yaml, '5.0', 'sstable.selected_format'))).toBe(
+      'sstable.selected_format may be set by the template',
+    )
+    expect(why(settingAsWritten(yaml, '5.0', 'cluster_name'))).toBe('cluster_name may be set by the template')
+  })
+  test('a file that cannot be read whole may hold it; an empty one holds nothing', () => {
+    expect(settingAsStarted(yamlOf('cluster_name: a: b\n'), '5.0', 'num_tokens').kind).toBe('unknown')
+    expect(settingAsStarted(yamlOf(''), '5.0', 'num_tokens')).toEqual({ kind: 'known', value: 1 })
+  })
+})
+
+describe('as loaded', () => {
+  test('before the start fills in what is empty', () => {
+    expect(asLoaded(yamlOf('cluster_name: x\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
+    expect(asLoaded(yamlOf('num_tokens:\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
+    expect(settingAsStarted(yamlOf('num_tokens:\n'), '5.0', 'num_tokens')).toMatchObject({ value: 1 })
+  })
+  test('an old name is converted', () => {
+    expect(asLoaded(yamlOf('read_request_timeout_in_ms: 7000\n'), '4.1', 'read_request_timeout')).toMatchObject({
+      value: { kind: 'quantity', amount: 7000 },
+    })
+  })
+})
+
+describe('as written', () => {
+  test.each<[string, string, unknown]>([
+    ['max_hint_window_in_ms: 10800000', 'max_hint_window', '10800000'],
+    ['max_hint_window: 3h', 'max_hint_window', '3h'],
+    ['max_hint_window: 3h\nmax_hint_window_in_ms: 1', 'max_hint_window', '1'],
+    ['num_tokens: "0x10"', 'num_tokens', '0x10'],
+  ])('%s', (text, name, wanted) => {
+    // The same in every release.
+    for (const line of ['3.11', '6.0'] as const)
+      expect(settingAsWritten(yamlOf(`${text}\n`), line, name)).toMatchObject({ kind: 'known', value: wanted })
+  })
+  test('the default, as the release writes it', () => {
+    expect(settingAsWritten(yamlOf('cluster_name:\n'), '5.0', 'cluster_name')).toEqual({
+      kind: 'known',
+      value: 'Test Cluster',
+    })
+    expect(settingAsWritten(yamlOf('cluster_name: x\n'), '5.0', 'max_hint_window')).toMatchObject({ value: '3h' })
+    expect(settingAsWritten(yamlOf('cluster_name: x\n'), '5.0', 'listen_address')).toEqual({ kind: 'absent' })
+  })
+  test.each<[string, unknown]>([
+    ['authenticator: org.apache.cassandra.auth.PasswordAuthenticator', 'PasswordAuthenticator'],
+    ['authenticator: com.example.Own', 'com.example.Own'],
+    ['authenticator: [{class_name: PasswordAuthenticator}]', 'PasswordAuthenticator'],
+    ['authenticator: {class_name: PasswordAuthenticator, parameters: {a: b}}', 'PasswordAuthenticator'],
+  ])('a class: %s', (text, wanted) => {
+    expect(classAsWritten(yamlOf(`${text}\n`), '5.0', 'authenticator')).toMatchObject({ value: wanted })
+  })
+  test('a block is no text, and a block without a class names none', () => {
+    const yaml = yamlOf('authenticator: {parameters: {a: b}}\n')
+    expect(why(settingAsWritten(yaml, '5.0', 'authenticator'))).toBe('authenticator is no plain value')
+    expect(classAsWritten(yaml, '5.0', 'authenticator')).toEqual({ kind: 'absent' })
+  })
+})
+
+test.each<[string, ReleaseLine, string, string]>([
+  ['max_hint_window_in_ms: 1', '5.0', 'max_hint_window', 'max_hint_window_in_ms'],
+  ['cluster_name: x', '4.0', 'max_hint_window', 'max_hint_window_in_ms'],
+  ['cluster_name: x', '5.0', 'max_hint_window', 'max_hint_window'],
+  ['sstable.selected_format: big', '5.0', 'sstable.selected_format', 'sstable.selected_format'],
+  ['sstable: {}', '5.0', 'sstable.selected_format', 'sstable.selected_format'],
+])('the name to show: %s, %s', (text, line, name, shown) => {
+  expect(shownName(yamlOf(`${text}\n`), line, name)).toBe(shown)
+})

@@ -1,0 +1,35 @@
+/** How bounds are said: computed from them, so that a bound and its words cannot differ. */
+import { expect, test } from 'vitest'
+import { ranges } from '../../../server/src/core/validation/cassandra-yaml/start/ranges.ts'
+import { rangeWords, wantedWords } from '../../../server/src/core/validation/cassandra-yaml/start/start-words.ts'
+
+test.each<[string, string, string]>([
+  ['phi_convict_threshold', '5.0', 'between 5 and 16'],
+  ['concurrent_reads', '5.0', 'at least 2'],
+  ['memtable_flush_writers', '5.0', 'at least 1'],
+  ['memtable_cleanup_threshold', '5.0', 'between 0.01 and 0.99'],
+  ['memtable_heap_space', '5.0', 'more than 0'],
+  ['num_tokens', '5.0', 'at most 1536'],
+  ['commitlog_segment_size', '5.0', 'between 1 and 2047 MiB'],
+  ['native_transport_max_frame_size', '3.11', 'between 1 and 2047 MiB'],
+  ['native_transport_max_frame_size', '4.0', 'between 0 and 2047 MiB'],
+  ['native_transport_max_frame_size', '4.1', 'less than 2 GiB'],
+  ['column_index_size', '4.0', 'between 0 and 2 GiB'],
+  ['repair_session_space', '5.0', 'at least 1 MiB'],
+  ['compressed_read_ahead_buffer_size', '5.0', '0 or at least 256 KiB'],
+  ['native_transport_max_negotiable_protocol_version', '3.11', '3, 4 or 5'],
+  ['stream_throughput_outbound', '5.0', 'less than 2147483647 Mbit/s'],
+  ['compaction_throughput', '5.0', 'less than 2147483647 MiB/s'],
+  ['sai_options.segment_write_buffer_size', '5.0', 'at most 32768 MiB'],
+  ['storage_port', '5.0', 'between 1 and 65535'],
+  ['write_tombstone_warn_threshold', '6.0', '-1 or more'],
+])('%s in %s', (setting, line, words) => {
+  const range = ranges.find(one => one.setting === setting && (one.lines as readonly string[]).includes(line))
+  expect(range && rangeWords(range)).toBe(words)
+})
+
+test('words and names', () => {
+  expect(wantedWords({ kind: 'words', words: ['auto', 'direct'] })).toBe('auto or direct')
+  expect(wantedWords({ kind: 'words', words: ['true', 'false', 'optional'] })).toBe('true, false or optional')
+  expect(wantedWords({ kind: 'names', names: ['ALL', 'ONE'] })).toBe('ALL, ONE')
+})

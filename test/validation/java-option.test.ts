@@ -1,0 +1,56 @@
+/** What java says to an option. Every answer was given by OpenJDK 11.0.13, 17.0.15 and 21.0.8 themselves. */
+import { expect, test } from 'vitest'
+import { refusalOfOption } from '../../server/src/core/validation/java/java-option.ts'
+
+const nothingBefore = { ignoresUnknown: false, unlocked: new Set<never>() }
+const answers = (option: string): readonly string[] =>
+  [11, 17, 21].map(java => refusalOfOption(option, [java], nothingBefore)?.kind ?? 'taken')
+
+test.each([
+  ['-XX:+UseG1GC', 'taken', 'taken', 'taken'],
+  ['-XX:UseG1GC', 'without-sign', 'without-sign', 'without-sign'],
+  ['-XX:+UseG1GC=true', 'sign-and-value', 'sign-and-value', 'sign-and-value'],
+  ['-XX:+MaxGCPauseMillis', 'sign-and-value', 'sign-and-value', 'sign-and-value'],
+  ['-XX:MaxGCPauseMillis=300ms', 'malformed', 'malformed', 'malformed'],
+  ['-XX:MaxGCPauseMillis=0x100', 'taken', 'taken', 'taken'],
+  ['-XX:MaxGCPauseMillis=1k', 'taken', 'taken', 'taken'],
+  ['-XX:G1HeapRegionSize=64m', 'out-of-range', 'out-of-range', 'taken'],
+  ['-XX:MaxRAMPercentage=50.5', 'taken', 'taken', 'taken'],
+  ['-XX:MaxRAMPercentage=101', 'out-of-range', 'out-of-range', 'out-of-range'],
+  ['-XX:+useG1GC', 'misspelt', 'misspelt', 'misspelt'],
+  ['-XX:+UseG1GCC', 'misspelt', 'misspelt', 'misspelt'],
+  ['-XX:G1NewSizePercent=5', 'locked', 'locked', 'locked'],
+  ['-XX:+DebugNonSafepoints', 'locked', 'locked', 'locked'],
+  ['-XX:+PrintGCDetails', 'taken', 'taken', 'taken'],
+  ['-XX:+PrintGCDateStamps', 'gone', 'gone', 'gone'],
+  ['-XX:+UseConcMarkSweepGC', 'taken', 'gone', 'gone'],
+  ['-XX:-UseParNewGC', 'gone', 'gone', 'gone'],
+  ['-XX:+AggressiveOpts', 'taken', 'gone', 'gone'],
+  ['-XX:MaxPermSize=256m', 'taken', 'gone', 'gone'],
+  ['-XX:+UseBiasedLocking', 'taken', 'taken', 'gone'],
+  ['-XX:+UseZGC', 'locked', 'taken', 'taken'],
+  ['-XX:+ZGenerational', 'too-new', 'too-new', 'taken'],
+  ['-XX:HeapDumpPath=', 'taken', 'taken', 'taken'],
+  ['-Xmx8g', 'taken', 'taken', 'taken'],
+  ['-Xmx8GB', 'malformed-size', 'malformed-size', 'malformed-size'],
+  ['-Xss1k', 'too-small', 'too-small', 'too-small'],
+  ['-xmx256m', 'misspelt', 'misspelt', 'misspelt'],
+  ['-mx256m', 'taken', 'taken', 'taken'],
+  ['-d64', 'gone', 'gone', 'gone'],
+  ['-Dfoo', 'taken', 'taken', 'taken'],
+])('%s', (option, ...expected) => expect(answers(option)).toEqual(expected))
+
+test('a Java between two that were asked: what both refuse', () => {
+  expect(refusalOfOption('-XX:+UseConcMarkSweepGC', [13], nothingBefore)).toBeUndefined()
+  expect(refusalOfOption('-XX:+PrintGCDateStamps', [13], nothingBefore)?.kind).toBe('gone')
+})
+
+test('a file for several Javas: what all of them refuse', () => {
+  expect(refusalOfOption('-XX:+PrintGCDateStamps', [8, 11], nothingBefore)).toBeUndefined()
+  expect(refusalOfOption('-XX:+UseG1GC=true', [8, 11], nothingBefore)?.kind).toBe('sign-and-value')
+})
+
+test('options behind the one that unlocks them', () => {
+  const unlocked = { ignoresUnknown: false, unlocked: new Set(['experimental'] as const) }
+  expect(refusalOfOption('-XX:G1NewSizePercent=5', [17], unlocked)).toBeUndefined()
+})
