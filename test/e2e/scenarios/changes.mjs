@@ -68,6 +68,8 @@ export async function changes({ editor, folder, step, picture, whatIf, status })
 
   await step('a datacenter is renamed in every file that names it', async () => {
     await openFile('frankfurt/fra1/cassandra-rackdc.properties')
+    // The code lenses move the lines down when they appear, which would make the click miss.
+    await page.locator('.codelens-decoration', { hasText: 'rack rack1' }).first().waitFor()
     await clickWord('frankfurt')
     await page.keyboard.press('F2')
     await page.locator('.rename-box input').fill('berlin')
