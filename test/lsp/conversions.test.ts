@@ -10,6 +10,8 @@ describe('addresses', () => {
     ['file:///C:/a b', 'file:///c:/a b'],
     ['vscode-vfs://github/x/y', 'vscode-vfs://github/x/y'],
     ['file:///100%/x', 'file:///100%/x'],
+    ['file:////server/share/a%20b', 'file:////server/share/a b'],
+    ['file:///c#/what?/x', 'file:///c#/what?/x'],
   ])('%s is %s', (uri, key) => {
     expect(keyOfUri(uri)).toBe(key)
   })

@@ -1,6 +1,10 @@
 /**
- * Addresses of files (URIs) and paths of the workspace, both ways. Clients write one address in several ways (`%3A`,
- * upper-case drives), so addresses are compared by a key and sent back as they came.
+ * Conversion between file URIs and workspace paths. Clients spell the same URI in different ways (`%3A`, uppercase
+ * drive letters), so URIs are compared by a canonical key and sent back as they were received.
+ *
+ * `vscode-uri` (3.2) was measured and not adopted. Its parser throws on `file:////server/share` and ends the path at an
+ * unescaped `#` or `?`. With workarounds for both, this file was longer, each server bundle 11 kB larger, and mapping
+ * 20,000 URIs to paths took about 180 ms instead of 40 ms.
  */
 import { withoutEnding } from '../core/strings/text-ends.ts'
 
