@@ -23,7 +23,7 @@ const outsideOf = (rooms: string) => new RegExp(`^server/src/core/(?!(?:${rooms}
 /** By the words of the page: what breaks them, none when they hold. */
 const absences: Readonly<Record<string, () => readonly string[]>> = {
   'No protocol type, no input and no output in core': () =>
-    linesWith(/^(?:import|export|\}).* from '(?!\.|zod\/mini'|@noble\/curves)/, core),
+    linesWith(/^(?:import|export|\}).* from '(?!\.|zod\/mini'|@noble\/|diff'|re2js')/, core),
 
   'No process and no socket': () => [
     // But for git, which is asked for the revision that an operator names.
