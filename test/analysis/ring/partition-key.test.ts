@@ -10,7 +10,7 @@ import {
   tokenOfKey,
   utf8,
 } from '../../../server/src/core/analysis/ring/partition-key.ts'
-import { md5, randomPartitionerToken } from '../../../server/src/core/analysis/ring/random-partitioner-token.ts'
+import { randomPartitionerToken } from '../../../server/src/core/analysis/ring/random-partitioner-token.ts'
 
 const hexOf = (type: KeyType, value: string) => {
   const column = serializeColumn({ type, value })
@@ -69,11 +69,12 @@ describe('partition keys', () => {
 })
 
 describe('RandomPartitioner', () => {
-  it('digests as MD5 does', () => {
+  it('derives the token from the MD5 digest of the key', () => {
     fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), bytes =>
-        Buffer.from(md5(bytes)).equals(createHash('md5').update(bytes).digest()),
-      ),
+      fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), key => {
+        const digest = BigInt.asIntN(128, BigInt(`0x${createHash('md5').update(key).digest('hex')}`))
+        expect(randomPartitionerToken(key)).toBe(digest < 0n ? -digest : digest)
+      }),
     )
   })
   it('takes the absolute value', () => {
