@@ -1,8 +1,10 @@
 /**
- * What fixes would write, as a unified diff that `patch` and `git apply` take. A patch cannot mask what it holds, so
- * lines with a secret are left out of the context, and a change of such a line is only named.
+ * Prints fixes as a unified diff for `patch` and `git apply`.
+ *
+ * A patch cannot redact its lines, so the context stops before a line with a secret, and a change to such a line is
+ * reported without its text. The `diff` package's own formatter cannot vary the context, so hunks are built here.
  */
-import { linesOf, type Replacement, replacements } from '../core/source/changed-lines.ts'
+import { findReplacements, linesOf, type Replacement } from '../core/source/changed-lines.ts'
 import { holdsSecret } from '../core/source/hidden-secret.ts'
 import type { FileChange } from './fix-files.ts'
 
@@ -19,7 +21,7 @@ export function printDiff(changes: readonly FileChange[], shownPath: (path: stri
 
 function hunksOf(before: readonly string[], after: readonly string[]): string[] {
   const groups: Replacement[][] = []
-  for (const one of replacements(before, after)) {
+  for (const one of findReplacements(before, after)) {
     const last = groups.at(-1)
     const between = last ? before.slice(last.at(-1)!.to, one.from) : []
     if (last && between.length <= 2 * context && !between.some(holdsSecret)) last.push(one)
