@@ -1,4 +1,5 @@
 /** Colours for a terminal, and text that fits it: nothing here knows what it prints. */
+import { eastAsianWidth } from 'get-east-asian-width'
 
 export interface Paint {
   bold(text: string): string
@@ -35,27 +36,23 @@ export function harmless(text: string): string {
   )
 }
 
-/** Columns that a character takes: two for East Asian wide ones and emoji, none for combining marks. */
-export function widthOf(character: string): number {
-  const point = character.codePointAt(0)!
-  if (point < 0x300) return 1
-  if ((point >= 0x300 && point <= 0x36f) || point === 0x200d || (point >= 0xfe00 && point <= 0xfe0f)) return 0
-  const wide =
-    (point >= 0x1100 && point <= 0x115f) ||
-    (point >= 0x2e80 && point <= 0xa4cf) ||
-    (point >= 0xac00 && point <= 0xd7a3) ||
-    (point >= 0xf900 && point <= 0xfaff) ||
-    (point >= 0xfe30 && point <= 0xfe6f) ||
-    (point >= 0xff00 && point <= 0xff60) ||
-    (point >= 0xffe0 && point <= 0xffe6) ||
-    (point >= 0x1f300 && point <= 0x1faff) ||
-    (point >= 0x20000 && point <= 0x3fffd)
-  return wide ? 2 : 1
-}
+const firstCombiningMark = 0x300
+const zeroWidthCharacter = /[\p{Mn}\p{Me}\p{Cf}]/u
 
+/**
+ * Terminal columns: two for East Asian wide characters and emoji, none for combining marks and format characters.
+ *
+ * This uses the Unicode table behind `string-width`, and counts an emoji sequence as the sum of its parts.
+ * `string-width` itself sets up a grapheme segmenter and an emoji regex on import, which cost every command about 60 ms
+ * of CPU time (version 8.3, Node 20).
+ */
 export function textWidth(text: string): number {
   let width = 0
-  for (const character of text) width += widthOf(character)
+  for (const character of text) {
+    const codePoint = character.codePointAt(0)!
+    if (codePoint < firstCombiningMark) width++
+    else if (!zeroWidthCharacter.test(character)) width += eastAsianWidth(codePoint)
+  }
   return width
 }
 
