@@ -1,61 +1,78 @@
-/** Patterns that files bring along mean what they mean to the engine of JavaScript, and end on any text. */
+/** Regular expressions from playbooks behave as in Python, or are rejected, and finish on any input. */
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { matchIn, readPattern, replaceIn } from '../../server/src/core/strings/linear-pattern.ts'
-import { chanceFrom } from '../model-check/chance.ts'
+import {
+  compilePythonRegex,
+  matchesRegex,
+  replaceMatches,
+} from '../../server/src/core/deployments/ansible/python-regex.ts'
 
-test('drawn patterns find what the engine finds', () => {
-  const pieces = [
-    'a',
-    'b',
-    '.',
-    '[ab]',
-    '[^a]',
-    '(a|b)',
-    '(?:ab|a)',
-    String.raw`\w`,
-    String.raw`\b`,
-    '^',
-    '|',
-    '(b*)',
-    'ab?',
-  ]
-  const signs = ['', '', '*', '+', '?', '*?', '+?', '{2}', '{1,2}', '{1,}']
-  let compared = 0
-  for (let seed = 0; seed < 4000; seed++) {
-    const chance = chanceFrom(seed)
-    const piece = () => {
-      const item = chance.oneOf(pieces)
-      return /^(?:\\b|\^|\||ab\?)$/.test(item) ? item : item + chance.oneOf(signs)
-    }
-    const source = Array.from({ length: chance.between(1, 4) }, piece).join('')
-    const text = Array.from({ length: chance.between(0, 7) }, () => chance.oneOf(['a', 'b', 'c', ' '])).join('')
-    const pattern = readPattern(source)
-    // A repeated group that took nothing is undefined here and in Python, and empty to JavaScript, or the other way.
-    if (!pattern || /\)[*+?{]|\*\)/.test(source)) continue
-    compared++
-    const found = new RegExp(source).exec(text)
-    const mine = matchIn(pattern, text)
-    expect([source, text, mine && text.slice(mine.start, mine.end), mine?.start]).toEqual([
-      source,
-      text,
-      found?.[0],
-      found?.index,
-    ])
-    expect(mine?.groups.slice(1)).toEqual(found ? [...found].slice(1) : undefined)
-    expect(replaceIn(pattern, text, () => '-')).toBe(text.replace(new RegExp(source, 'g'), '-'))
-  }
-  expect(compared).toBeGreaterThan(1500)
+const bracketMatches = (pattern: string, subject: string) =>
+  replaceMatches(compilePythonRegex(pattern)!, subject, groups => `<${groups.join('|')}>`)
+
+// The expected values are the results of `re.sub` in Python 3.11.
+test.each([
+  [String.raw`^(\w+)-(\d+)$`, 'db-12', '<db-12|db|12>'],
+  ['(a)|b', 'ab', '<a|a><b|>'],
+  ['$', 'a\nb\n', 'a\nb<>\n<>'],
+  ['^.', 'a\nb', '<a>\nb'],
+  ['.+', 'a\nb\n', '<a>\n<b>\n'],
+  [String.raw`\n$`, 'a\nb\n', 'a\nb<\n>'],
+  [String.raw`(\s+)b`, 'a\n\nb\n', 'a<\n\nb|\n\n>\n'],
+  [String.raw`[^\n]+`, 'a\nb', '<a>\n<b>'],
+  ['[]a-c-]+', 'x]b-', 'x<]b->'],
+  ['a{02}', 'aaa', '<aa>a'],
+  ['{a}', '{a}', '<{a}>'],
+  ['x*', 'axb', '<>a<x><>b<>'],
+  ['.', '😀', '<😀>'],
+])('%j on %j', (pattern, subject, expected) => {
+  expect(bracketMatches(pattern, subject)).toBe(expected)
 })
 
-test('what is slow elsewhere ends', () => {
-  const text = 'a'.repeat(3000)
-  for (const source of ['(a*)*b', '(?:a|a)*b', 'a*a*a*a*a*b', '(a+)+$b'])
-    expect(matchIn(readPattern(source)!, text)).toBeUndefined()
+test('match is anchored at the start, and fullmatch at both ends', () => {
+  const results = (subject: string) =>
+    (['search', 'match', 'fullmatch'] as const).map(mode => matchesRegex(compilePythonRegex('a|ab')!, subject, mode))
+  expect(results('cab')).toEqual([true, false, false])
+  expect(results('ab\n')).toEqual([true, true, false])
+  expect(results('ab')).toEqual([true, true, true])
 })
 
-test.each(['(?=a)', '(?P<n>a)', String.raw`(a)\1`, '[[:alpha:]]', 'a**', '(', ')', '[', 'a{999}{999}'])(
-  '%s is none',
-  source => {
-    expect(readPattern(source)).toBeUndefined()
-  },
-)
+test('generated patterns match as in JavaScript, where both languages agree', () => {
+  const atom = fc.constantFrom('a', 'b', '.', '[ab]', '[^a]', String.raw`\w`, String.raw`\n`, '(?:ab|a)')
+  const quantifier = fc.constantFrom('', '', '*', '+', '?', '+?', '{2}', '{1,2}', '{1,}')
+  const term = fc.oneof(
+    fc.tuple(atom, quantifier).map(parts => parts.join('')),
+    fc.constantFrom('^', '|', String.raw`\b`),
+  )
+  const subjects = fc.string({ unit: fc.constantFrom('a', 'b', 'c', ' ', '\n'), maxLength: 7 })
+  fc.assert(
+    fc.property(fc.string({ unit: term, maxLength: 4 }), subjects, (pattern, subject) => {
+      expect(bracketMatches(pattern, subject)).toBe(subject.replace(new RegExp(pattern, 'g'), '<$&>'))
+    }),
+    { numRuns: 2000 },
+  )
+})
+
+test('no pattern throws', () => {
+  const patterns = fc.string({ unit: fc.constantFrom(...'ab09[]^$(){},-\\|*+?.:\n\ud800') })
+  fc.assert(
+    fc.property(patterns, pattern => {
+      const regex = compilePythonRegex(pattern)
+      if (regex) expect(replaceMatches(regex, 'ab\n\ud800[9\n', ([match]) => match!)).toBe('ab\n\ud800[9\n')
+    }),
+    { numRuns: 2000 },
+  )
+})
+
+test.each(['(a*)*b', '(?:a|a)*b', 'a*a*a*a*a*b', '(a+)+$b'])('%s does not backtrack exponentially', pattern => {
+  expect(matchesRegex(compilePythonRegex(pattern)!, `${'a'.repeat(3000)}cb`, 'match')).toBe(false)
+})
+
+test.each([
+  ['unsupported', ['(?=a)', '(?i)a', '(?P<n>a)', String.raw`(a)\1`, '(a){2}', 'a*+']],
+  ['read differently by RE2', ['[[:alpha:]]', 'a{,3}', String.raw`\pL`, String.raw`\Qa\E`, '^*', '\f']],
+  ['invalid', ['a**', '(', ')', '[', '[]', String.raw`[a\]`, '[b-a]', 'a{3,1}', '\\']],
+  ['too large', ['a{1000}', 'a{999}'.repeat(3), '(?:a{999}){999}', 'a'.repeat(100_000), '('.repeat(100_000)]],
+])('patterns that are %s are rejected', (_, patterns) => {
+  expect(patterns.filter(pattern => compilePythonRegex(pattern) !== undefined)).toEqual([])
+})

@@ -1,290 +1,130 @@
 /**
- * Regular expressions that a file brings along, in time that grows with pattern times text whatever they are: every
- * pair of a step and a place is tried once. What templates use of them is understood; all else is no pattern here.
+ * Python regular expressions from playbooks and templates, run on re2js so that no pattern can cause catastrophic
+ * backtracking.
+ *
+ * RE2 reads some Python syntax differently (`$`, `{,3}`, `[[:alpha:]]`), so a pattern is translated token by token, and
+ * one with any other token is unsupported. `\d`, `\w`, `\s` and `\b` are ASCII-only.
  */
+import { RE2JS, RE2JSException } from 're2js'
 
-type Step =
-  | { readonly kind: 'take'; readonly fits: (sign: string) => boolean }
-  | { readonly kind: 'ask'; readonly holds: (text: string, at: number) => boolean }
-  /** Goes on at each of these, the first one first. */
-  | { readonly kind: 'choose'; readonly next: readonly number[] }
-  | { readonly kind: 'mark'; readonly slot: number }
-  | { readonly kind: 'end' }
+export type MatchMode = 'match' | 'search' | 'fullmatch'
 
-export interface LinearPattern {
-  readonly steps: readonly Step[]
-  readonly groups: number
-}
+/** Limit on the number of tokens after counted repetitions are expanded. It bounds compile and match time. */
+const maxExpandedSize = 2000
 
-export interface PatternMatch {
-  readonly start: number
-  readonly end: number
-  /** From 1 on what the groups hold; undefined for one that took no part. */
-  readonly groups: readonly (string | undefined)[]
-}
+const tokenSyntax = /\\.|\[\^?\]?(?:\\.|[^\\\]])*\]?|\(\?:|[*+?]\??|\{\d{1,3}(?:,\d{0,3})?\}\??|\{(?:\d|,\d*\})|./gsu
+const classMemberSyntax = /\\.(?:-.)?|.(?:-.)?/gsu
 
-/** Repetitions are written out. */
-const mostSteps = 2000
+/**
+ * Python's `$` also matches before a newline that ends the subject, and RE2 has no lookahead to express that. So every
+ * other newline is masked as a form feed, which leaves multiline `$` with exactly Python's positions. Tokens that can
+ * tell the two characters apart are translated to treat them alike.
+ */
+const maskInnerNewlines = (subject: string): string => subject.slice(0, -1).replaceAll('\n', '\f') + subject.slice(-1)
 
-interface Reader {
-  readonly source: string
-  at: number
-  groups: number
-  readonly steps: Step[]
-}
+const operators: ReadonlyMap<string, string> = new Map([
+  ['(', '('],
+  ['(?:', '(?:'],
+  [')', ')'],
+  ['|', '|'],
+  ['.', '[^\\n\\f]'],
+  ['^', '\\A'],
+  ['$', '(?m:$)'],
+  ['\\b', '\\b'],
+])
 
-class Unreadable extends Error {}
-
-/** Undefined for what is not understood. */
-export function readPattern(source: string): LinearPattern | undefined {
-  const reader: Reader = { source, at: 0, groups: 0, steps: [] }
+/** Returns undefined if the pattern is invalid, unsupported or too large. */
+export function compilePythonRegex(pattern: string): RE2JS | undefined {
+  const tokens = pattern.match(tokenSyntax) ?? []
+  if (!isSupportedText(pattern) || !hasSupportedCounts(tokens)) return undefined
+  const translated = tokens.map(translateToken)
+  if (translated.includes(undefined)) return undefined
   try {
-    readChoice(reader)
-    if (reader.at < source.length) return undefined
-    reader.steps.push({ kind: 'end' })
-    return { steps: reader.steps, groups: reader.groups }
+    return RE2JS.compile(translated.join(''))
   } catch (error) {
-    if (error instanceof Unreadable) return undefined
+    if (error instanceof RE2JSException) return undefined
     throw error
   }
 }
 
-/** `a|b`: the steps of the first way are moved behind the choice. */
-function readChoice(reader: Reader): void {
-  const start = reader.steps.length
-  readSequence(reader)
-  if (reader.source[reader.at] !== '|') return
-  reader.at++
-  const first = reader.steps.splice(start)
-  const behind = start + 1 + first.length + 1
-  reader.steps.push({ kind: 'choose', next: [start + 1, behind] }, ...moved(first, 1))
-  const leave = reader.steps.push({ kind: 'end' }) - 1
-  readChoice(reader)
-  reader.steps[leave] = { kind: 'choose', next: [reader.steps.length] }
-}
+/** False for a form feed, which masks newlines, and for control characters that only Python counts as whitespace. */
+export const isSupportedText = (text: string): boolean => !/[\v\f\x1c-\x1f]/.test(text)
 
-function moved(steps: readonly Step[], by: number): readonly Step[] {
-  return steps.map(step => (step.kind === 'choose' ? { ...step, next: step.next.map(to => to + by) } : step))
-}
+const isQuantifier = (token: string): boolean => /^[*+?]|^\{\d+,?\d*\}/.test(token)
 
-function readSequence(reader: Reader): void {
-  while (reader.at < reader.source.length && !'|)'.includes(reader.source[reader.at]!)) {
-    const start = reader.steps.length
-    const groups = reader.groups
-    readItem(reader)
-    readRepetition(reader, start, reader.groups > groups)
-    if (reader.steps.length > mostSteps) throw new Unreadable()
-  }
-}
-
-/** How often an item stands; without `most` as often as it goes. */
-interface Repetition {
-  readonly least: number
-  readonly most: number | undefined
-  readonly isLazy: boolean
-}
-
-const plainRepetitions: { readonly [sign: string]: Omit<Repetition, 'isLazy'> } = {
-  '*': { least: 0, most: undefined },
-  '+': { least: 1, most: undefined },
-  '?': { least: 0, most: 1 },
-}
-
-function readCount(reader: Reader): Repetition | undefined {
-  const pattern = /[*+?]|\{(\d{1,3})(,?)(\d{0,3})\}/y
-  pattern.lastIndex = reader.at
-  const [sign, least, comma, most] = pattern.exec(reader.source) ?? []
-  if (sign === undefined) return undefined
-  reader.at += sign.length
-  const isLazy = reader.source[reader.at] === '?'
-  if (isLazy) reader.at++
-  const plain = plainRepetitions[sign]
-  if (plain) return { ...plain, isLazy }
-  return { least: Number(least), most: comma ? Number(most || Number.NaN) || undefined : Number(least), isLazy }
-}
-
-function readRepetition(reader: Reader, start: number, hasGroups: boolean): void {
-  const count = readCount(reader)
-  if (!count) return
-  const { least, most, isLazy } = count
-  const item = reader.steps.splice(start)
-  const copies = most ?? least
-  if (copies * item.length > mostSteps || (hasGroups && copies > 1)) throw new Unreadable()
-  const push = () => reader.steps.push(...moved(item, reader.steps.length - start))
-  const choose = (inside: number, behind: number): Step => ({
-    kind: 'choose',
-    next: isLazy ? [behind, inside] : [inside, behind],
-  })
-  for (let i = 0; i < copies; i++) {
-    if (i >= least) reader.steps.push(choose(reader.steps.length + 1, reader.steps.length + 1 + item.length))
-    push()
-  }
-  if (most !== undefined) return
-  const loop = reader.steps.length
-  reader.steps.push(choose(loop + 1, loop + item.length + 2))
-  push()
-  reader.steps.push({ kind: 'choose', next: [loop] })
-}
-
-function readItem(reader: Reader): void {
-  const sign = reader.source[reader.at++]!
-  const { steps } = reader
-  switch (sign) {
-    case '(':
-      readGroup(reader)
-      break
-    case '[':
-      steps.push({ kind: 'take', fits: readClass(reader) })
-      break
-    case '.':
-      steps.push({ kind: 'take', fits: one => one !== '\n' })
-      break
-    case '^':
-      steps.push({ kind: 'ask', holds: (_, at) => at === 0 })
-      break
-    case '$':
-      // As Python does it: before a line break at the end, too.
-      steps.push({
-        kind: 'ask',
-        holds: (text, at) => at === text.length || (at === text.length - 1 && text[at] === '\n'),
-      })
-      break
-    case '\\':
-      readEscape(reader)
-      break
-    case '*':
-    case '+':
-    case '?':
-      throw new Unreadable()
-    case '{':
-      if (/\d/.test(reader.source[reader.at] ?? '')) throw new Unreadable()
-      steps.push({ kind: 'take', fits: one => one === sign })
-      break
-    default:
-      steps.push({ kind: 'take', fits: one => one === sign })
-  }
-}
-
-function readGroup(reader: Reader): void {
-  const isKept = reader.source[reader.at] !== '?'
-  if (!isKept && !reader.source.startsWith('?:', reader.at)) throw new Unreadable()
-  if (!isKept) reader.at += 2
-  const group = isKept ? ++reader.groups : 0
-  if (isKept) reader.steps.push({ kind: 'mark', slot: 2 * group })
-  readChoice(reader)
-  if (reader.source[reader.at++] !== ')') throw new Unreadable()
-  if (isKept) reader.steps.push({ kind: 'mark', slot: 2 * group + 1 })
-}
-
-const isWord = (sign: string | undefined) => sign !== undefined && /\w/.test(sign)
-
-function readEscape(reader: Reader): void {
-  const sign = reader.source[reader.at]
-  if (sign === 'b') {
-    reader.at++
-    reader.steps.push({ kind: 'ask', holds: (text, at) => isWord(text[at - 1]) !== isWord(text[at]) })
-  } else reader.steps.push({ kind: 'take', fits: escaped(reader) })
-}
-
-const classes: { readonly [letter: string]: RegExp } = { d: /\d/, D: /\D/, w: /\w/, W: /\W/, s: /\s/, S: /\S/ }
-const controls: { readonly [letter: string]: string } = { n: '\n', t: '\t', r: '\r' }
-
-function escaped(reader: Reader): (sign: string) => boolean {
-  const letter = reader.source[reader.at++]
-  const known = letter === undefined ? undefined : classes[letter]
-  if (known) return one => known.test(one)
-  if (letter === undefined || (/[A-Za-z0-9]/.test(letter) && controls[letter] === undefined)) throw new Unreadable()
-  return one => one === (controls[letter] ?? letter)
-}
-
-function readClass(reader: Reader): (sign: string) => boolean {
-  const { source } = reader
-  const isNot = source[reader.at] === '^'
-  if (isNot) reader.at++
-  const parts: ((sign: string) => boolean)[] = []
-  do {
-    const first = source[reader.at]
-    if (first === undefined || first === '[') throw new Unreadable()
-    if (first === '\\') {
-      reader.at++
-      parts.push(escaped(reader))
-      continue
+/** False if counts expand the pattern too far, or repeat a capturing group, which the two engines fill differently. */
+function hasSupportedCounts(tokens: readonly string[]): boolean {
+  const groupStarts: number[] = []
+  let operandStart = 0
+  let lastCapture = -1
+  let size = 0
+  for (const token of tokens) {
+    if (isQuantifier(token)) {
+      const count = Math.max(1, ...(token.match(/\d+/g) ?? []).map(Number))
+      if (count > 1 && lastCapture >= operandStart) return false
+      size += (size - operandStart) * (count - 1)
+    } else {
+      if (token.startsWith('(')) groupStarts.push(size)
+      if (token === '(') lastCapture = size
+      operandStart = token === ')' ? (groupStarts.pop() ?? 0) : size
+      size++
     }
-    const last = source[reader.at + 1] === '-' && source[reader.at + 2] !== ']' ? source[reader.at + 2] : first
-    if (last === undefined || last === '\\' || last < first) throw new Unreadable()
-    reader.at += last === first ? 1 : 3
-    parts.push(one => first <= one && one <= last)
-  } while (source[reader.at] !== ']')
-  reader.at++
-  return one => parts.some(fits => fits(one)) !== isNot
-}
-
-/** The first match that begins at or behind `from`; with `isThere` right there. */
-export function matchIn(pattern: LinearPattern, text: string, from = 0, isThere = false): PatternMatch | undefined {
-  const tried = new Uint8Array(pattern.steps.length * (text.length + 1))
-  for (let start = from; start <= (isThere ? from : text.length); start++) {
-    const marks = matchAt(pattern, text, start, tried)
-    if (!marks) continue
-    const groups = Array.from({ length: pattern.groups + 1 }, (_, group) => {
-      const [begin, end] = [marks[2 * group], marks[2 * group + 1]]
-      return group === 0 || begin === undefined || end === undefined ? undefined : text.slice(begin, end)
-    })
-    return { start, end: marks[1]!, groups }
   }
-  return undefined
+  return size <= maxExpandedSize
 }
 
-interface Place {
-  readonly step: number
-  readonly at: number
-  readonly marks: readonly (number | undefined)[]
-}
-
-/** Where groups begin and end; 1 is the end of the whole. */
-function matchAt(
-  { steps }: LinearPattern,
-  text: string,
-  start: number,
-  tried: Uint8Array,
-): readonly (number | undefined)[] | undefined {
-  const waiting: Place[] = [{ step: 0, at: start, marks: [] }]
-  for (let place = waiting.pop(); place; place = waiting.pop()) {
-    const key = place.step * (text.length + 1) + place.at
-    if (tried[key] === 1) continue
-    tried[key] = 1
-    const step = steps[place.step]!
-    if (step.kind === 'end') return Object.assign([...place.marks], { 1: place.at })
-    waiting.push(...placesBehind(step, place, text))
+function translateToken(token: string, index: number, tokens: readonly string[]): string | undefined {
+  if (isQuantifier(token)) {
+    // RE2 would repeat an anchor, which Python rejects, and would read `(?` as the start of flags or a named group.
+    if (['(', '^', '$', '\\b'].includes(tokens[index - 1] ?? '(')) return undefined
+    // RE2 reads a count with a leading zero as literal text.
+    return token.replace(/\d+/g, digits => String(Number(digits)))
   }
-  return undefined
+  if (operators.has(token)) return operators.get(token)
+  const isClass = token.startsWith('[')
+  if (/^\{[\d,]/.test(token) || (isClass && !token.endsWith(']'))) return undefined
+  const negation = token.startsWith('[^') ? '^' : ''
+  const body = isClass ? token.slice(1 + negation.length, -1) : token
+  const members = (body.match(classMemberSyntax) ?? []).map(translateClassMember)
+  return members.length === 0 || members.includes(undefined) ? undefined : `[${negation}${members.join('')}]`
 }
 
-/** Where it goes on; the last one is tried first. */
-function placesBehind(step: Exclude<Step, { kind: 'end' }>, place: Place, text: string): readonly Place[] {
-  const { at, marks } = place
-  const next = { ...place, step: place.step + 1 }
-  switch (step.kind) {
-    case 'choose':
-      return step.next.map(to => ({ ...place, step: to })).reverse()
-    case 'mark':
-      return [{ ...next, marks: Object.assign([...marks], { [step.slot]: at }) }]
-    case 'ask':
-      return step.holds(text, at) ? [next] : []
-    case 'take':
-      return at < text.length && step.fits(text[at]!) ? [{ ...next, at: at + 1 }] : []
-  }
+/** Translates a character, an escape or a range of unescaped characters for use inside brackets. */
+function translateClassMember(member: string): string | undefined {
+  if (['\n', '\\n', '\\\n'].includes(member)) return '\\n\\f'
+  if (/^\\[dDwWsStr]$/.test(member)) return member
+  if (/^\\[^A-Za-z0-9]$/u.test(member)) return escapeCharacter(member.slice(1))
+  if (member.startsWith('\\') || member.startsWith('[')) return undefined
+  const [first = '', , last] = member
+  if (last === undefined) return escapeCharacter(first)
+  return last === '\\' || last <= '\n' ? undefined : `${escapeCharacter(first)}-${escapeCharacter(last)}`
 }
 
-/** Every match replaced by what `next` makes of it. */
-export function replaceIn(pattern: LinearPattern, text: string, next: (match: PatternMatch) => string): string {
-  let replaced = ''
-  let from = 0
-  let search = 0
-  for (let found = matchIn(pattern, text, search); found; found = matchIn(pattern, text, search)) {
-    replaced += text.slice(from, found.start) + next(found)
-    from = found.end
-    search = found.end > found.start ? found.end : found.end + 1
-    if (search > text.length) break
+const escapeCharacter = (character: string): string => `\\x{${character.codePointAt(0)!.toString(16)}}`
+
+/** Whether Python's `re.match`, `re.search` or `re.fullmatch` succeeds. */
+export function matchesRegex(regex: RE2JS, subject: string, mode: MatchMode): boolean {
+  const matcher = regex.matcher(maskInnerNewlines(subject))
+  if (mode === 'search') return matcher.find()
+  return mode === 'match' ? matcher.lookingAt() : matcher.matches()
+}
+
+/**
+ * Python's `re.sub`. The callback gets the whole match at index 0, followed by the groups; an unmatched group is empty.
+ *
+ * Known differences: Python also looks for a longer match at the position of an empty one (`a*?`), and lets a loop end
+ * with an empty iteration (`(a*)*`).
+ */
+export function replaceMatches(regex: RE2JS, subject: string, replace: (groups: readonly string[]) => string): string {
+  const matcher = regex.matcher(maskInnerNewlines(subject))
+  let result = ''
+  let position = 0
+  while (matcher.find()) {
+    const groups = Array.from({ length: regex.groupCount() + 1 }, (_, group) =>
+      subject.substring(matcher.start(group), matcher.end(group)),
+    )
+    result += subject.slice(position, matcher.start()) + replace(groups)
+    position = matcher.end()
   }
-  return replaced + text.slice(from)
+  return result + subject.slice(position)
 }

@@ -1,7 +1,7 @@
 /** The hosts that a play names: groups, hosts, wildcards, `&` for both, `!` for all but. */
 
-import { matchIn, readPattern } from '../../../strings/linear-pattern.ts'
 import { matchesWildcards } from '../../../strings/wildcards.ts'
+import { compilePythonRegex, matchesRegex } from '../python-regex.ts'
 import type { Inventory, InventoryHost } from './inventory.ts'
 
 export function chosenHosts(pattern: string, inventory: Inventory): readonly InventoryHost[] {
@@ -49,18 +49,19 @@ function matching(name: string, { groups, hosts }: Inventory): readonly Inventor
   const group = groups.get(name)
   if (group) return group.hosts
   if (!/[*?~[]/.test(name)) return []
+  const matchesName = createNameMatcher(name)
   const found = new Set<InventoryHost>()
   for (const one of groups.values())
-    if (one.name !== 'all' && one.name !== 'ungrouped' && isMeantBy(name, one.name))
+    if (one.name !== 'all' && one.name !== 'ungrouped' && matchesName(one.name))
       for (const host of one.hosts) found.add(host)
-  for (const host of hosts.values()) if (isMeantBy(name, host.name)) found.add(host)
+  for (const host of hosts.values()) if (matchesName(host.name)) found.add(host)
   return [...found]
 }
 
-/** Regular expressions (`~…`) are followed as far as files can bring them along. */
-function isMeantBy(pattern: string, name: string): boolean {
+/** A pattern is a wildcard, or a regular expression after `~`. An unsupported regular expression matches nothing. */
+function createNameMatcher(pattern: string): (name: string) => boolean {
   if (!pattern.startsWith('~'))
-    return matchesWildcards(pattern, name, (at, sign) => (pattern[at] === '?' || pattern[at] === sign ? 1 : 0))
-  const expression = readPattern(pattern.slice(1))
-  return expression !== undefined && matchIn(expression, name, 0, true) !== undefined
+    return name => matchesWildcards(pattern, name, (at, sign) => (pattern[at] === '?' || pattern[at] === sign ? 1 : 0))
+  const regex = compilePythonRegex(pattern.slice(1))
+  return name => regex !== undefined && matchesRegex(regex, name, 'match')
 }

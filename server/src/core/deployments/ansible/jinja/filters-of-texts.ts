@@ -1,9 +1,9 @@
 /** Filters that make texts of texts. */
 
-import { type PatternMatch, replaceIn } from '../../../strings/linear-pattern.ts'
+import { replaceMatches } from '../python-regex.ts'
 import { argument, type Filter, known } from './filter.ts'
 import { capitalized, splitText, titled } from './methods.ts'
-import { patternOf } from './patterns.ts'
+import { compileForSubject } from './patterns.ts'
 import { writtenOut } from './python-text.ts'
 import {
   isOpen,
@@ -85,11 +85,10 @@ const expressionReplaced = known((value, given) => {
   const pattern = textArgument(argument(given, 0, 'pattern'))
   const next = textArgument(argument(given, 1, 'replacement')) ?? ''
   if (!written || pattern === undefined || given.positional.length > 2 || given.named.size > 0) return unknownValue
-  const expression = patternOf(pattern, written.text)
+  const expression = compileForSubject(pattern, written.text)
   if (!expression || written.text.length * next.length > longestText || /\\[^\d]/.test(next)) return unknownValue
-  const filled = ({ start, end, groups }: PatternMatch) =>
-    next.replace(/\\(\d)/g, (_, group) => (group === '0' ? written.text.slice(start, end) : (groups[group] ?? '')))
-  return text(replaceIn(expression, written.text, filled), written.at)
+  const expandReplacement = (groups: readonly string[]) => next.replace(/\\(\d)/g, (_, group) => groups[group] ?? '')
+  return text(replaceMatches(expression, written.text, expandReplacement), written.at)
 })
 
 /** The part of an address before or behind its prefix length; other questions about addresses are not followed. */

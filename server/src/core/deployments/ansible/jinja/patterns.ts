@@ -1,31 +1,24 @@
-/** Regular expressions of templates: those that mean the same in Python and here. All others are unknown. */
-import { type LinearPattern, matchIn, readPattern } from '../../../strings/linear-pattern.ts'
+/** Regular expressions in Jinja tests and filters. The result is unknown where it could differ from Python's. */
+import type { RE2JS } from 're2js'
+import { compilePythonRegex, isSupportedText, type MatchMode, matchesRegex } from '../python-regex.ts'
 import { writtenOut } from './python-text.ts'
 import { type Given, isOpen, type Value } from './value.ts'
 
-const longestPattern = 200
-const longestSubject = 2000
+const maxPatternLength = 200
+const maxSubjectLength = 2000
 
-/** Letters and digits of other scripts are letters and digits to Python only. */
-const isSame = (pattern: string, subject: string): boolean =>
-  /^[\0-\x7f]*$/.test(subject) || !/\\[dDwWsSb]/.test(pattern)
-
-/** Undefined for a pattern that is not followed on this text. */
-export function patternOf(pattern: string, subject: string): LinearPattern | undefined {
-  if (pattern.length > longestPattern || subject.length > longestSubject) return undefined
-  return isSame(pattern, subject) ? readPattern(pattern) : undefined
+/** Returns undefined if the pattern cannot be evaluated on this subject. */
+export function compileForSubject(pattern: string, subject: string): RE2JS | undefined {
+  if (pattern.length > maxPatternLength || subject.length > maxSubjectLength) return undefined
+  // Python's character classes cover all of Unicode, RE2's only ASCII.
+  const needsUnicodeClasses = /[^\0-\x7f]/.test(subject) && /\\[dDwWsSb]/.test(pattern)
+  return isSupportedText(subject) && !needsUnicodeClasses ? compilePythonRegex(pattern) : undefined
 }
 
-/** Whether `match`, `search` find something; undefined where that is not known. */
-export function isMatched(
-  value: Value,
-  { positional: [pattern], named }: Given,
-  how: 'match' | 'search' | 'fullmatch',
-): boolean | undefined {
+/** Evaluates a `match`, `search` or `fullmatch` test. Returns undefined if the result is unknown. */
+export function isMatched(value: Value, { positional: [pattern], named }: Given, mode: MatchMode): boolean | undefined {
   const subject = writtenOut(value)?.text
   if (subject === undefined || pattern?.kind !== 'text' || isOpen(pattern) || named.size > 0) return undefined
-  // All of it is meant, also where a shorter match comes first.
-  const expression = patternOf(how === 'fullmatch' ? `(?:${pattern.text})$` : pattern.text, subject)
-  const found = expression && matchIn(expression, subject, 0, how !== 'search')
-  return expression && (how === 'fullmatch' ? found?.end === subject.length : found !== undefined)
+  const regex = compileForSubject(pattern.text, subject)
+  return regex && matchesRegex(regex, subject, mode)
 }
