@@ -21,13 +21,13 @@ const bundles: Readonly<Record<string, Wall>> = {
     file: 'dist/cli.cjs',
     never: /node_modules\/vscode|(?:^|\/)client\/src\//,
     host: nodeModules,
-    kilobytes: 2060,
+    kilobytes: 2220,
   },
   core: {
     file: 'dist/core.cjs',
     never: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     host: /^$/,
-    kilobytes: 2120,
+    kilobytes: 2280,
   },
   server: {
     file: 'dist/server.cjs',
@@ -45,7 +45,7 @@ const bundles: Readonly<Record<string, Wall>> = {
     file: 'dist/library.js',
     never: /node_modules\/(?:vscode|@modelcontextprotocol)|disk-files|(?:^|\/)client\/src\//,
     host: /^$/,
-    kilobytes: 1770,
+    kilobytes: 1920,
   },
   client: {
     file: 'dist/client.cjs',

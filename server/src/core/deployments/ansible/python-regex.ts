@@ -50,7 +50,7 @@ export function compilePythonRegex(pattern: string): RE2JS | undefined {
 /** False for a form feed, which masks newlines, and for control characters that only Python counts as whitespace. */
 export const isSupportedText = (text: string): boolean => !/[\v\f\x1c-\x1f]/.test(text)
 
-const isQuantifier = (token: string): boolean => /^[*+?]|^\{\d+,?\d*\}/.test(token)
+const isQuantifier = (token: string): boolean => /^[*+?]|^\{\d+(?:,\d*)?\}/.test(token)
 
 /** False if counts expand the pattern too far, or repeat a capturing group, which the two engines fill differently. */
 function hasSupportedCounts(tokens: readonly string[]): boolean {
