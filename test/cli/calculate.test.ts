@@ -45,6 +45,12 @@ test('a file is read as well', async () => {
   expect(output).toBe('  round trip  at least 330 ms, the sum of the links\n')
 })
 
+test('help lists the required and optional inputs of each calculation', async () => {
+  const { output } = await runCommand(['calculate', '--help'], nothing)
+  for (const name of calculationNames) expect(output).toContain(`\n  ${name} `)
+  expect(output).toMatch(/hintBytes .*\n +Required: mutationBytes\n +Optional: gcGraceS\n/)
+})
+
 describe('status 2 and a reason for', () => {
   const complaint = async (name: string, inputs: object) => {
     const answer = await calculate(name, inputs)

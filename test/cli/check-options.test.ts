@@ -69,7 +69,7 @@ test('--output-file takes the report, --quiet the summary away', async () => {
 })
 
 test('a patch level that does not exist is refused', async () => {
-  expect((await check('--cassandra', '4.1.99')).complaint).toMatch(/4\.1\.99.*4\.1\.\d+ is the newest/)
+  expect((await check('--cassandra', '4.1.99')).complaint).toMatch(/4\.1\.99.*newest known 4\.1 version is 4\.1\.\d+/)
   expect((await check('--cassandra', '4.1.1')).status).toBe(1)
 })
 

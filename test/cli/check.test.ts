@@ -24,11 +24,11 @@ describe('exit status', () => {
     expect((await runCommand(['check', '--fail-on', 'hint'], files)).status).toBe(1)
   })
   test.each([
-    [['chekc'], 'check'],
-    [['check', '--formt', 'json'], '--format is meant'],
-    [['check', '--format', 'xml'], '--format takes'],
-    [['check', '--fail-on', 'errors'], '--fail-on takes'],
-    [['check', '--cassandra', '2.1'], '--cassandra takes'],
+    [['chekc'], 'Unknown command "chekc". Did you mean "check"?'],
+    [['check', '--formt', 'json'], 'Unknown option "--formt". Did you mean "--format"?'],
+    [['check', '--format', 'xml'], 'Invalid value "xml" for --format'],
+    [['check', '--fail-on', 'errors'], 'Invalid value "errors" for --fail-on'],
+    [['check', '--cassandra', '2.1'], 'Invalid value "2.1" for --cassandra'],
     [['check', 'nowhere'], 'nowhere: no such file or folder'],
     [['check', '--config', 'nowhere.yaml'], 'nowhere.yaml: no such file or folder'],
     [['check', '--stdin'], '--stdin-filename'],
@@ -36,9 +36,9 @@ describe('exit status', () => {
     [['check', '--cluster', 'nobody'], 'Unknown cluster "nobody"'],
     [['check', '--baseline', 'none.json'], 'none.json'],
     [['explain', 'seeds/to-few'], 'seeds/too-few'],
-    [['schema', '2.0'], 'schema takes'],
-    [['simulate', '--for', 'ever'], '--for takes a duration'],
-    [['--frobnicate'], 'no option'],
+    [['schema', '2.0'], 'Unknown Cassandra version "2.0"'],
+    [['simulate', '--for', 'ever'], 'for --for. Expected a duration'],
+    [['--frobnicate'], 'Unknown option "--frobnicate"'],
   ])('2 for %j, with the reason on standard error only', async (words, reason) => {
     const answer = await runCommand(words, healthyCluster(1, 3))
     expect(answer.status).toBe(2)

@@ -25,6 +25,9 @@ test.each([
   ['foretell schema ', ['3.11', '4.0', '4.1', '5.0', '6.0']],
   ['foretell explain seeds/too', ['seeds/too-few']],
   ['foretell plan add-n', ['add-node']],
+  ['foretell init --', ['--write', '--cassandra']],
+  ['foretell calculate --format ', ['pretty', 'json']],
+  ['foretell simulate --operation l', ['lwt']],
   // Paths are the shell's own matter.
   ['foretell check ', ['']],
   ['foretell check --config ', ['']],
@@ -42,8 +45,8 @@ test.each(['zsh', 'fish'])('%s reads its script, where it is installed', async s
 })
 
 test('another shell is refused', async () => {
-  expect(await runCommand(['completion', 'csh'], [])).toMatchObject({
+  expect(await runCommand(['completion', 'powershell'], [])).toMatchObject({
     status: 2,
-    complaint: expect.stringContaining('bash, zsh or fish'),
+    complaint: expect.stringContaining('bash, zsh, fish'),
   })
 })

@@ -1,6 +1,6 @@
 /** Commands that print what Foretell knows of itself, and the foretell.yaml that it proposes. */
 import { expect, test } from 'vitest'
-import { commands } from '../../server/src/cli/usage.ts'
+import { commands, commandTable } from '../../server/src/cli/command-table.ts'
 import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
@@ -9,7 +9,9 @@ const nothing = new Map<string, string>()
 test.each(commands)('%s --help fits 80 columns and names its options', async command => {
   const { output, status } = await runCommand([command, '--help'], nothing)
   expect(status).toBe(0)
-  expect(output.startsWith(`foretell ${command}`)).toBe(true)
+  expect(output.startsWith(`Usage: foretell ${command}`)).toBe(true)
+  const listed = [...output.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name)
+  expect(listed).toEqual(Object.keys(commandTable[command].options))
   expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
 })
 

@@ -76,14 +76,14 @@ describe('replicas', () => {
     expect(lines.at(-1)).toBe('  … and 40 more ranges: --format json has all')
   })
   test.each([
-    [['--key', '1'], 'each --key needs its --type: there is 1 key and 0 types'],
-    [['--key', '1', '--key', '2', '--type', 'int'], 'each --key needs its --type: there are 2 keys and 1 types'],
+    [['--key', '1'], 'Each --key requires a --type, but found 1 key and 0 types'],
+    [['--key', '1', '--key', '2', '--type', 'int'], 'Each --key requires a --type, but found 2 keys and 1 type.'],
     [['--key', '1', '--type', 'integer'], 'Unknown type "integer"'],
     [['--key', 'x', '--type', 'int'], '"x"'],
     [['--keyspace', 'twi'], 'Unknown keyspace "twi". Did you mean "two"?'],
     [['--cluster', 'x'], 'Unknown cluster "x"'],
-    [['--format', 'markdown'], '--format takes pretty, json, not "markdown"'],
-    [['dc1', 'dc1'], 'replicas takes one folder'],
+    [['--format', 'markdown'], 'Invalid value "markdown" for --format. Expected one of pretty, json.'],
+    [['dc1', 'dc1'], 'Unexpected argument "dc1". Usage: foretell replicas [PATH]'],
   ])('%j is asked wrongly', async (words, reason) => {
     const { status, complaint, output } = await replicas(two, ...words)
     expect({ status, output }).toEqual({ status: 2, output: '' })
@@ -134,18 +134,18 @@ describe('tokens', () => {
     )
   })
   test.each([
-    [[], 'tokens needs --nodes N'],
-    [['--nodes', '0'], '--nodes takes a whole number from 1 to 1000, not "0"'],
-    [['--nodes', '1001'], '--nodes takes'],
-    [['--nodes', '3.5'], '--nodes takes'],
-    [['--nodes', '3', '--num-tokens', '1537'], '--num-tokens takes a whole number from 1 to 1536'],
+    [[], 'Missing required option --nodes N.'],
+    [['--nodes', '0'], 'Invalid value "0" for --nodes. Expected an integer from 1 to 1000.'],
+    [['--nodes', '1001'], 'for --nodes'],
+    [['--nodes', '3.5'], 'for --nodes'],
+    [['--nodes', '3', '--num-tokens', '1537'], '--num-tokens. Expected an integer from 1 to 1536'],
     [['--nodes', '3', '--seed', '-1'], '--seed'],
-    [['--nodes', '3', '--format', 'markdown'], '--format takes pretty, json'],
-    [['--nodes', '3', 'here'], 'tokens takes no path: it plans a new ring'],
-    [['--nods', '3'], 'there is no option --nods: --nodes is meant?'],
-    [['--nodes'], '--nodes <value> needs a value'],
-    [['--nodes', '--racks', '3'], '--nodes <value> needs a value'],
-    [['--nodes=3', '-x'], 'there is no option -x'],
+    [['--nodes', '3', '--format', 'markdown'], 'Expected one of pretty, json'],
+    [['--nodes', '3', 'here'], 'Unexpected argument "here"'],
+    [['--nods', '3'], 'Unknown option "--nods". Did you mean "--nodes"?'],
+    [['--nodes'], 'Option --nodes requires a value.'],
+    [['--nodes', '--racks', '3'], 'Option --nodes requires a value.'],
+    [['--nodes=3', '-x'], 'Unknown option "-x". Run "foretell tokens --help"'],
   ])('%j is asked wrongly', async (words, reason) => {
     const { status, complaint, output } = await tokens(...words)
     expect({ status, output }).toEqual({ status: 2, output: '' })
@@ -155,7 +155,7 @@ describe('tokens', () => {
     const { status, complaint } = await runCommand(['check', '--fix=yes'], [])
     expect({ status, complaint }).toEqual({
       status: 2,
-      complaint: "foretell: Option '--fix' does not take an argument\n",
+      complaint: 'foretell: Option --fix does not take a value.\n',
     })
   })
 })

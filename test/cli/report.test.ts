@@ -66,7 +66,7 @@ test('no secret gets into it', async () => {
 test('it needs a file to write', async () => {
   expect(await runCommand(['report', '.'], cluster)).toMatchObject({
     status: 2,
-    complaint: expect.stringContaining('-o FILE'),
+    complaint: expect.stringContaining('--output FILE'),
   })
 })
 

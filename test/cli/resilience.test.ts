@@ -137,7 +137,7 @@ describe('replicas', () => {
     expect(clusters[0]).toMatchObject({ basis: 'unknown', ranges: [], unknown: [{ fact: 'tokens' }] })
   })
   test.each([
-    [['--key', '1'], 'needs its --type'],
+    [['--key', '1'], 'requires a --type'],
     [['--key', '1', '--type', 'integer'], 'Unknown type'],
     [['--key', 'one', '--type', 'int'], 'is no int'],
     [['--keyspace', 'shops'], 'Did you mean "shop"?'],

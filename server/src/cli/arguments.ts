@@ -1,120 +1,103 @@
-/** Options of the command line, read and judged: what is wrong is a UsageError. */
-import { type ParseArgsConfig, parseArgs } from 'node:util'
+/** Parses and validates a command's arguments against the command table. Invalid arguments throw a UsageError. */
+import { parseArgs } from 'node:util'
 import { parseRelease, type Release } from '../core/catalog/release.ts'
 import { newestVersions, releaseLines } from '../core/catalog/releases/release-lines.ts'
 import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
 import { nearestName } from '../core/strings/nearest-name.ts'
+import type { CommandSpec, OptionSpec, OptionValues, ValueOptionSpec } from './command-spec.ts'
+import { type Command, commandTable } from './command-table.ts'
+import { formatUsage } from './help.ts'
 import { UsageError } from './usage.ts'
 
-type OptionTable = NonNullable<ParseArgsConfig['options']>
+export type CommandOptions<Name extends Command> = OptionValues<(typeof commandTable)[Name]['options']>
 
-/** Options of every command that reads a workspace. */
-export const workspaceOptions = {
-  cassandra: { type: 'string' },
-  config: { type: 'string' },
-  cluster: { type: 'string' },
-} as const satisfies OptionTable
+/** An omitted flag is false, an omitted repeatable option is empty, and any other has its default or is undefined. */
+export function parseArguments<Name extends Command>(
+  command: Name,
+  argv: readonly string[],
+): { readonly values: CommandOptions<Name>; readonly positionals: readonly string[] } {
+  const { options, maxPositionals, requiredArgument, listFirstArguments }: CommandSpec = commandTable[command]
+  // Strict mode would throw errors that name neither the option nor a correction, so the tokens are checked here.
+  const { values, positionals, tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true })
+  for (const token of tokens) if (token.kind === 'option') validateOptionToken(command, token)
+  if (requiredArgument && positionals.length === 0)
+    throw new UsageError(`Missing ${requiredArgument}. Choose from: ${listFirstArguments?.().join(', ')}`)
+  rejectExtraPositionals(command, positionals, maxPositionals)
+  const entries = Object.entries(options).map(([name, spec]) => [name, convertOption(name, spec, values[name])])
+  return { values: Object.fromEntries(entries), positionals }
+}
 
-/** Options that `simulate` and `resilience` share. */
-export const scenarioOptions = {
-  ...workspaceOptions,
-  keyspace: { type: 'string' },
-  level: { type: 'string' },
-  operation: { type: 'string' },
-  'client-dc': { type: 'string' },
-  replication: { type: 'string' },
-  verbose: { type: 'boolean' },
-  format: { type: 'string' },
-} as const satisfies OptionTable
+export function rejectExtraPositionals(command: Command, positionals: readonly string[], max: number): void {
+  if (positionals.length > max)
+    throw new UsageError(`Unexpected argument "${positionals[max]}". ${formatUsage(command)}`)
+}
 
-export function scenarioRequest(
-  values: Omit<ScenarioRequest, 'clientDatacenter'> & { readonly 'client-dc'?: string | undefined },
-): ScenarioRequest {
+interface OptionToken {
+  readonly name: string
+  readonly rawName: string
+  readonly value: string | undefined
+  readonly inlineValue: boolean | undefined
+}
+
+function validateOptionToken(command: Command, { name, rawName, value, inlineValue }: OptionToken): void {
+  const { options }: CommandSpec = commandTable[command]
+  const spec = Object.hasOwn(options, name) ? options[name] : undefined
+  if (!spec) {
+    const nearest = nearestName(name, Object.keys(options))
+    const hint = nearest ? `Did you mean "--${nearest}"?` : `Run "foretell ${command} --help" to list the options.`
+    throw new UsageError(`Unknown option "${rawName}". ${hint}`)
+  }
+  if (spec.type === 'boolean' && value !== undefined) throw new UsageError(`Option ${rawName} does not take a value.`)
+  // A lone "-" is a value. Any other value that starts with a dash must be written as --option=-value.
+  const tookNextOption = !inlineValue && value !== '-' && value?.startsWith('-')
+  if (spec.type === 'string' && (value === undefined || tookNextOption))
+    throw new UsageError(`Option ${rawName} requires a value.`)
+}
+
+function convertOption(name: string, spec: OptionSpec, parsed: unknown): unknown {
+  if (spec.type === 'boolean') return parsed === true
+  if (Array.isArray(parsed)) return parsed.map(text => convertValue(name, spec, text))
+  if (typeof parsed === 'string') return convertValue(name, spec, parsed)
+  if (spec.required) throw new UsageError(`Missing required option --${name} ${spec.placeholder}.`)
+  return spec.multiple ? [] : spec.defaultValue
+}
+
+function convertValue(name: string, { choices, range }: ValueOptionSpec, text: string): string | number {
+  if (choices && !choices.includes(text)) throw invalidValue(name, text, `one of ${choices.join(', ')}`)
+  if (!range) return text
+  const number = Number(text)
+  if (!/^\d+$/.test(text) || number < range.min || number > range.max)
+    throw invalidValue(name, text, `an integer from ${range.min} to ${range.max}`)
+  return number
+}
+
+export function invalidValue(option: string, text: string, expected: string): UsageError {
+  return new UsageError(`Invalid value "${text}" for --${option}. Expected ${expected}.`)
+}
+
+export function toScenarioRequest(values: CommandOptions<'resilience'>): ScenarioRequest {
   const { cluster, keyspace, level, operation, replication } = values
   return { cluster, keyspace, level, operation, replication, clientDatacenter: values['client-dc'] }
 }
 
-/** parseArgs, with its complaints as usage errors in words of our own. */
-export function readArguments<const T extends OptionTable>(
-  words: readonly string[],
-  options: T,
-): ReturnType<typeof parseArgs<{ args: string[]; options: T; allowPositionals: true; strict: true }>> {
-  try {
-    return parseArgs({ args: [...words], options, allowPositionals: true, strict: true })
-  } catch (error) {
-    throw usageErrorOf(error, words, options)
-  }
-}
-
-/** What parseArgs refused: its error says of which kind, the words themselves which option. */
-function usageErrorOf(error: unknown, words: readonly string[], options: OptionTable): unknown {
-  const { code } = error as { readonly code?: unknown }
-  const { tokens } = parseArgs({ args: [...words], options, allowPositionals: true, strict: false, tokens: true })
-  const written = tokens.filter(token => token.kind === 'option')
-  if (code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION') {
-    const unknown = written.find(({ name }) => !Object.hasOwn(options, name))
-    return unknown ? unknownOption(unknown.name, unknown.rawName, options) : error
-  }
-  if (code !== 'ERR_PARSE_ARGS_INVALID_OPTION_VALUE') return error
-  const wrong = written.find(({ name, value, inlineValue }) =>
-    options[name]?.type === 'string' ? value === undefined || (!inlineValue && value.startsWith('-')) : inlineValue,
-  )
-  if (!wrong) return error
-  return options[wrong.name]?.type === 'string'
-    ? new UsageError(`${wrong.rawName} <value> needs a value`)
-    : new UsageError(`Option '${wrong.rawName}' does not take an argument`)
-}
-
-function unknownOption(name: string, written: string, options: OptionTable): UsageError {
-  const nearest = nearestName(name, Object.keys(options))
-  return new UsageError(`there is no option ${written}${nearest ? `: --${nearest} is meant?` : ''}`)
-}
-
-export function oneOf<const T extends string>(
-  option: string,
-  value: string | undefined,
-  allowed: readonly T[],
-  otherwise: T,
-): T {
-  if (value === undefined) return otherwise
-  if ((allowed as readonly string[]).includes(value)) return value as T
-  throw new UsageError(`${option} takes ${allowed.join(', ')}, not "${value}"`)
-}
-
-export function releaseOption(value: string | undefined): Release | undefined {
-  if (value === undefined) return undefined
-  const release = parseRelease(value)
+export function parseCassandraOption(text: string | undefined): Release | undefined {
+  if (text === undefined) return undefined
+  const release = parseRelease(text)
   if (!release)
-    throw new UsageError(`--cassandra takes ${releaseLines.join(', ')}, with a patch level or without, not "${value}"`)
+    throw invalidValue('cassandra', text, `one of ${releaseLines.join(', ')}, with an optional patch number`)
   const newest = newestVersions[release.line]
-  if ((release.patch ?? 0) > newestPatch(newest))
-    throw new UsageError(`--cassandra ${value}: there is no such patch level, ${newest} is the newest that is known`)
+  // A version that is still in preview has no patch releases.
+  const newestPatch = Number(/^\d+\.\d+\.(\d+)$/.exec(newest)?.[1] ?? 0)
+  if ((release.patch ?? 0) > newestPatch)
+    throw new UsageError(`Unknown Cassandra version "${text}". The newest known ${release.line} version is ${newest}.`)
   return release
 }
 
-/** Of a line without a stable release every patch level is a future one. */
-const newestPatch = (version: string) => Number(/^\d+\.\d+\.(\d+)$/.exec(version)?.[1] ?? 0)
-
-/** `90s`, `30m`, `6h`, `10d` → seconds. */
-export function durationOption(option: string, value: string | undefined): number | undefined {
-  if (value === undefined) return undefined
-  const match = /^(\d+(?:\.\d+)?) ?(ms|s|m|min|h|d|w)$/.exec(value)
+/** Converts `90s`, `30m`, `6h` or `10d` to seconds. */
+export function parseDurationOption(option: string, text: string | undefined): number | undefined {
+  if (text === undefined) return undefined
+  const match = /^(\d+(?:\.\d+)?) ?(ms|s|m|min|h|d|w)$/.exec(text)
   const unit: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3600, d: 86400, w: 604800 }
-  if (!match) throw new UsageError(`${option} takes a duration such as 90s, 30m, 6h or 10d, not "${value}"`)
+  if (!match) throw invalidValue(option, text, 'a duration such as 90s, 30m, 6h or 10d')
   return Number(match[1]) * unit[match[2]!]!
-}
-
-/** What a whole number may be, and what it is when it is not given. */
-export interface WholeRange {
-  readonly otherwise: number
-  readonly least: number
-  readonly most: number
-}
-
-export function wholeOption(option: string, value: string | undefined, { otherwise, least, most }: WholeRange): number {
-  if (value === undefined) return otherwise
-  const number = Number(value)
-  if (!/^\d+$/.test(value) || number < least || number > most)
-    throw new UsageError(`${option} takes a whole number from ${least} to ${most}, not "${value}"`)
-  return number
 }

@@ -1,20 +1,15 @@
 /** `foretell calculate`: the arithmetic on typed-in numbers; no workspace is read. */
-import { calculate as answerOf, calculationNames } from '../core/calculator/calculate.ts'
+import { calculate as answerOf } from '../core/calculator/calculate.ts'
 import { jsonForPrograms } from '../core/format/names-as-data.ts'
-import { oneOf, readArguments } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import { type Host, isUnopened } from './host.ts'
 import { harmless, labelled, layoutFor } from './paint.ts'
 import { UsageError } from './usage.ts'
 
-export async function calculate(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, { input: { type: 'string' }, format: { type: 'string' } })
-  const format = oneOf('--format', values.format, ['pretty', 'json'], 'pretty')
-  const [name, ...further] = positionals
-  if (name === undefined || further.length > 0)
-    throw new UsageError(`calculate takes one of ${calculationNames.join(', ')}`)
-  if (values.input === undefined)
-    throw new UsageError('calculate needs --input FILE, or --input - to read what is piped')
-  const calculated = answerOf(name, await textOf(values.input, host))
+export async function calculate(argv: readonly string[], host: Host): Promise<number> {
+  const { values, positionals } = parseArguments('calculate', argv)
+  const { format } = values
+  const calculated = answerOf(positionals[0]!, await textOf(values.input, host))
   if (typeof calculated === 'string') throw new UsageError(calculated)
   const { answers, steps, assuming } = calculated
   if (format === 'json') {

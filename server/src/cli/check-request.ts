@@ -1,19 +1,17 @@
-/** What the words behind `foretell check` ask for, and which of them exclude each other. */
+/** The options of `foretell check`, and the combinations of them that are invalid. */
 import { ruleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
+import { type CommandOptions, parseArguments } from './arguments.ts'
+import { thresholds } from './command-table.ts'
 import { UsageError, unknownName } from './usage.ts'
-
-export const formats = ['pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'] as const
-export const thresholds = ['error', 'warning', 'info', 'hint', 'never'] as const
 
 export interface CheckRequest {
   readonly paths: readonly string[]
   readonly cassandra: string | undefined
   readonly config: string | undefined
   readonly cluster: string | undefined
-  readonly format: (typeof formats)[number]
-  readonly failOn: (typeof thresholds)[number]
+  readonly format: CommandOptions<'check'>['format']
+  readonly failOn: CommandOptions<'check'>['fail-on']
   readonly fix: boolean
   /** What fixes would write is shown, and nothing is written. */
   readonly diff: boolean
@@ -31,60 +29,39 @@ export interface CheckRequest {
   readonly allowEmpty: boolean
 }
 
-export function readRequest(words: readonly string[]): CheckRequest {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    format: { type: 'string' },
-    'fail-on': { type: 'string' },
-    fix: { type: 'boolean' },
-    diff: { type: 'boolean' },
-    baseline: { type: 'string' },
-    'update-baseline': { type: 'boolean' },
-    stdin: { type: 'boolean' },
-    'stdin-filename': { type: 'string' },
-    isolated: { type: 'boolean' },
-    select: { type: 'string', multiple: true },
-    ignore: { type: 'string', multiple: true },
-    quiet: { type: 'boolean', short: 'q' },
-    'output-file': { type: 'string' },
-    'allow-empty': { type: 'boolean' },
-  })
-  const { stdin = false, isolated = false, fix = false, diff = false } = values
-  const stdinFilename = values['stdin-filename']
-  const refuse = (wrong: boolean, reason: string) => {
-    if (wrong) throw new UsageError(reason)
-  }
-  refuse(stdin && stdinFilename === undefined, '--stdin needs --stdin-filename NAME: the name says what the text is')
-  refuse(!stdin && stdinFilename !== undefined, '--stdin-filename goes with --stdin')
-  refuse(stdin && fix, '--fix cannot write to standard input')
-  refuse(diff && !fix, '--diff goes with --fix: it prints what would be written')
-  refuse(
-    isolated && values.cluster !== undefined,
-    '--cluster does not go with --isolated: a file alone is in no cluster',
-  )
+export function readRequest(argv: readonly string[]): CheckRequest {
+  const { values, positionals } = parseArguments('check', argv)
+  const { stdin, isolated, fix, diff, 'stdin-filename': stdinFilename } = values
+  if (stdin && stdinFilename === undefined)
+    throw new UsageError('Option --stdin requires --stdin-filename NAME, which determines the type of the file.')
+  if (!stdin && stdinFilename !== undefined) throw new UsageError('Option --stdin-filename requires --stdin.')
+  if (stdin && fix) throw new UsageError('Option --fix cannot be used with --stdin.')
+  if (diff && !fix) throw new UsageError('Option --diff requires --fix.')
+  if (isolated && values.cluster !== undefined)
+    throw new UsageError('Option --cluster cannot be used with --isolated, because an isolated file has no cluster.')
   return {
     paths: positionals,
     cassandra: values.cassandra,
     config: values.config,
     cluster: values.cluster,
-    format: oneOf('--format', values.format, formats, 'pretty'),
-    failOn: oneOf('--fail-on', values['fail-on'], thresholds, 'error'),
+    format: values.format,
+    failOn: values['fail-on'],
     fix,
     diff,
     stdinFilename,
     isolated,
     baseline: values.baseline,
-    updateBaseline: values['update-baseline'] === true,
+    updateBaseline: values['update-baseline'],
     select: rulesNamed(values.select),
     ignore: rulesNamed(values.ignore),
-    quiet: values.quiet === true,
+    quiet: values.quiet,
     outputFile: values['output-file'],
-    allowEmpty: values['allow-empty'] === true,
+    allowEmpty: values['allow-empty'],
   }
 }
 
 /** `seeds,mtu/above-underlay`: rules, and groups with or without `/*`. */
-function rulesNamed(lists: readonly string[] = []): readonly string[] {
+function rulesNamed(lists: readonly string[]): readonly string[] {
   const ids = ruleTitles().map(({ id }) => id)
   const known = new Set([...ids, ...ids.map(groupOf)])
   return lists

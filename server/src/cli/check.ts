@@ -14,6 +14,7 @@ import { failedRuleId } from '../core/workspace/failed-rule.ts'
 import { compareByPlace } from '../core/workspace/finding-order.ts'
 import { configurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import { type CheckRequest, isNamed, isSerious, readRequest } from './check-request.ts'
+import { defaultBaseline } from './command-table.ts'
 import { applySafeFixes, type Repair } from './fix-files.ts'
 import { type Host, isUnopened } from './host.ts'
 import { clustersNamed, type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
@@ -21,8 +22,6 @@ import { printDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
-
-const defaultBaseline = '.foretell-baseline.json'
 
 /** A request that has been read from the files: what every step after that needs. */
 export interface CheckRun {

@@ -4,8 +4,8 @@ import { changeMarkdown } from '../core/change-review/change-markdown.ts'
 import { type ChangeReport, changeReport } from '../core/change-review/change-report.ts'
 import { isUnnoticed, verdictOf } from '../core/change-review/change-rows.ts'
 import { jsonForPrograms, textWithoutCommands } from '../core/format/names-as-data.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
-import { isSerious, thresholds } from './check-request.ts'
+import { type CommandOptions, parseArguments } from './arguments.ts'
+import { isSerious } from './check-request.ts'
 import { type Host, isUnopened } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { harmless, layoutFor } from './paint.ts'
@@ -16,21 +16,9 @@ import { printSarif } from './print-sarif.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
 
-const formats = ['pretty', 'json', 'markdown', 'sarif', 'github'] as const
-
-export async function diff(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    base: { type: 'string' },
-    format: { type: 'string' },
-    'fail-on': { type: 'string' },
-    'output-file': { type: 'string' },
-  })
-  const format = oneOf('--format', values.format, formats, 'pretty')
-  const failOn = oneOf('--fail-on', values['fail-on'], thresholds, 'error')
-  const { base } = values
-  if (base === undefined) throw new UsageError('diff needs --base: a folder, or a branch, tag or commit')
-  if (positionals.length > 1) throw new UsageError('diff takes one folder')
+export async function diff(argv: readonly string[], host: Host): Promise<number> {
+  const { values, positionals } = parseArguments('diff', argv)
+  const { base, format, 'fail-on': failOn } = values
   const { report, shownPath, missing, incomplete } = comparedWith(base, positionals[0], values, host)
   // Nothing is no comment on a pull request; a person is told where programs do not read.
   const isSilent = isUnnoticed(report) && (format === 'pretty' || format === 'markdown')
@@ -64,7 +52,7 @@ export function comparedWith(
 
 interface Printed extends Pick<ShownChanges, 'base' | 'missing'> {
   readonly report: ChangeReport
-  readonly format: (typeof formats)[number]
+  readonly format: CommandOptions<'diff'>['format']
 }
 
 function printed({ report, base, missing, format }: Printed, shownPath: (path: string) => string, host: Host): string {

@@ -1,14 +1,13 @@
 /** `foretell explain RULE`: a rule's page. */
 import { ruleNamed, rulePage, ruleTitles } from '../core/help/rule-page.ts'
-import { readArguments } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { UsageError, unknownName } from './usage.ts'
 
-export async function explain(words: readonly string[], host: Host): Promise<number> {
-  const { positionals } = readArguments(words, {})
-  const [id, second] = positionals
-  if (id === undefined || second !== undefined)
-    throw new UsageError('explain takes one rule: foretell explain seeds/too-few')
+export async function explain(argv: readonly string[], host: Host): Promise<number> {
+  const { positionals } = parseArguments('explain', argv)
+  const [id] = positionals
+  if (id === undefined) throw new UsageError('Missing rule. Example: foretell explain seeds/too-few')
   const rule = ruleNamed(id)
   if (!rule) throw unknownRule(id)
   host.write(`${rulePage(rule)}\n`)
@@ -29,5 +28,5 @@ function unknownRule(word: string): UsageError {
     )
   const width = Math.max(...found.map(({ id }) => id.length))
   const lines = found.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
-  return new UsageError(`there is no rule "${word}"; these have the word:\n${lines.join('\n')}`)
+  return new UsageError(`Unknown rule "${word}". These rules contain that word:\n${lines.join('\n')}`)
 }

@@ -1,13 +1,12 @@
 /** `foretell init [PATH]`: a foretell.yaml from what was recognised, to be completed by hand. */
 import { initialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
-import { readArguments } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import { type Host, isUnopened } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { UsageError } from './usage.ts'
 
-export async function init(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, { write: { type: 'boolean' }, cassandra: { type: 'string' } })
-  if (positionals.length > 1) throw new UsageError('init takes one folder')
+export async function init(argv: readonly string[], host: Host): Promise<number> {
+  const { values, positionals } = parseArguments('init', argv)
   const { snapshot } = loadWorkspace({ paths: positionals, cassandra: values.cassandra, config: undefined }, host)
   const text = initialForetellYaml(snapshot)
   if (!values.write) {

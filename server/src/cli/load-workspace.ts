@@ -8,7 +8,7 @@ import { declaredBy, isExcludedBy } from '../core/workspace/declared-file.ts'
 import { failedDeployments } from '../core/workspace/failed-rule.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { type Change, createWorkspace, type Workspace, type WorkspaceOptions } from '../core/workspace/workspace.ts'
-import { releaseOption } from './arguments.ts'
+import { parseCassandraOption } from './arguments.ts'
 import { type FilesRead, type Host, isUnopened, type Unopened } from './host.ts'
 import { UsageError, unknownName } from './usage.ts'
 
@@ -46,7 +46,7 @@ export interface LoadedWorkspace {
 
 /** Reads and judges a workspace. Throws UsageError for what was named and cannot be opened. */
 export function loadWorkspace(request: WorkspaceRequest, host: Host): LoadedWorkspace {
-  const release: Release | undefined = releaseOption(request.cassandra)
+  const release: Release | undefined = parseCassandraOption(request.cassandra)
   const isolated = request.isolated === true
   const named = request.paths.length === 0 ? [request.overlay?.path ?? '.'] : request.paths
   const paths = isolated && request.overlay ? request.paths : pathsToRead(named, request, host)

@@ -1,11 +1,13 @@
 /** The command line: which command is asked for, and what its exit status is. */
 import { textWithoutCommands } from '../core/format/names-as-data.ts'
-import { readArguments } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import { calculate } from './calculate.ts'
 import { check } from './check.ts'
+import { type Command, commands, isCommand } from './command-table.ts'
 import { completion } from './completion.ts'
 import { diff } from './diff.ts'
 import { explain } from './explain.ts'
+import { formatCommandHelp, formatOverview } from './help.ts'
 import type { Host } from './host.ts'
 import { init } from './init.ts'
 import { nodes } from './nodes.ts'
@@ -18,7 +20,7 @@ import { rules } from './rules.ts'
 import { schema } from './schema.ts'
 import { simulate } from './simulate.ts'
 import { tokens } from './tokens.ts'
-import { type Command, commands, isCommand, overview, pageOf, UsageError, unknownName } from './usage.ts'
+import { UsageError, unknownName } from './usage.ts'
 
 const runners: { readonly [C in Command]: (words: readonly string[], host: Host) => Promise<number> } = {
   check,
@@ -36,14 +38,13 @@ const runners: { readonly [C in Command]: (words: readonly string[], host: Host)
   schema,
   init,
   completion,
+  // Editors append arguments of their own, such as --clientProcessId, so these are not validated.
   lsp: async (_, host) => {
     await host.startLanguageServer()
     return 0
   },
-  mcp: async (words, host) => {
-    const { positionals } = readArguments(words, {})
-    if (positionals.length > 1) throw new UsageError('mcp takes one folder')
-    const [folder = '.'] = positionals
+  mcp: async (argv, host) => {
+    const [folder = '.'] = parseArguments('mcp', argv).positionals
     if (host.readPaths('', [folder], () => true).unopened.length > 0) throw new UsageError(`${folder} cannot be opened`)
     await host.startToolServer(folder)
     return 0
@@ -59,7 +60,7 @@ export async function run(words: readonly string[], machine: Host): Promise<numb
   const [first, ...rest] = words
   try {
     if (first === undefined || first === '--help' || first === '-h' || first === 'help') {
-      host.write(`${rest[0] !== undefined && isCommand(rest[0]) ? pageOf(rest[0]) : overview}\n`)
+      host.write(`${rest[0] !== undefined && isCommand(rest[0]) ? formatCommandHelp(rest[0]) : formatOverview()}\n`)
       return first === undefined ? 2 : 0
     }
     if (first === '--version' || first === '-V') {
@@ -68,10 +69,10 @@ export async function run(words: readonly string[], machine: Host): Promise<numb
     }
     if (!isCommand(first))
       throw first.startsWith('-')
-        ? new UsageError(`there is no option ${first}; foretell --help lists the commands`)
+        ? new UsageError(`Unknown option "${first}". Run "foretell --help" to list the commands.`)
         : unknownName('command', first, commands)
     if (rest.includes('--help') || rest.includes('-h')) {
-      host.write(`${pageOf(first)}\n`)
+      host.write(`${formatCommandHelp(first)}\n`)
       return 0
     }
     // Only `check` writes commands for a runner, and sees to its own text.

@@ -4,23 +4,17 @@ import { linesAccepting, topKeys } from '../core/catalog/settings-catalogue.ts'
 import { jsonForPrograms } from '../core/format/names-as-data.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
 import { nodesReport, withShownPaths } from '../core/reports/nodes-report.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { clustersNamed, loadWorkspace } from './load-workspace.ts'
 import { layoutFor } from './paint.ts'
 import { printDocument } from './print-document.ts'
-import { UsageError, unknownName } from './usage.ts'
+import { unknownName } from './usage.ts'
 
-export async function nodes(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    settings: { type: 'string', multiple: true },
-    verbose: { type: 'boolean' },
-    format: { type: 'string' },
-  })
-  const format = oneOf('--format', values.format, ['pretty', 'json'], 'pretty')
-  if (positionals.length > 1) throw new UsageError('nodes takes one folder')
-  const settings = settingsNamed(values.settings ?? [])
+export async function nodes(argv: readonly string[], host: Host): Promise<number> {
+  const { values, positionals } = parseArguments('nodes', argv)
+  const { format } = values
+  const settings = settingsNamed(values.settings)
   const { snapshot, skipped, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
@@ -33,7 +27,7 @@ export async function nodes(words: readonly string[], host: Host): Promise<numbe
   if (format === 'json') host.write(`${jsonForPrograms(report)}\n`)
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
-    const document = buildNodesDocument(report, { verbose: values.verbose === true, wireguardFileCount })
+    const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount })
     host.write(printDocument(document, layoutFor(host.terminal)))
   }
   return incomplete ? 2 : 0

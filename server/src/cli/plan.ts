@@ -5,30 +5,20 @@ import { planPage } from '../core/plans/plan-page.ts'
 import { planReport } from '../core/plans/plan-report.ts'
 import { planRequestOf } from '../core/plans/plan-request.ts'
 import { planOf } from '../core/plans/write-plan.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { clustersNamed, jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
 import { layoutFor } from './paint.ts'
 import { printPlan } from './print-plan.ts'
 import { UsageError, unknownName } from './usage.ts'
 
-export async function plan(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    to: { type: 'string' },
-    dc: { type: 'string' },
-    node: { type: 'string' },
-    keyspace: { type: 'string' },
-    new: { type: 'string', multiple: true },
-    format: { type: 'string' },
-  })
-  const format = oneOf('--format', values.format, ['pretty', 'markdown', 'json'], 'pretty')
-  const [name, ...paths] = positionals
+export async function plan(argv: readonly string[], host: Host): Promise<number> {
+  const { values, positionals } = parseArguments('plan', argv)
+  const { format } = values
+  const [name = '', ...paths] = positionals
   const names = allProcedures.map(each => each.name)
-  if (name === undefined) throw new UsageError(`plan needs to know what: ${names.join(', ')}`)
   const kind = allProcedures.find(each => each.name === name)
   if (!kind) throw unknownName('procedure', name, names)
-  if (paths.length > 1) throw new UsageError('plan takes one folder')
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths, cassandra: values.cassandra, config: values.config },
     host,

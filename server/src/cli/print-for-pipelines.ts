@@ -4,7 +4,8 @@ import { jsonForPrograms } from '../core/format/names-as-data.ts'
 import { count } from '../core/format/words.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { rangeOf } from '../core/source/range-from-one.ts'
-import { type CheckRequest, thresholds } from './check-request.ts'
+import type { CheckRequest } from './check-request.ts'
+import { thresholds } from './command-table.ts'
 import { harmless } from './paint.ts'
 
 type ShownPath = (path: string) => string

@@ -7,27 +7,18 @@ import {
   type ReplicaReport,
   replicaReport,
 } from '../core/reports/replica-report.ts'
-import { oneOf, readArguments, workspaceOptions } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
 import { type Layout, labelled, type Paint, paintFor } from './paint.ts'
 import { UsageError } from './usage.ts'
 
-export async function replicas(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    ...workspaceOptions,
-    keyspace: { type: 'string' },
-    key: { type: 'string', multiple: true },
-    type: { type: 'string', multiple: true },
-    format: { type: 'string' },
-  })
-  const format = oneOf('--format', values.format, ['pretty', 'json'], 'pretty')
-  if (positionals.length > 1) throw new UsageError('replicas takes one folder')
-  const keys = values.key ?? []
-  const types = values.type ?? []
+export async function replicas(argv: readonly string[], host: Host): Promise<number> {
+  const { values, positionals } = parseArguments('replicas', argv)
+  const { format, key: keys, type: types } = values
   if (keys.length !== types.length) {
-    const there = `there ${keys.length === 1 ? 'is' : 'are'} ${count(keys.length, 'key')} and ${types.length} types`
-    throw new UsageError(`each --key needs its --type: ${there}`)
+    const found = `${count(keys.length, 'key')} and ${count(types.length, 'type')}`
+    throw new UsageError(`Each --key requires a --type, but found ${found}.`)
   }
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },

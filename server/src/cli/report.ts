@@ -14,8 +14,8 @@ import { toleranceLines, toleranceText } from '../core/reports/resilience-change
 import { resilienceReport } from '../core/reports/resilience-report.ts'
 import { rangeOf } from '../core/source/range-from-one.ts'
 import { judgedCounts } from '../core/workspace/snapshot.ts'
-import { readArguments, workspaceOptions } from './arguments.ts'
-import { thresholds } from './check-request.ts'
+import { parseArguments } from './arguments.ts'
+import { thresholds } from './command-table.ts'
 import { comparedWith } from './diff.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
@@ -26,15 +26,8 @@ import { UsageError } from './usage.ts'
 /** Things of one cluster that the page can be asked about. */
 const mostThings = 60
 
-export async function report(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    cassandra: workspaceOptions.cassandra,
-    config: workspaceOptions.config,
-    base: { type: 'string' },
-    output: { type: 'string', short: 'o' },
-  })
-  if (values.output === undefined) throw new UsageError('report needs -o FILE: where the page is written')
-  if (positionals.length > 1) throw new UsageError('report takes one folder')
+export async function report(argv: readonly string[], host: Host): Promise<number> {
+  const { values, positionals } = parseArguments('report', argv)
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,

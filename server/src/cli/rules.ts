@@ -3,16 +3,14 @@
 import { count } from '../core/format/words.ts'
 import { docsOf } from '../core/help/documentation-address.ts'
 import { type RuleEntry, ruleEntries } from '../core/help/rule-list.ts'
-import { oneOf, readArguments } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { paintFor } from './paint.ts'
-import { UsageError } from './usage.ts'
 
-export async function rules(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, { format: { type: 'string' } })
-  if (positionals.length > 0) throw new UsageError('rules takes no path; foretell explain RULE prints one')
+export async function rules(argv: readonly string[], host: Host): Promise<number> {
+  const { values } = parseArguments('rules', argv)
   const entries = ruleEntries()
-  switch (oneOf('--format', values.format, ['pretty', 'json', 'markdown'], 'pretty')) {
+  switch (values.format) {
     case 'json':
       host.write(json(entries))
       break

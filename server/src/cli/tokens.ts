@@ -3,34 +3,14 @@
 import { jsonForPrograms } from '../core/format/names-as-data.ts'
 import { formatPercent } from '../core/format/percent.ts'
 import { type TokenPlan, tokenPlan } from '../core/reports/token-plan.ts'
-import { oneOf, readArguments, wholeOption } from './arguments.ts'
+import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { labelled, paintFor } from './paint.ts'
-import { UsageError } from './usage.ts'
 
-export async function tokens(words: readonly string[], host: Host): Promise<number> {
-  const { values, positionals } = readArguments(words, {
-    nodes: { type: 'string' },
-    racks: { type: 'string' },
-    'num-tokens': { type: 'string' },
-    factor: { type: 'string' },
-    dc: { type: 'string' },
-    seed: { type: 'string' },
-    format: { type: 'string' },
-  })
-  if (positionals.length > 0) throw new UsageError('tokens takes no path: it plans a new ring')
-  const format = oneOf('--format', values.format, ['pretty', 'json'], 'pretty')
-  if (values.nodes === undefined) throw new UsageError('tokens needs --nodes N')
-  const nodes = wholeOption('--nodes', values.nodes, { otherwise: 3, least: 1, most: 1000 })
-  const factor = wholeOption('--factor', values.factor, { otherwise: 3, least: 1, most: 100 })
-  const plan = tokenPlan({
-    nodes,
-    factor,
-    racks: wholeOption('--racks', values.racks, { otherwise: Math.min(factor, nodes), least: 1, most: 1000 }),
-    numTokens: wholeOption('--num-tokens', values['num-tokens'], { otherwise: 16, least: 1, most: 1536 }),
-    seed: wholeOption('--seed', values.seed, { otherwise: 1, least: 0, most: Number.MAX_SAFE_INTEGER }),
-    datacenter: values.dc ?? 'dc1',
-  })
+export async function tokens(argv: readonly string[], host: Host): Promise<number> {
+  const { values } = parseArguments('tokens', argv)
+  const { nodes, factor, racks = Math.min(factor, nodes), seed, format } = values
+  const plan = tokenPlan({ nodes, factor, racks, numTokens: values['num-tokens'], seed, datacenter: values.dc })
   host.write(format === 'json' ? `${jsonForPrograms(plan)}\n` : pretty(plan, host))
   return 0
 }

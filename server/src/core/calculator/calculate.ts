@@ -1,4 +1,5 @@
 /** The calculations by name, and how typed-in numbers reach them: what cannot be used is said, never filled in. */
+import * as z from 'zod/mini'
 import { once } from '../cache/memo.ts'
 import { unknownNameText } from '../help/unknown-name.ts'
 import { nearestName } from '../strings/nearest-name.ts'
@@ -8,26 +9,43 @@ import { batchlog, bytesOfHint, hints } from './hint-calculations.ts'
 import { covered, detour, latency, notice } from './request-calculations.ts'
 import { disk, sources, streaming, wan, wg } from './transfer-calculations.ts'
 
-const calculations: { readonly [name: string]: Calculation } = {
-  latency,
-  covered,
-  detour,
-  notice,
-  hints,
-  hintBytes: bytesOfHint,
-  batchlog,
-  wan,
-  wg,
-  streaming,
-  sources,
-  disk,
-  load,
-  staleness,
-  skew,
-  repair,
+const calculations: { readonly [name: string]: Calculation & { readonly summary: string } } = {
+  latency: { ...latency, summary: 'Minimum latency of a request' },
+  covered: { ...covered, summary: 'Whether a timeout covers the minimum latency of a request' },
+  detour: { ...detour, summary: 'Round-trip time over several links' },
+  notice: { ...notice, summary: 'Time until a failed node is marked down' },
+  hints: { ...hints, summary: 'Hints stored during an outage, and the time to deliver them' },
+  hintBytes: { ...bytesOfHint, summary: 'Size of one hint on disk' },
+  batchlog: { ...batchlog, summary: 'Rate and delay of batchlog replay' },
+  wan: { ...wan, summary: 'Bandwidth that writes use between datacenters' },
+  wg: { ...wg, summary: 'Overhead of a WireGuard tunnel' },
+  streaming: { ...streaming, summary: 'Time to stream data to a node' },
+  sources: { ...sources, summary: 'Maximum number of nodes that stream to a node' },
+  disk: { ...disk, summary: 'Disk usage of the remaining nodes after one leaves' },
+  load: { ...load, summary: 'Read load on the remaining nodes during an outage' },
+  staleness: { ...staleness, summary: 'Whether a read can miss the latest write' },
+  skew: { ...skew, summary: 'Writes that clock skew can put in the wrong order' },
+  repair: { ...repair, summary: 'Whether a repair cycle finishes within gc_grace_seconds' },
 }
 
 export const calculationNames: readonly string[] = Object.keys(calculations)
+
+export interface CalculationDescription {
+  readonly name: string
+  readonly summary: string
+  readonly required: readonly string[]
+  readonly optional: readonly string[]
+}
+
+/** Lists each calculation with the input names from its schema. */
+export function describeCalculations(): readonly CalculationDescription[] {
+  return Object.entries(calculations).map(([name, { summary, inputs }]) => {
+    const { shape } = inputs().def
+    const names = Object.keys(shape)
+    const optional = names.filter(input => z.safeParse(shape[input]!, undefined).success)
+    return { name, summary, required: names.filter(input => !optional.includes(input)), optional }
+  })
+}
 
 /** Inputs of all calculations: a table of numbers may serve several. */
 const inputNames = once(

@@ -1,0 +1,348 @@
+/** Every command and its options. Argument parsing, `--help` and shell completion are all derived from this table. */
+import { calculationNames, describeCalculations } from '../core/calculator/calculate.ts'
+import { releaseLines } from '../core/catalog/releases/release-lines.ts'
+import { ruleEntries } from '../core/help/rule-list.ts'
+import { allProcedures } from '../core/plans/all-procedures.ts'
+import type { CommandSpec, HelpSection, OptionSpecs } from './command-spec.ts'
+
+/** Severities from most to least severe, then `never`. */
+export const thresholds = ['error', 'warning', 'info', 'hint', 'never'] as const
+export const shells = ['bash', 'zsh', 'fish'] as const
+export const defaultBaseline = '.foretell-baseline.json'
+
+const flag = (description: string) => ({ type: 'boolean', description }) as const
+
+const value = (placeholder: string, description: string) => ({ type: 'string', placeholder, description }) as const
+
+const integer = (min: number, max: number, description: string) => ({ ...value('N', description), range: { min, max } })
+
+/** The first choice is the default. */
+function choice<const Choice extends string>(placeholder: string, description: string, choices: readonly Choice[]) {
+  return { ...value(placeholder, description), choices, defaultValue: choices[0]! }
+}
+
+const format = <const Format extends string>(...formats: Format[]) => choice('FORMAT', 'Output format', formats)
+
+const outputFile = value('FILE', 'Write to this file instead of standard output')
+
+const workspaceOptions = {
+  cassandra: {
+    ...value('VERSION', 'Cassandra version to assume, with an optional patch number'),
+    suggestions: releaseLines,
+  },
+  config: value('FILE', 'Use this foretell.yaml instead of searching for one'),
+  cluster: value('NAME', 'Only this cluster'),
+} as const satisfies OptionSpecs
+
+export const scenarioOptions = {
+  replication: value('SPEC', 'Override the replication in the schema, as dc1:3,dc2:2 or 3 or SimpleStrategy:3'),
+  keyspace: value('NAME', 'Only this keyspace'),
+  level: value('LEVEL', 'Only this consistency level'),
+  operation: {
+    ...value('OPERATION', 'Only this operation'),
+    suggestions: ['read', 'write', 'lwt', 'counter', 'batch', 'scan'],
+  },
+  'client-dc': value('DC', 'Only clients in this datacenter'),
+  verbose: flag('Show all consistency levels, keyspaces and clients'),
+  format: format('pretty', 'json', 'markdown'),
+  ...workspaceOptions,
+} as const satisfies OptionSpecs
+
+const checkSections: readonly HelpSection[] = [
+  {
+    title: 'Exit status',
+    rows: [
+      ['0', 'No findings at or above --fail-on'],
+      ['1', 'Findings at or above --fail-on'],
+      ['2', 'Usage error, unreadable path, or nothing to check'],
+    ],
+  },
+  {
+    title: 'Environment',
+    rows: [
+      ['NO_COLOR', 'Turn colors off'],
+      ['FORCE_COLOR', 'Use colors even if the output is not a terminal'],
+      ['COLUMNS', 'Line width if the output is not a terminal'],
+    ],
+  },
+]
+
+function listProcedures(): readonly HelpSection[] {
+  const rows = allProcedures.map(({ name, summary, usage }) => [name, `${summary}\n${usage}`.trimEnd()] as const)
+  return [{ title: 'Procedures', rows }]
+}
+
+function listCalculations(): readonly HelpSection[] {
+  const formatInputs = (label: string, names: readonly string[]) =>
+    names.length > 0 ? `\n${label}: ${names.join(', ')}` : ''
+  const rows = describeCalculations().map(
+    ({ name, summary, required, optional }) =>
+      [name, summary + formatInputs('Required', required) + formatInputs('Optional', optional)] as const,
+  )
+  return [{ title: 'Calculations and their inputs', rows }]
+}
+
+export const commandTable = {
+  check: {
+    synopsis: '[PATH…]',
+    summary: 'Report problems in the configuration',
+    description:
+      'Reports configuration problems, their effects, and how to fix them.\n\n' +
+      'Each path is checked as part of its workspace, which is the nearest parent directory with a foretell.yaml, ' +
+      'or else the working directory. Only findings in the given paths are shown.',
+    maxPositionals: Number.POSITIVE_INFINITY,
+    options: {
+      format: format('pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown'),
+      'output-file': outputFile,
+      quiet: { ...flag('Print findings without the summary'), short: 'q' },
+      select: { ...value('RULE,…', 'Only these rules or groups, such as seeds,mtu/left-to-chance'), multiple: true },
+      ignore: { ...value('RULE,…', 'Skip these rules or groups'), multiple: true },
+      'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', thresholds),
+      fix: flag('Apply safe fixes, then report the remaining findings'),
+      diff: flag('With --fix, print a patch instead of changing files'),
+      baseline: value('FILE', 'Hide the findings recorded in this file'),
+      'update-baseline': flag(`Record all findings in the baseline file, which is ${defaultBaseline} by default`),
+      ...workspaceOptions,
+      stdin: flag('Read one file from standard input'),
+      'stdin-filename': value('NAME', 'Path of the file that --stdin reads'),
+      isolated: flag('Check each file on its own, without the rest of the workspace'),
+      'allow-empty': flag('Succeed even if there is nothing to check'),
+    },
+    listSections: () => checkSections,
+    examples: [
+      'foretell check',
+      'foretell check hosts/db1 schema.cql --fail-on warning',
+      'foretell check --format sarif --output-file foretell.sarif',
+      'foretell check --select security,wireguard --format concise',
+    ],
+  },
+  nodes: {
+    synopsis: '[PATH]',
+    summary: 'List clusters, nodes and keyspaces',
+    description: 'Lists the clusters, nodes and keyspaces that were found, and which files were skipped and why.',
+    maxPositionals: 1,
+    options: {
+      settings: {
+        ...value('KEY,…', 'Also show these settings and where each node sets them. Use dots for nested settings'),
+        multiple: true,
+      },
+      verbose: flag('List every file of every node'),
+      format: format('pretty', 'json'),
+      ...workspaceOptions,
+    },
+    examples: ['foretell nodes --settings num_tokens,server_encryption_options.enabled'],
+  },
+  simulate: {
+    synopsis: '[PATH]',
+    summary: 'Show which requests fail during an outage',
+    description:
+      'Shows which reads, writes and logins succeed during an outage, and what to do afterward. ' +
+      'Without a schema, it assumes a keyspace with RF 3 per datacenter.',
+    // Further targets of --lose are positional, so the command counts its paths itself.
+    maxPositionals: Number.POSITIVE_INFINITY,
+    options: {
+      lose: {
+        ...value('TARGET', 'What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME or a unique name'),
+        multiple: true,
+      },
+      for: value('DURATION', 'How long the outage lasts, such as 90s, 30m, 6h or 10d'),
+      ...scenarioOptions,
+    },
+    examples: [
+      'foretell simulate --lose db1',
+      'foretell simulate --lose rack:east/r1 --lose tunnel:db1/db4 --for 4h',
+      'foretell simulate --lose dc:east --replication east:3,west:2',
+    ],
+  },
+  resilience: {
+    synopsis: '[PATH]',
+    summary: 'Show how many failures each keyspace tolerates',
+    description:
+      'Shows how many node, rack and datacenter failures each keyspace tolerates at each consistency level, ' +
+      'and which nodes can be restarted together.',
+    maxPositionals: 1,
+    options: scenarioOptions,
+    examples: ['foretell resilience --keyspace shop --replication east:3,west:3'],
+  },
+  replicas: {
+    synopsis: '[PATH]',
+    summary: 'Show which nodes store a key or token range',
+    description: 'Shows which nodes store a partition key, or each token range of the ring.',
+    maxPositionals: 1,
+    options: {
+      keyspace: value('NAME', 'Keyspace to look up. Required if there are several'),
+      key: { ...value('VALUE', 'Partition key, or one column of a composite key'), multiple: true },
+      type: { ...value('TYPE', 'CQL type of each --key, such as text, int, bigint or uuid'), multiple: true },
+      format: format('pretty', 'json'),
+      ...workspaceOptions,
+    },
+    examples: ['foretell replicas --keyspace shop --key 42 --type int'],
+  },
+  plan: {
+    synopsis: 'PROCEDURE [PATH]',
+    summary: 'Plan a change to a running cluster',
+    description:
+      'Prints a step-by-step procedure for your cluster. Each step lists its file edits, commands and conditions, ' +
+      'and simulates which client requests succeed after it.',
+    maxPositionals: 2,
+    requiredArgument: 'procedure',
+    listFirstArguments: () => allProcedures.map(({ name }) => name),
+    options: {
+      to: value('VALUE', 'Target value of the change'),
+      dc: value('NAME', 'Datacenter to change'),
+      node: value('NAME', 'Node to change'),
+      keyspace: value('NAME', 'Keyspace to change'),
+      new: {
+        ...value('HOST', 'Host to add, as NAME=ADDRESS,RACK,ENDPOINT. The endpoint is its address outside the tunnels'),
+        multiple: true,
+      },
+      format: format('pretty', 'markdown', 'json'),
+      ...workspaceOptions,
+    },
+    listSections: listProcedures,
+    examples: ['foretell plan upgrade --to 5.0 --format markdown'],
+  },
+  tokens: {
+    synopsis: '--nodes N',
+    summary: 'Plan the tokens of a new ring',
+    description:
+      'Allocates tokens as Cassandra 4.0 and later do when nodes join in round-robin rack order, ' +
+      'and shows how evenly the nodes share the ring.',
+    maxPositionals: 0,
+    options: {
+      nodes: { ...integer(1, 1000, 'Number of nodes in the datacenter'), required: true },
+      racks: integer(1, 1000, 'Number of racks. Defaults to the replication factor, or the number of nodes if lower'),
+      'num-tokens': { ...integer(1, 1536, 'Tokens per node'), defaultValue: 16 },
+      factor: { ...integer(1, 100, 'Replication factor in the datacenter'), defaultValue: 3 },
+      dc: { ...value('NAME', 'Name of the datacenter'), defaultValue: 'dc1' },
+      seed: { ...integer(0, Number.MAX_SAFE_INTEGER, 'Random seed for the first tokens'), defaultValue: 1 },
+      format: format('pretty', 'json'),
+    },
+    examples: ['foretell tokens --nodes 6 --racks 3 --num-tokens 8'],
+  },
+  diff: {
+    synopsis: '--base REF|DIR [PATH]',
+    summary: 'Show how an edit affects running clusters',
+    description:
+      'Shows how an edit affects running clusters: which nodes will not start, what clients and other nodes will ' +
+      'notice, which failures are no longer tolerated, and which data has to move. No files are changed.',
+    maxPositionals: 1,
+    options: {
+      base: { ...value('REF|DIR', 'Branch, tag, commit or directory to compare PATH with'), required: true },
+      format: format('pretty', 'json', 'markdown', 'sarif', 'github'),
+      'output-file': outputFile,
+      'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', thresholds),
+      ...workspaceOptions,
+      cluster: value('NAME', 'Has no effect, because all clusters are compared'),
+    },
+    examples: [
+      'foretell diff --base main',
+      'foretell diff --base origin/main --format markdown --fail-on never',
+      'foretell diff --base ../before hosts',
+    ],
+  },
+  calculate: {
+    synopsis: 'NAME --input FILE',
+    summary: 'Calculate latencies, loads and sizes',
+    description: 'Calculates latencies, durations, loads and sizes from a JSON object of inputs. No workspace is read.',
+    maxPositionals: 1,
+    requiredArgument: 'calculation',
+    listFirstArguments: () => calculationNames,
+    options: {
+      input: { ...value('FILE', 'JSON file with the inputs, or - for standard input'), required: true },
+      format: format('pretty', 'json'),
+    },
+    listSections: listCalculations,
+    examples: [`echo '{"phi": 12}' | foretell calculate notice --input -`],
+  },
+  report: {
+    synopsis: '-o FILE.html [PATH]',
+    summary: 'Write a self-contained HTML report',
+    description:
+      'Writes an HTML page that works offline. It contains the cluster map, the effect of each single failure, ' +
+      'findings and assertions, and the same data as JSON.',
+    maxPositionals: 1,
+    options: {
+      output: { ...value('FILE', 'File to write'), short: 'o', required: true },
+      base: value('REF|DIR', 'Also show the changes since this revision or directory, as foretell diff does'),
+      cassandra: workspaceOptions.cassandra,
+      config: workspaceOptions.config,
+    },
+    examples: ['foretell report -o cluster.html'],
+  },
+  explain: {
+    synopsis: 'RULE',
+    summary: 'Show the documentation of a rule',
+    description:
+      'Shows why a rule matters, how to fix its findings, and its examples and sources. ' +
+      'If RULE is not a rule id, lists the rules that contain that word.',
+    maxPositionals: 1,
+    listFirstArguments: () => ruleEntries().map(({ id }) => id),
+    options: {},
+    examples: ['foretell explain seeds/too-few', 'foretell explain keepalive'],
+  },
+  rules: {
+    synopsis: '',
+    summary: 'List all rules',
+    description: 'Lists all rules. Use foretell explain RULE to read about one of them.',
+    maxPositionals: 0,
+    options: { format: format('pretty', 'json', 'markdown') },
+    examples: [],
+  },
+  schema: {
+    synopsis: '[VERSION]',
+    summary: 'Print a JSON Schema for editors',
+    description:
+      'Prints the JSON Schema of cassandra.yaml for a Cassandra version. ' +
+      'Without a version, prints the schema of foretell.yaml.',
+    maxPositionals: 1,
+    listFirstArguments: () => releaseLines,
+    options: {},
+    examples: ['foretell schema 5.0 > cassandra.schema.json'],
+  },
+  init: {
+    synopsis: '[PATH]',
+    summary: 'Generate a foretell.yaml',
+    description: 'Prints a foretell.yaml for the clusters and keyspaces that were found.',
+    maxPositionals: 1,
+    options: {
+      write: flag('Save it as foretell.yaml in PATH, unless that file exists'),
+      cassandra: workspaceOptions.cassandra,
+    },
+    examples: [],
+  },
+  completion: {
+    synopsis: 'SHELL',
+    summary: 'Print a shell completion script',
+    description: `Prints a completion script for a shell: ${shells.join(', ')}. Its header says where to save it.`,
+    maxPositionals: 1,
+    requiredArgument: 'shell',
+    listFirstArguments: () => shells,
+    options: {},
+    examples: ['source <(foretell completion bash)'],
+  },
+  lsp: {
+    synopsis: '--stdio',
+    summary: 'Start the language server',
+    description: 'Starts the language server for any editor that supports the Language Server Protocol.',
+    maxPositionals: 0,
+    options: { stdio: flag('Communicate over standard input and output') },
+    examples: [],
+  },
+  mcp: {
+    synopsis: '[DIR]',
+    summary: 'Start the MCP server for agents',
+    description:
+      'Starts a Model Context Protocol server on standard input and output. It only reads files under DIR, ' +
+      'which defaults to the working directory, and writes no files.',
+    maxPositionals: 1,
+    options: {},
+    examples: [],
+  },
+} as const satisfies Readonly<Record<string, CommandSpec>>
+
+export type Command = keyof typeof commandTable
+
+export const commands = Object.keys(commandTable) as readonly Command[]
+
+export const isCommand = (name: string): name is Command => Object.hasOwn(commandTable, name)

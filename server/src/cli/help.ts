@@ -1,0 +1,75 @@
+/** The `--help` pages, generated from the command table. */
+import { documentationAddress } from '../core/help/documentation-address.ts'
+import { type CommandSpec, type HelpSection, listOptionValues, type OptionSpec } from './command-spec.ts'
+import { type Command, commands, commandTable } from './command-table.ts'
+import { labelled, wrap } from './paint.ts'
+
+const pageWidth = 80
+
+const introduction =
+  'Foretell checks the configuration of Apache Cassandra clusters and the WireGuard mesh between their datacenters, ' +
+  'and simulates failures.'
+
+export function formatOverview(): string {
+  const rows = commands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
+  return joinParagraphs([
+    wrap(introduction, pageWidth),
+    formatSection({ title: 'Commands', rows }),
+    formatSection({
+      title: 'Options',
+      rows: [
+        ['-h, --help', 'Show this page. After a command, show its arguments and options'],
+        ['-V, --version', 'Show the version of Foretell'],
+      ],
+    }),
+    ['To get started, run: foretell check', `Documentation: ${documentationAddress}`],
+  ])
+}
+
+export function formatCommandHelp(command: Command): string {
+  const { description, options, listSections, examples }: CommandSpec = commandTable[command]
+  const rows = Object.entries(options).map(
+    ([name, spec]) => [formatOptionLabel(name, spec), describeOption(spec)] as const,
+  )
+  return joinParagraphs([
+    [formatUsage(command)],
+    wrap(description, pageWidth),
+    ...[{ title: 'Options', rows }, ...(listSections?.() ?? [])].map(formatSection),
+    examples.length > 0 ? ['Examples:', ...examples.map(example => `  ${example}`)] : [],
+  ])
+}
+
+export function formatUsage(command: Command): string {
+  return `Usage: foretell ${command} ${commandTable[command].synopsis}`.trimEnd()
+}
+
+function formatOptionLabel(name: string, spec: OptionSpec): string {
+  const short = spec.short === undefined ? '' : `-${spec.short}, `
+  return `${short}--${name}${spec.type === 'string' ? ` ${spec.placeholder}` : ''}`
+}
+
+function describeOption(spec: OptionSpec): string {
+  if (spec.type === 'boolean') return spec.description
+  const values = listOptionValues(spec)
+  return [
+    spec.description,
+    values.length > 0 ? `: ${values.join(', ')}` : '',
+    spec.defaultValue === undefined ? '' : ` (default: ${spec.defaultValue})`,
+    spec.required ? ' (required)' : '',
+    spec.multiple ? ' (repeatable)' : '',
+  ].join('')
+}
+
+function formatSection({ title, rows }: HelpSection): readonly string[] {
+  if (rows.length === 0) return []
+  const labels = Math.max(...rows.map(([label]) => label.length)) + 2
+  const column = { width: pageWidth, labels, paint: (label: string) => label }
+  return [`${title}:`, ...rows.flatMap(([label, text]) => labelled(label, text, column))]
+}
+
+function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
+  return paragraphs
+    .filter(lines => lines.length > 0)
+    .map(lines => lines.join('\n'))
+    .join('\n\n')
+}
