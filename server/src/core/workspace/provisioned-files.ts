@@ -8,7 +8,7 @@ import {
   type ProvisioningScript,
   parseProvisioningScript,
   type Substitution,
-} from '../deployments/shell/provisioning-script.ts'
+} from '../deployments/provisioning-script.ts'
 import { isLoopback, normaliseAddress } from '../ip/ip-network.ts'
 import { seedsScalar } from '../model/node/identity-settings.ts'
 import { lineText, positionAt } from '../source/line-index.ts'

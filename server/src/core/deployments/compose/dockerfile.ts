@@ -1,7 +1,7 @@
 /** Instructions of a Dockerfile with their places, and the words of their two forms. */
 import { cut, joined, type PlacedText, wholeFile } from '../../source/placed-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { readWord } from '../shell/shell-words.ts'
+import { joinSegments, scanWord } from '../../syntax/shell/shell-words.ts'
 
 export interface DockerInstruction {
   /** In upper case: `FROM`. */
@@ -50,9 +50,9 @@ export function plainWords(rest: PlacedText): readonly PlacedText[] {
     const blank = /^\s+/.exec(rest.text.slice(at, at + 1000))?.[0].length ?? 0
     at += blank
     if (blank > 0 || at >= rest.text.length) continue
-    const { word, end } = readWord(rest, at)
-    words.push(word.value)
-    at = end
+    const word = scanWord(rest.text, at, 'shell')
+    words.push(joinSegments(rest, word.segments))
+    at = word.end
   }
   return words
 }

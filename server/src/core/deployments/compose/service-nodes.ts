@@ -2,12 +2,12 @@
 
 import { noText, type PlacedText, placeOf } from '../../source/placed-text.ts'
 import { joinPath } from '../../source/source-file.ts'
+import { joinSegments, scanWord } from '../../syntax/shell/shell-words.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
 import { cqlInWords } from '../cql-inside/cql-in-shell.ts'
 import type { DeployedNode, NoNode } from '../deployment.ts'
 import type { Container } from '../image/container.ts'
 import { startContainer } from '../image/start-container.ts'
-import { readWord } from '../shell/shell-words.ts'
 import { type ComposeFile, itemsOf } from './compose-files.ts'
 import { type ComposeService, scalarOf, valuesOf } from './compose-service.ts'
 import { textOf } from './compose-value.ts'
@@ -124,9 +124,9 @@ export function composeWords(text: PlacedText): readonly PlacedText[] {
     blank.lastIndex = at
     at += blank.exec(text.text)?.[0].length ?? 0
     if (at >= text.text.length || ';&|<>'.includes(text.text[at]!)) break
-    const { word, end } = readWord(text, at, 'compose')
-    words.push(word.value)
-    at = end
+    const word = scanWord(text.text, at, 'compose')
+    words.push(joinSegments(text, word.segments))
+    at = word.end
   }
   return words
 }

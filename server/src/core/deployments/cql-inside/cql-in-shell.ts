@@ -7,7 +7,7 @@
 import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
 import { baseName } from '../../source/source-file.ts'
 import { looksLikeCql } from '../../syntax/cql/recognition.ts'
-import { type ShellCommand, shellCommands } from '../shell/shell-commands.ts'
+import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
 
 const deepest = 5
 
@@ -18,18 +18,17 @@ export function cqlInShell(script: PlacedText): readonly PlacedText[] {
 
 /** As `cqlInShell`, of one command whose words are known: `["cqlsh", "-e", "…"]`. */
 export function cqlInWords(words: readonly PlacedText[]): readonly PlacedText[] {
-  const command = { words: words.map(value => ({ value, isQuoted: true, hasQuotes: true })) }
-  return textsOf(command, new Map(), 0).filter(({ text }) => looksLikeCql(text))
+  return textsOf({ words }, new Map(), 0).filter(({ text }) => looksLikeCql(text))
 }
 
 function textsForCqlsh(script: PlacedText, depth: number): readonly PlacedText[] {
   if (depth > deepest || !script.text.includes('cqlsh')) return []
   const variables = new Map<string, PlacedText>()
-  return shellCommands(script).flatMap(command => {
-    for (const { value } of command.words) {
-      const assigned = /^([A-Za-z_]\w*)=/.exec(value.text)
+  return parseShellCommands(script).flatMap(command => {
+    for (const word of command.words) {
+      const assigned = /^([A-Za-z_]\w*)=/.exec(word.text)
       if (!assigned) break
-      variables.set(assigned[1]!, cut(value, assigned[0].length))
+      variables.set(assigned[1]!, cut(word, assigned[0].length))
     }
     return textsOf(command, variables, depth)
   })
@@ -38,7 +37,7 @@ function textsForCqlsh(script: PlacedText, depth: number): readonly PlacedText[]
 type Variables = ReadonlyMap<string, PlacedText>
 
 function textsOf(command: ShellCommand, variables: Variables, depth: number): readonly PlacedText[] {
-  const words = command.words.map(({ value }) => value)
+  const { words } = command
   const cqlsh = words.findIndex(({ text }) => /^cqlsh(?:\.py|-[\w.]+)?$/.test(baseName(text)))
   if (cqlsh >= 0) return given(command, words.slice(cqlsh + 1)).map(text => filledIn(text, variables))
   // `bash -c "…"`, `ssh host '…'`; what is only said is no command.
@@ -55,11 +54,11 @@ function given(command: ShellCommand, options: readonly PlacedText[]): readonly 
     if (/^-e./s.test(option.text)) return [cut(option, 2)]
   }
   if (command.input) return [command.input]
-  return command.from ? outputOf(command.from) : []
+  return command.pipedFrom ? outputOf(command.pipedFrom) : []
 }
 
 function outputOf(command: ShellCommand): readonly PlacedText[] {
-  const [program, ...others] = command.words.map(({ value }) => value)
+  const [program, ...others] = command.words
   const name = program?.text
   if (name === 'cat') return command.input ? [command.input] : []
   if (name !== 'echo' && name !== 'printf') return []

@@ -3,10 +3,10 @@
  * they are; or something that is no server at all.
  */
 import { isSince, parseRelease } from '../../catalog/release.ts'
-import { joined, type PlacedText, placeOf, wholeFile } from '../../source/placed-text.ts'
+import { type PlacedText, placeOf, wholeFile } from '../../source/placed-text.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import { type ShellCommand, shellCommands } from '../shell/shell-commands.ts'
+import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
 import { fileInContainer } from './configuration-files.ts'
 import type { Container } from './container.ts'
 
@@ -108,7 +108,7 @@ function scriptAt(container: Container, path: string): SourceFile | undefined {
 function ofScript(question: Question, text: PlacedText, file: SourceFile | undefined, depth: number): StartCommand {
   if (file) question.scripts.push(file)
   const mentions = /cassandra|cqlsh|nodetool|\.sh\b|"\$@"/i
-  const asked = shellCommands(text).filter(({ words }) => words.some(({ value }) => mentions.test(value.text)))
+  const asked = parseShellCommands(text).filter(({ words }) => words.some(word => mentions.test(word.text)))
   const answers = asked.map(command => ofWords(question, wordsOf(question, command), depth))
   const order: readonly StartCommand['kind'][] = ['entry-point', 'bypassed', 'helper']
   const telling = order.flatMap(kind => answers.find(answer => answer.kind === kind) ?? [])[0]
@@ -117,9 +117,9 @@ function ofScript(question: Question, text: PlacedText, file: SourceFile | undef
 
 /** Without variables that are set for it, and with the container's command for `"$@"`. */
 function wordsOf({ container }: Question, { words }: ShellCommand): readonly PlacedText[] {
-  const first = words.findIndex(({ value }) => !/^\w+=/.test(value.text))
+  const first = words.findIndex(word => !/^\w+=/.test(word.text))
   const command = container.command ?? []
-  return words.slice(Math.max(0, first)).flatMap(({ value }) => (value.text === '$@' ? command : [joined([value])]))
+  return words.slice(Math.max(0, first)).flatMap(word => (word.text === '$@' ? command : [word]))
 }
 
 /** Images from 4.0 on have the entry point on the PATH only; those before had a link at the root as well. */

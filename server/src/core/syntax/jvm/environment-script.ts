@@ -7,12 +7,15 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { spanOf } from '../../source/span.ts'
 import { textBefore } from '../../strings/text-ends.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
+import { type ShellOperator, tokenizeShell } from '../shell/shell-lexer.ts'
+import type { ShellWord } from '../shell/shell-words.ts'
 import { depthAfter } from '../yaml/template-depth.ts'
 import type { JvmOptionLine, ParsedEnvironmentScript, ScriptAssignment } from './jvm-options.ts'
-import { type ShellToken, shellTokens } from './shell-tokens.ts'
 
 /** What is known of whether a part of the script runs. */
 type Runs = 'always' | 'maybe' | 'never'
+
+type ExpandableText = Pick<ShellWord, 'text' | 'expands'>
 
 interface Block {
   readonly kind: 'if' | 'other' | 'parenthesis'
@@ -36,9 +39,9 @@ interface Script {
   /** Whether an offset lies under a template's control structure. */
   readonly isTemplated: (offset: number) => boolean
   /** The words after `if` or `elif`, until `then`. */
-  condition: ShellToken[] | undefined
+  condition: ExpandableText[] | undefined
   /** The words of the command so far. */
-  command: ShellToken[]
+  command: ShellWord[]
   /** What the command before it does decides whether this one runs. */
   chained: boolean
 }
@@ -82,17 +85,17 @@ function isSteered(text: string): boolean {
 }
 
 function follow(script: Script): void {
-  for (const token of shellTokens(script.file.text)) {
+  for (const token of tokenizeShell(script.file.text, 'template')) {
     if (token.kind === 'operator') takeOperator(script, token)
-    else takeWord(script, token)
+    else if (token.kind === 'word') takeWord(script, token)
   }
   endCommand(script)
 }
 
-function takeOperator(script: Script, token: ShellToken): void {
+function takeOperator(script: Script, token: ShellOperator): void {
   const joins = token.text === '&&' || token.text === '||'
   if (script.condition && joins) {
-    script.condition.push(token)
+    script.condition.push({ text: token.text, expands: false })
     return
   }
   // `name (`: a function's definition, or an array; neither is a call.
@@ -103,15 +106,15 @@ function takeOperator(script: Script, token: ShellToken): void {
   if (token.text === ')' && script.blocks.at(-1)?.kind === 'parenthesis') script.blocks.pop()
 }
 
-function takeWord(script: Script, token: ShellToken): void {
-  const keyword = token.quoted ? '' : token.text
+function takeWord(script: Script, token: ShellWord): void {
+  const keyword = token.startsWithQuote ? '' : token.text
   if (script.condition && keyword !== 'then') script.condition.push(token)
   else if (script.command.length > 0) script.command.push(token)
   else takeFirstWord(script, token, keyword)
 }
 
 /** A word where a keyword may stand. */
-function takeFirstWord(script: Script, token: ShellToken, keyword: string): void {
+function takeFirstWord(script: Script, token: ShellWord, keyword: string): void {
   switch (keyword) {
     case 'if':
       script.blocks.push({ kind: 'if', runs: runsHere(script), outer: runsHere(script), taken: 'never' })
@@ -217,7 +220,7 @@ function readCommand(script: Script, certain: boolean): void {
 /** `NAME=value` or `NAME+=value`; `assigned` is what stands before the value. */
 function assignmentOf(
   { file, isTemplated }: Script,
-  word: ShellToken,
+  word: ShellWord,
   assigned: RegExpExecArray,
   certain: boolean,
 ): ScriptAssignment {
@@ -236,7 +239,7 @@ function assignmentOf(
 }
 
 /** `[ "$A" = "b" ]`, `[ "x$A" != "x" ]` with variables that the script has set; anything else is "maybe". */
-function evaluate(words: readonly ShellToken[], variables: ReadonlyMap<string, string | undefined>): Runs {
+function evaluate(words: readonly ExpandableText[], variables: ReadonlyMap<string, string | undefined>): Runs {
   if (words.length !== 5 || !/^\[\[?$/.test(words[0]!.text) || !/^\]\]?$/.test(words[4]!.text)) return 'maybe'
   const left = expand(words[1]!, variables)
   const right = expand(words[3]!, variables)
@@ -257,7 +260,7 @@ function evaluate(words: readonly ShellToken[], variables: ReadonlyMap<string, s
  * A word with its variables filled in; a variable that the script never sets is taken as unset when it is one that only
  * operators set.
  */
-function expand(word: ShellToken, variables: ReadonlyMap<string, string | undefined>): string | undefined {
+function expand(word: ExpandableText, variables: ReadonlyMap<string, string | undefined>): string | undefined {
   if (!word.expands) return word.text
   if (/[`]|\$[({]/.test(word.text.replace(/\$\{[A-Za-z_]\w*\}/g, ''))) return undefined
   let known = true
@@ -304,10 +307,7 @@ function takeFlags({ file, variables, flags }: Script, assignment: ScriptAssignm
     const { written } = word
     if (!written.startsWith('-')) continue
     const start = assignment.valueSpan.start + word.start
-    const text = expand(
-      { kind: 'word', text: written, quoted: false, expands: written.includes('$'), start, end: start },
-      variables,
-    )
+    const text = expand({ text: written, expands: written.includes('$') }, variables)
     flags.push({
       text: text ?? written,
       span: spanOf(file, start, start + written.length),

@@ -1,8 +1,8 @@
 /** What a shell script does to a cassandra.yaml before it reaches the nodes: substitutions, copies and mounts. */
-import { memo } from '../../cache/memo.ts'
-import { wholeFile } from '../../source/placed-text.ts'
-import { baseName, type SourceFile } from '../../source/source-file.ts'
-import { shellCommands } from './shell-commands.ts'
+import { memo } from '../cache/memo.ts'
+import { wholeFile } from '../source/placed-text.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { parseShellCommands } from '../syntax/shell/shell-commands.ts'
 
 export interface Substitution {
   /** The longest literal text in the search pattern. */
@@ -26,8 +26,8 @@ const maxScriptLength = 200_000
 export const parseProvisioningScript = memo((file: SourceFile): ProvisioningScript | undefined => {
   if (!/\.(?:sh|bash)$/i.test(file.path) || file.text.length > maxScriptLength) return undefined
   if (!/cassandra/i.test(file.text) || !/\.ya?ml/.test(file.text)) return undefined
-  const commands = shellCommands(wholeFile(file)).map(({ words, inputFile }) => [
-    ...words.map(({ value }) => value.text),
+  const commands = parseShellCommands(wholeFile(file)).map(({ words, inputFile }) => [
+    ...words.map(word => word.text),
     ...(inputFile ? [inputFile.text] : []),
   ])
   const paths = commands.flatMap(findYamlPaths)
