@@ -1,7 +1,7 @@
 /** What the arithmetic of hints says today of the outages that the lab measured (hint-experiments.ts). */
 import { type HintSettings, hintBacklog, hintBytes } from '../../server/src/core/analysis/time/hint-backlog.ts'
 import { parseRelease } from '../../server/src/core/catalog/release.ts'
-import type { LabResults } from './measured-page.ts'
+import type { LabResults } from './lab-results.ts'
 
 /** An int key and a blob of 1000 bytes are a mutation of 1042. */
 export const bytesOfHint = hintBytes(1042, 864_000)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { eventually } from './cassandra-node.ts'
 import { bytesOfHint, capBytes, slowThrottle, windowSeconds } from './foretold-hints.ts'
-import type { LabResults } from './measured-page.ts'
+import type { LabResults } from './lab-results.ts'
 import { countOf, done } from './native-protocol.ts'
 import type { NodeName, SlowLinkCluster } from './slow-link-cluster.ts'
 

@@ -13,7 +13,8 @@ import {
   type TimedRequest,
 } from '../../server/src/core/analysis/time/request-time.ts'
 import { oneOutage, settingsOfOneOutage, settingsOfTwoOutages, twoOutages } from './hint-experiments.ts'
-import { comparisonsOf, type LabResults, labResults, measuredPage } from './measured-page.ts'
+import type { LabResults } from './lab-results.ts'
+import { comparisonsOf, labResults, measuredPage } from './measured-page.ts'
 import type { Connection, WireLevel } from './native-protocol.ts'
 import { delayMillis, factors, onSlowLink, type SlowLinkCluster } from './slow-link-cluster.ts'
 

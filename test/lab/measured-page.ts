@@ -3,37 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { foretoldHints } from './foretold-hints.ts'
-
-/** Of one release; see latency-lab.ts. */
-export interface LabResults {
-  readonly version: string
-  readonly delayMillis: number
-  readonly requests: readonly {
-    readonly client: string
-    readonly operation: string
-    readonly level: string
-    readonly serial?: string
-    readonly paxos?: string
-    readonly foretoldMs: number
-    readonly measuredMs: number
-  }[]
-  readonly hints: { readonly writes: number; readonly bytes: number; readonly deliverySeconds: number }
-  readonly cap: {
-    readonly writes: number
-    readonly bytes: number
-    readonly furtherWrites: number
-    readonly furtherBytes: number
-  }
-  readonly secondOutage: readonly {
-    readonly isPersistent: boolean
-    readonly firstWrites: number
-    readonly outageSeconds: number
-    /** From the beginning of the first outage. */
-    readonly afterSeconds: number
-    readonly writes: number
-    readonly hinted: number
-  }[]
-}
+import type { LabResults } from './lab-results.ts'
 
 const folder = join(process.cwd(), 'test/conformance/time/lab')
 

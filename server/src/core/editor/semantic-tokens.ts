@@ -7,7 +7,8 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { cqlSemanticTokens } from './cql/semantic-tokens.ts'
 import type { SemanticToken, SemanticTokenKind } from './editor-types.ts'
 import { releaseOf } from './formatting.ts'
-import { type MentionedThing, mentionsOf } from './names/mentions.ts'
+import type { MentionedThing } from './names/mentioned-thing.ts'
+import { mentionsOf } from './names/mentions.ts'
 import { wireguardSemanticTokens } from './wireguard/annotations.ts'
 
 /** Every kind, in the order that the protocol's legend has. */

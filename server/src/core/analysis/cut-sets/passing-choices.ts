@@ -5,11 +5,8 @@
 
 import { neededOf } from '../requests/request-answer.ts'
 import { isPassedOn } from '../requests/request-checks.ts'
-import { cuttersOf, type Member, type PathQuestion, unitOf } from './path-coordinators.ts'
+import { cuttersOf, type Member, type PassingReplicas, type PathQuestion, unitOf } from './path-coordinators.ts'
 import { needsOf } from './unit-rows.ts'
-
-/** By datacenter: the replica that passes writes on there. None where that makes no difference. */
-export type PassingReplicas = ReadonlyMap<number, number>
 
 /** More choices than these are not looked at. */
 const mostChoices = 27

@@ -8,7 +8,6 @@ import { neededOf } from '../requests/request-answer.ts'
 import type { Check } from '../requests/request-checks.ts'
 import type { ClusterShape } from '../ring/cluster-shape.ts'
 import type { PathCoordinator, PathNeed } from './fatal-path-search.ts'
-import type { PassingReplicas } from './passing-choices.ts'
 import { countsIn, needsOf, type UnitKind } from './unit-rows.ts'
 
 export interface Member {
@@ -216,3 +215,6 @@ function cuttersBetween(question: PathQuestion, from: number, to: number): reado
   }
   return [...found]
 }
+
+/** By datacenter: the replica that passes writes on there. None where that makes no difference. */
+export type PassingReplicas = ReadonlyMap<number, number>

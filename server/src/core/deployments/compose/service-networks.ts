@@ -6,7 +6,7 @@ import { entryOf, type YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import { itemsOf } from './compose-files.ts'
 import { type ComposeService, scalarOf, valuesOf } from './compose-service.ts'
 import { textOf } from './compose-value.ts'
-import type { ServiceInProject } from './service-nodes.ts'
+import type { ServiceInProject } from './service-in-project.ts'
 
 export interface ServiceNetworks {
   /** In lower case. */

@@ -8,24 +8,16 @@ import { cqlInWords } from '../cql-inside/cql-in-shell.ts'
 import type { DeployedNode, NoNode } from '../deployment.ts'
 import type { Container } from '../image/container.ts'
 import { startContainer } from '../image/start-container.ts'
-import { type ComposeFile, itemsOf } from './compose-files.ts'
+import { itemsOf } from './compose-files.ts'
 import { type ComposeService, scalarOf, valuesOf } from './compose-service.ts'
 import { textOf } from './compose-value.ts'
 import type { FilesAround } from './files-around.ts'
 import { type BuiltImage, builtImage } from './image-build.ts'
+import type { ServiceInProject } from './service-in-project.ts'
 import { mountsOf } from './service-mounts.ts'
 import { networksOf } from './service-networks.ts'
 import { listContainerPorts, reachOf } from './service-reach.ts'
 import { variablesOfService, written } from './service-variables.ts'
-
-export interface ServiceInProject {
-  readonly service: ComposeService
-  readonly files: readonly ComposeFile[]
-  /** Names by which `links` of other services call it. */
-  readonly linkedAs: readonly string[]
-  /** A seed list in the project names it. */
-  readonly isSeed?: boolean
-}
 
 export interface DeclaredService {
   readonly nodes: readonly DeployedNode[]

@@ -7,7 +7,7 @@ import { blockAt, type ComposeFile, itemsOf } from './compose-files.ts'
 import { type ComposeService, scalarOf, valuesOf } from './compose-service.ts'
 import { textOf } from './compose-value.ts'
 import type { Environment } from './interpolation.ts'
-import type { ServiceInProject } from './service-nodes.ts'
+import type { ServiceInProject } from './service-in-project.ts'
 
 const clientPort = 9042
 

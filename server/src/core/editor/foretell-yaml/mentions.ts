@@ -10,7 +10,7 @@ import { datacenterNamed, keyspaceNamed, missingIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { type Located, located, type Span, spanOf, textAt } from '../../source/span.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
-import type { MentionedThing } from '../names/mentions.ts'
+import type { MentionedThing } from '../names/mentioned-thing.ts'
 import { type NameInYaml, namesInYaml } from './names-by-place.ts'
 
 type Kind = 'datacenter' | 'rack' | 'node' | 'keyspace'

@@ -6,12 +6,10 @@
 import { memo, memoByKey } from '../../cache/memo.ts'
 import { normaliseAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
 import { nodesByHostName } from '../../model/cluster/seed-targets.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { topologyPlace } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
-import { type Address, addressIn, datacenterNamed, keyspaceNamed, type Missing } from '../../model/thing.ts'
+import { addressIn, datacenterNamed, keyspaceNamed, type Missing } from '../../model/thing.ts'
 import type { Fact } from '../../source/fact.ts'
 import { knownValue } from '../../source/fact.ts'
 import { writtenAt } from '../../source/rendered-file.ts'
@@ -23,6 +21,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { cqlMentionsOf } from '../cql/mentions.ts'
 import { mentionsInForetell, namesOfForetell } from '../foretell-yaml/mentions.ts'
 import { hostAt } from './declared-hosts.ts'
+import type { MentionedThing } from './mentioned-thing.ts'
 
 export interface Mention {
   readonly thing: MentionedThing
@@ -31,9 +30,6 @@ export interface Mention {
   /** Here the thing is said to be; elsewhere it is only spoken of. */
   readonly defines: boolean
 }
-
-/** The same object for the same thing; `missing` is a name that nothing has. */
-export type MentionedThing = Cluster | Datacenter | Rack | Keyspace | Address | Node | Missing
 
 /** All mentions, without repeats, in no order. */
 export const mentionsOf = memo((snapshot: Snapshot): readonly Mention[] => {

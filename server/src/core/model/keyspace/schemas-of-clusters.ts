@@ -5,7 +5,6 @@ import { nameWithoutKeys } from '../../source/hidden-secret.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import type { Model } from '../build-model.ts'
 import { mayHaveNodesElsewhere } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { commonDepth, nodePath } from '../cluster/gather-clusters.ts'
@@ -102,7 +101,11 @@ export function schemasByCluster(
 /** The fields of the model for the parts of a workspace, each of which has its own foretell.yaml. */
 export function mergeSchemaAssignments(
   parts: readonly { readonly assignment: SchemaAssignment; readonly clusters: readonly Cluster[] }[],
-): Pick<Model, 'unassignedKeyspaces' | 'leftOutSchemas' | 'reportingClusters'> {
+): {
+  readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
+  readonly leftOutSchemas: SchemaAssignment['leftOut']
+  readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
+} {
   return {
     unassignedKeyspaces: parts.flatMap(({ assignment }) => assignment.unassignedKeyspaces),
     leftOutSchemas: parts.flatMap(({ assignment }) => assignment.leftOut),

@@ -16,21 +16,12 @@ import type { Mesh, MeshHost } from './mesh.ts'
 import { endsOfNode } from './mesh-facts.ts'
 import { type NetworkNote, type Notes, newNotes } from './network-notes.ts'
 import { blockedStoragePort, isRefusedAtUp, unboundAddresses, unheardAddress } from './node-faults.ts'
-import { wayFinder } from './way-finder.ts'
+import { type Place, wayFinder } from './way-finder.ts'
 
 export interface MeshNetwork {
   readonly network: Omit<Network, 'assuming'>
   /** What was taken for granted, and what cuts nodes off for certain. */
   readonly notes: readonly NetworkNote[]
-}
-
-/** A node's place in the network. */
-export interface Place {
-  readonly host: MeshHost | undefined
-  /** The host that routes for a node without WireGuard files. */
-  readonly gateway: MeshHost | undefined
-  /** Number of the address at which others dial it; -1 when not known. */
-  readonly address: number
 }
 
 /** Undefined without WireGuard files: everyone reaches everyone. */

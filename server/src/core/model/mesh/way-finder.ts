@@ -4,7 +4,6 @@ import { type Chain, route } from '../../analysis/network/reachability.ts'
 import { memo } from '../../cache/memo.ts'
 import { type ForwardingTables, hop } from './forwarding-tables.ts'
 import type { Mesh, MeshEnd, MeshHost, MeshPeer } from './mesh.ts'
-import type { Place } from './mesh-network.ts'
 import { tunnelComesUp } from './mesh-routes.ts'
 import type { Notes } from './network-notes.ts'
 import { blockedStoragePort, isRefusedAtUp } from './node-faults.ts'
@@ -120,4 +119,13 @@ function chainBook({ hosts, chains }: Ground): (way: Way) => number {
     }
     return number
   }
+}
+
+/** A node's place in the network. */
+export interface Place {
+  readonly host: MeshHost | undefined
+  /** The host that routes for a node without WireGuard files. */
+  readonly gateway: MeshHost | undefined
+  /** Number of the address at which others dial it; -1 when not known. */
+  readonly address: number
 }

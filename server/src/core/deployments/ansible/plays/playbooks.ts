@@ -3,10 +3,9 @@
 import { memo } from '../../../cache/memo.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
-import { entryOf, type YamlMapping } from '../../../syntax/yaml/yaml-tree.ts'
+import { entryOf, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 import { valueOfNode } from '../inventory/variables-file.ts'
 import { unknownValue, type Value } from '../jinja/value.ts'
-import { roleNames } from './roles.ts'
 import { noContext, type Task, tasksOf } from './tasks.ts'
 
 export interface Play {
@@ -52,5 +51,14 @@ function promptedNames(play: YamlMapping): readonly (readonly [string, Value])[]
   return prompts.items.flatMap(item => {
     const name = item?.kind === 'mapping' ? entryOf(item, 'name')?.value : undefined
     return name?.kind === 'scalar' ? [[name.text, unknownValue] as const] : []
+  })
+}
+
+/** Names in a list of roles, as texts or as `role:` and `name:`. */
+export function roleNames(node: YamlNode | undefined): readonly string[] {
+  if (node?.kind !== 'sequence') return []
+  return node.items.flatMap(item => {
+    const name = item?.kind === 'mapping' ? (entryOf(item, 'role') ?? entryOf(item, 'name'))?.value : item
+    return name?.kind === 'scalar' ? [name.text] : []
   })
 }

@@ -3,10 +3,11 @@
 import { memo } from '../../../cache/memo.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
-import { entryOf, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
+import { entryOf } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import type { AnsibleFiles } from '../inventory/ansible-files.ts'
 import { readVariables, type Variables } from '../inventory/variables-file.ts'
+import { roleNames } from './playbooks.ts'
 
 export interface Role {
   readonly name: string
@@ -55,12 +56,3 @@ const dependenciesOf = memo((meta: SourceFile): readonly string[] => {
   const { root } = parseYamlDocument(meta)
   return root?.kind === 'mapping' ? roleNames(entryOf(root, 'dependencies')?.value) : []
 })
-
-/** Names in a list of roles, as texts or as `role:` and `name:`. */
-export function roleNames(node: YamlNode | undefined): readonly string[] {
-  if (node?.kind !== 'sequence') return []
-  return node.items.flatMap(item => {
-    const name = item?.kind === 'mapping' ? (entryOf(item, 'role') ?? entryOf(item, 'name'))?.value : item
-    return name?.kind === 'scalar' ? [name.text] : []
-  })
-}

@@ -1,4 +1,5 @@
 /** A YAML list where a class is wanted: its items are the arguments of a constructor, chosen as SnakeYAML chooses. */
+
 import { makeQuantity, type QuantityKind, quantityType } from '../../../catalog/quantity.ts'
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import { classShape, enumOf } from '../../../catalog/settings-catalogue.ts'
@@ -7,6 +8,7 @@ import type { YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { fromNumber, fromText } from './construct-scalar.ts'
 import { construct, natural } from './construct-value.ts'
 import {
+  bean,
   type Constructed,
   type Construction,
   refuse,
@@ -16,14 +18,7 @@ import {
   targetOfAnyMap,
   targetOfType,
 } from './construction.ts'
-import {
-  isMap,
-  type LoadedField,
-  type LoadedMap,
-  type LoadedValue,
-  loadedQuantity,
-  unknownValue,
-} from './loaded-value.ts'
+import { isMap, type LoadedMap, type LoadedValue, loadedQuantity, unknownValue } from './loaded-value.ts'
 
 /** A constructor, by the types of its parameters, and what it is called with. */
 interface ConstructorCall {
@@ -231,16 +226,4 @@ function parametersOf({ entries }: LoadedMap): LoadedValue | undefined {
   if (list === unknownValue) return unknownValue
   const first = Array.isArray(list) ? (list as readonly LoadedValue[])[0] : undefined
   return first === null || first === unknownValue || isMap(first) ? first : undefined
-}
-
-export function bean(
-  className: string,
-  fields: { readonly [name: string]: LoadedValue },
-  context: Construction,
-): LoadedValue {
-  if (className === 'String') return ''
-  if (classShape(context.line, className)?.map) return { kind: 'map', entries: new Map() }
-  const made = new Map<string, LoadedField>()
-  for (const [name, value] of Object.entries(fields)) made.set(name, { value })
-  return { kind: 'bean', className, fields: made }
 }

@@ -15,8 +15,8 @@ import {
   type SnakeYaml,
 } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
-import { bean } from './construct-arguments.ts'
 import {
+  bean,
   type Constructed,
   type Construction,
   refuse,

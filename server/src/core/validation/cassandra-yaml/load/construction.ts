@@ -1,11 +1,12 @@
 /** What the making of a Java value needs and leaves: where it is, what is wanted, and the refusals so far. */
+
 import type { QuantityProblem } from '../../../catalog/quantity.ts'
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
-import { catalogueOf } from '../../../catalog/settings-catalogue.ts'
+import { catalogueOf, classShape } from '../../../catalog/settings-catalogue.ts'
 import type { Span } from '../../../source/span.ts'
 import type { SnakeYaml } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import type { LoadedValue, LoadRefusal } from './loaded-value.ts'
+import type { LoadedField, LoadedValue, LoadRefusal } from './loaded-value.ts'
 
 /** The value could not be made; why stands among the refusals. */
 export const refused: unique symbol = Symbol('refused')
@@ -82,4 +83,16 @@ export function refusalOf(kind: LoadRefusal['kind'], node: YamlNode, target: Tar
     ...(node.kind === 'scalar' ? { text: node.text } : {}),
     ...(target.of ? { of: target.of } : {}),
   }
+}
+
+export function bean(
+  className: string,
+  fields: { readonly [name: string]: LoadedValue },
+  context: Construction,
+): LoadedValue {
+  if (className === 'String') return ''
+  if (classShape(context.line, className)?.map) return { kind: 'map', entries: new Map() }
+  const made = new Map<string, LoadedField>()
+  for (const [name, value] of Object.entries(fields)) made.set(name, { value })
+  return { kind: 'bean', className, fields: made }
 }

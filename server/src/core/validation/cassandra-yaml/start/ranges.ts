@@ -9,35 +9,13 @@ import { type ReleaseLine, releaseLines } from '../../../catalog/releases/releas
 import { findProperty, nameInLine, topClass } from '../../../catalog/settings-catalogue.ts'
 import { knownValue } from '../../../source/fact.ts'
 import { unitOfOldName } from '../load/convert-old-name.ts'
+import type { Range } from './setting-range.ts'
 import { amountOf, fieldOf, nameOf, type StartConfig } from './start-config.ts'
 import { refusalOf, type StartRefusal } from './start-refusal.ts'
 
 const KiB = 1024
 const MiB = 1048576
 const largestInt = 2147483647
-
-/** Units that bounds are said in, in milliseconds, bytes or bytes a second. */
-export const unitSizes = { ms: 1, KiB, MiB, GiB: 1073741824, 'MiB/s': MiB, 'Mbit/s': 125000 } as const
-export type RangeUnit = keyof typeof unitSizes
-
-export interface Range {
-  /** Newest name. */
-  readonly setting: string
-  readonly lines: readonly ReleaseLine[]
-  /** Least and greatest value that are taken: milliseconds, bytes, bytes a second or a plain number. */
-  readonly least?: number
-  readonly most?: number
-  /** The value must be greater than this. */
-  readonly above?: number
-  /** And smaller than this. */
-  readonly below?: number
-  /** A value that is taken although it lies outside. */
-  readonly also?: number
-  /** Compared as single-precision numbers. */
-  readonly float?: true
-  /** What the bounds are said in; plain numbers without it. */
-  readonly unit?: RangeUnit
-}
 
 const all = releaseLines
 const from40: readonly ReleaseLine[] = linesSince('4.0')

@@ -3,7 +3,7 @@
  * rules' matter; what would be taken is said by start-words.ts.
  */
 import type { Span } from '../../../source/span.ts'
-import type { Range } from './ranges.ts'
+import type { Range } from './setting-range.ts'
 import { isSet, nameOf, placeOf, type StartConfig } from './start-config.ts'
 
 export type StartRefusalKind =

@@ -1,6 +1,5 @@
 /** What would be taken in place of a refused value, as messages say it. The checks beside it give facts alone. */
-import type { Range, RangeUnit } from './ranges.ts'
-import { unitSizes } from './ranges.ts'
+import { type Range, type RangeUnit, unitSizes } from './setting-range.ts'
 import type { WantedForm, WantedValue } from './start-refusal.ts'
 
 /** `between 5 and 16`, `at least 2`, `auto or direct`: goes after `must be` or a colon. */

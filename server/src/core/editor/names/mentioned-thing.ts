@@ -1,0 +1,10 @@
+/** The kinds of entity that a name in a file can refer to. */
+
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
+import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { Address, Missing } from '../../model/thing.ts'
+
+/** The same object for the same thing; `missing` is a name that nothing has. */
+export type MentionedThing = Cluster | Datacenter | Rack | Keyspace | Address | Node | Missing
