@@ -40,7 +40,7 @@ const asWorkspace = (files: readonly SourceFile[]) => ({
 
 describe('fixes leave nothing worse', () => {
   test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (id, { bad }) =>
-    expectNoHarm(id, harmsInExample(bad(), only ?? id)),
+    expectNoHarm(id, harmsInExample(bad, only ?? id)),
   )
   test.each(readdirSync('samples'))('samples/%s', name => {
     const files = readFolder(join('samples', name)).filter(({ path }) => path !== 'expected.txt')

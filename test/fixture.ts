@@ -1,16 +1,12 @@
 /**
- * The notation of fixtures: one text holds several files and marks the places that a reader should look at.
- *
- * `#- path` starts a file. A line such as `#      ^^^^ 💡 error[group/rule]: words` marks the line above it; a comment
- * sign that is glued to the carets counts as carets, so that column 0 can be marked. Mark lines are comments of the
- * format and stay in the text. `$0` is the cursor. `#- cluster: 2x3` makes the files of a healthy cluster of two
- * datacenters of three nodes, which later files of the same path replace. `#- cassandra: 4.1` states the release, `#-
- * today: 2027-01-31` the date, `#- isolated` judges each file by itself. `#- edit` stands between the files before an
- * edit and what it changes; `#- removed: path` takes away a file, or a folder with all files in it.
+ * Fixtures: one text that holds several files and marks the findings expected in them. CONTRIBUTING.md describes the
+ * notation. Marks are comments in the file's own format and stay in its text.
  */
 import { parseRelease, type Release } from '../server/src/core/catalog/release.ts'
 import { lineText, positionAt } from '../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
+import { exampleEnd } from './example-mesh.ts'
+import { patchYaml } from './yaml-patch.ts'
 
 export interface Mark {
   readonly path: string
@@ -36,44 +32,40 @@ export interface Fixture {
   readonly isolated: boolean
 }
 
-const directive = /^#- (.+?)\s*$/
 const markLine =
-  /^(\s*)(#|--|\/\/|!)(\s*)(\^+)\s*(💡)?\s*(error|warning|info|hint)\[([a-z0-9-]+\/[a-z0-9-]+)\](?::\s*(.*?))?\s*$/u
+  /^(\s*)(#|--|\/\/|!)(\s*)(\^+)(\.\.\.)?\s*(💡)?\s*(error|warning|info|hint)\[([a-z0-9-]+\/[a-z0-9-]+)\](?::\s*(.*?))?\s*$/u
+
+export function isMarkLine(line: string): boolean {
+  return markLine.test(line)
+}
+
+/** A `#- header` line and the lines up to the next one. */
+interface Section {
+  readonly header: string
+  readonly lines: string[]
+}
 
 /** The files, marks and circumstances that a fixture describes. */
 export function parseFixture(text: string): Fixture {
   const contents = new Map<string, string>()
-  let current: string | undefined
   let release: Release | undefined
   let today: string | undefined
   let isolated = false
   let before: Fixture['before']
-  for (const line of text.replace(/^\n/, '').split('\n')) {
-    const header = directive.exec(line)
-    if (header) {
-      const words = header[1]!
-      const cluster = /^cluster: (\d+)x(\d+)$/.exec(words)
-      const stated = /^cassandra: (\S+)$/.exec(words)
-      const date = /^today: (\S+)$/.exec(words)
-      if (cluster)
-        for (const [path, content] of healthyCluster(Number(cluster[1]), Number(cluster[2])))
-          contents.set(path, content)
-      else if (stated) release = parseRelease(stated[1]!)
-      else if (date) today = date[1]
-      else if (words === 'isolated') isolated = true
-      else if (words === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
-      else if (words.startsWith('removed: ')) {
-        removeFrom(contents, words.slice('removed: '.length))
-        current = undefined
-      } else {
-        current = words
-        contents.set(current, '')
-      }
-    } else if (current !== undefined) {
-      contents.set(current, `${contents.get(current)}${line}\n`)
-    } else if (line.trim() !== '') {
-      throw new Error(`a fixture starts with "#- path", not with: ${line}`)
+  for (const section of splitSections(text)) {
+    const [directive, value = ''] = section.header.split(': ')
+    if (directive === 'cluster') addCluster(contents, value)
+    else if (directive === 'mesh') addMesh(contents, Number(value))
+    else if (directive === 'cassandra') release = parseRelease(value)
+    else if (directive === 'today') today = value
+    else if (directive === 'isolated') isolated = true
+    else if (directive === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
+    else if (directive === 'removed') removeFrom(contents, value)
+    else {
+      writeFiles(contents, section)
+      continue
     }
+    rejectStrayLines(section.lines)
   }
   let cursor: Fixture['cursor']
   const files: SourceFile[] = []
@@ -87,6 +79,51 @@ export function parseFixture(text: string): Fixture {
   }
   for (const file of before ?? []) if (!contents.has(file.path)) marks.push(...marksOf(file))
   return { before, files, marks, cursor, release, today, isolated }
+}
+
+function splitSections(text: string): Section[] {
+  const sections: Section[] = []
+  for (const line of text.split('\n')) {
+    if (line.startsWith('#- ')) sections.push({ header: line.slice(3).trimEnd(), lines: [] })
+    else if (sections.length > 0) sections.at(-1)!.lines.push(line)
+    else rejectStrayLines([line])
+  }
+  return sections
+}
+
+function rejectStrayLines(lines: readonly string[]): void {
+  const stray = lines.find(line => line.trim() !== '')
+  if (stray !== undefined) throw new Error(`Expected "#- path" before this line of the fixture: ${stray}`)
+}
+
+function addCluster(contents: Map<string, string>, shape: string): void {
+  const [datacenters, nodes] = shape.split('x').map(Number)
+  for (const [path, content] of healthyCluster(datacenters!, nodes!)) contents.set(path, content)
+}
+
+/** A full mesh of up to four hosts. After `#- cluster: 1xN`, the hosts are that cluster's nodes. */
+function addMesh(contents: Map<string, string>, hosts: number): void {
+  const folder = contents.has('dc1/db1/cassandra.yaml') ? 'dc1/' : ''
+  for (let host = 1; host <= hosts; host++) contents.set(`${folder}db${host}/wg0.conf`, exampleEnd(host, hosts))
+}
+
+/** Replaces or patches the files that a section names. With a glob, only the first file gets the marks. */
+function writeFiles(contents: Map<string, string>, { header, lines }: Section): void {
+  const [, pattern = header, patch, removedKey] = /^(\S+) \((patch)(?:, without (\w+))?\)$/.exec(header) ?? []
+  const mustExist = patch !== undefined || pattern.includes('*')
+  const paths = mustExist ? [...contents.keys()].filter(path => matchesGlob(path, pattern)) : [pattern]
+  if (paths.length === 0) throw new Error(`No earlier file of the fixture matches "#- ${header}"`)
+  for (const [index, path] of paths.entries()) {
+    const fileLines = index === 0 ? lines : lines.filter(line => !isMarkLine(line))
+    const text = fileLines.map(line => `${line}\n`).join('')
+    contents.set(path, patch ? patchYaml(contents.get(path)!, text, removedKey) : text)
+  }
+}
+
+/** `*` stands for one whole folder name. */
+function matchesGlob(path: string, pattern: string): boolean {
+  const [names, wanted] = [path.split('/'), pattern.split('/')]
+  return names.length === wanted.length && wanted.every((name, index) => name === '*' || name === names[index])
 }
 
 function removeFrom(contents: Map<string, string>, path: string): void {
@@ -103,10 +140,10 @@ function marksOf(file: SourceFile): Mark[] {
       marked = line
       continue
     }
-    const [, indent, sign, gap, carets, bulb, severity, rule, words] = match
+    const [, indent, sign, gap, carets, toLineEnd, bulb, severity, rule, words] = match
     const glued = gap === ''
     const column = indent!.length + (glued ? 0 : sign!.length + gap!.length)
-    const length = carets!.length + (glued ? sign!.length : 0)
+    const length = toLineEnd ? lineText(file, marked).length - column : carets!.length + (glued ? sign!.length : 0)
     marks.push({
       path: file.path,
       line: marked,

@@ -40,7 +40,7 @@ function rulesDocument(): string {
     '<!-- Made by `npm run generate` from the rules themselves. Do not edit. -->',
     '# Rules',
     `${allRules.length} rules. What each severity means: an **error** is refused by Cassandra, Java or WireGuard, never works, loses data or breaks a promise; a **warning** works until something ordinary happens; an **info** is worth knowing; a **hint** is tidiness. *Proven*: the real program does it. *Advice*: the source named says so.`,
-    'Where an example is a healthy cluster, its nodes are db1, db2 and so on in dc1, then in dc2, and the files shown replace theirs.',
+    'Where an example is a healthy cluster, its nodes are db1, db2 and so on in dc1, then in dc2, and the files shown replace theirs. An excerpt shows only the settings that matter, and `*` in a path stands for every datacenter or node.',
     contents.join('\n'),
     ...allRules.map(rulePage),
     '',
@@ -55,18 +55,18 @@ function rulePage(rule: AnyRule): string {
     `**Why it matters.** ${rule.why}`,
     `**What to do.** ${rule.remedy}`,
     'Found in',
-    exampleMarkdown(rule.bad()),
+    exampleMarkdown(rule.bad),
     `where \`foretell ${rule.scope === 'change' ? 'diff' : 'check'}\` says`,
     fenced(outputOf(rule)),
     'Not found in',
-    exampleMarkdown(rule.good()),
+    exampleMarkdown(rule.good),
     `Sources: ${rule.sources.join(' · ')}`,
   ].join('\n\n')
 }
 
 /** What the terminal shows of the bad example, this rule's findings only; why and remedy stand above already. */
 function outputOf(rule: AnyRule): string {
-  const findings = judged(parseFixture(rule.bad())).findings.filter(finding => finding.rule === rule.id)
+  const findings = judged(parseFixture(rule.bad)).findings.filter(finding => finding.rule === rule.id)
   return printPretty({
     findings,
     files: 1,

@@ -65,8 +65,8 @@ function misdocumented({ id, title, why, remedy, sources, effects, certainty }: 
   return wrong
 }
 
-function unfoundInBad({ id, bad, alsoBad = () => [] }: AnyRule): string[] {
-  return [bad(), ...alsoBad()].flatMap(example => unfoundIn(id, parseFixture(example)))
+function unfoundInBad({ id, bad, alsoBad = [] }: AnyRule): string[] {
+  return [bad, ...alsoBad].flatMap(example => unfoundIn(id, parseFixture(example)))
 }
 
 function unfoundIn(id: string, fixture: Fixture): string[] {
@@ -91,14 +91,14 @@ function describeMark({ path, line, column, length, severity, rule, words }: Mar
 }
 
 function foundInGood({ id, good }: AnyRule): string[] {
-  return findingsOf(id, judged(parseFixture(good()))).map(describeFinding)
+  return findingsOf(id, judged(parseFixture(good))).map(describeFinding)
 }
 
 const findingsOf = (id: string, { findings }: Judged) =>
   findings.flatMap(placeByPlace).filter(({ rule }) => rule === id)
 
-function undeclared({ id, bad, alsoBad = () => [], effects }: AnyRule): string[] {
-  const snapshots = [bad(), ...alsoBad()].map(example => judged(parseFixture(example)))
+function undeclared({ id, bad, alsoBad = [], effects }: AnyRule): string[] {
+  const snapshots = [bad, ...alsoBad].map(example => judged(parseFixture(example)))
   return snapshots
     .flatMap(snapshot => findingsOf(id, snapshot))
     .flatMap(finding => {
@@ -115,14 +115,14 @@ function undeclared({ id, bad, alsoBad = () => [], effects }: AnyRule): string[]
     })
 }
 
-function unshownEffects({ id, bad, alsoBad = () => [], effects }: AnyRule): string[] {
-  const fixtures = [bad(), ...alsoBad()].map(parseFixture)
+function unshownEffects({ id, bad, alsoBad = [], effects }: AnyRule): string[] {
+  const fixtures = [bad, ...alsoBad].map(parseFixture)
   const shown = new Set(fixtures.flatMap(fixture => findingsOf(id, judged(fixture)).map(({ effect }) => effect)))
   return effects.filter(effect => !shown.has(effect)).map(effect => `no example shows ${effect}`)
 }
 
-function fixesThatDoNot({ id, bad, alsoBad = () => [] }: AnyRule): string[] {
-  return [bad(), ...alsoBad()].flatMap(example => fixesThatDoNotIn(id, parseFixture(example)))
+function fixesThatDoNot({ id, bad, alsoBad = [] }: AnyRule): string[] {
+  return [bad, ...alsoBad].flatMap(example => fixesThatDoNotIn(id, parseFixture(example)))
 }
 
 function fixesThatDoNotIn(id: string, fixture: Fixture): string[] {

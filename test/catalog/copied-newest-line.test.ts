@@ -87,9 +87,7 @@ test('the line is there', () => {
 })
 
 describe(`${copy}, a copy of ${newest}, is judged as ${newest}`, () => {
-  test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_id, { bad }) =>
-    expectSame(parseFixture(bad()).files),
-  )
+  test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_id, { bad }) => expectSame(parseFixture(bad).files))
   test.each(corpusFolders('multi-node'))('multi-node/%s', name => expectSame(readCorpus(`multi-node/${name}`)))
   test.each(corpusFolders('stock'))('stock/%s', name => expectSame(readCorpus(`stock/${name}`)))
 })

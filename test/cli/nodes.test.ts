@@ -1,6 +1,6 @@
 /** `foretell nodes`: clusters, nodes, settings with their places, and what was left out. */
 import { expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
+import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 

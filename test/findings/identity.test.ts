@@ -1,8 +1,8 @@
 /** Names of things and identities of findings: what baselines, suppressions and machines go by. */
 import { describe, expect, test } from 'vitest'
 import { applyBaseline, writeBaseline } from '../../server/src/core/findings/baseline.ts'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { snapshotOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
 
 const findingsIn = (text: string) => snapshotOf(parseFixture(text)).findings

@@ -3,11 +3,11 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { quickFixesOf } from '../../server/src/core/editor/quick-fix.ts'
 import { placeByPlace } from '../../server/src/core/findings/finding.ts'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
-import { exampleMesh } from '../../server/src/core/rules/example-mesh.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { snapshotOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
+import { exampleMesh } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 
 const judged = (text: string) => snapshotOf(parseFixture(text))

@@ -5,9 +5,9 @@ import { inOrderOfYielding, leaveSilenced } from '../../server/src/core/findings
 import { namesOfModel } from '../../server/src/core/findings/thing-names.ts'
 import { datacenterNamed, settingOf, type Thing } from '../../server/src/core/model/thing.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import type { Severity } from '../../server/src/core/rules/rule.ts'
 import { snapshotOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
 
 const file = { path: 'a', text: '' }

@@ -28,7 +28,7 @@ const samples = readdirSync(join(root, 'samples')).map((name): Named => {
   return { name: `samples/${name}`, files }
 })
 const trees = corpusFolders('multi-node').map((name): Named => ({ name, files: readCorpus(`multi-node/${name}`) }))
-const examples = allRules.map(({ id, bad }): Named => ({ name: id, files: parseFixture(bad()).files }))
+const examples = allRules.map(({ id, bad }): Named => ({ name: id, files: parseFixture(bad).files }))
 /** A schema or a WireGuard file alone is for the cluster beside it, as it should be. */
 const clusters = [...samples, ...trees, ...examples].filter(
   ({ files }) => snapshotOf(fixtureOf(files)).clusters.length > 0,

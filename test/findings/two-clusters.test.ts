@@ -32,7 +32,7 @@ const neighbours = { 'a healthy cluster': healthy, 'a broken cluster with equal 
 
 describe.each(Object.entries(neighbours))('beside %s', (_name, neighbour) => {
   test.each(allRules.map(rule => [rule.id, rule] as const))('%s is found as alone', (_id, { bad }) => {
-    const fixture = parseFixture(bad())
+    const fixture = parseFixture(bad)
     // A schema without a cluster of its own is taken as the neighbour's.
     const own = snapshotOf(fixture).clusters.length > 0
     const filed = own ? fixture.files : fixture.files.filter(({ path }) => !path.endsWith('.cql'))
@@ -45,7 +45,7 @@ describe.each(Object.entries(neighbours))('beside %s', (_name, neighbour) => {
 })
 
 test('many files in one isolated run give what each gives alone', () => {
-  const fixtures = allRules.map(({ id, bad }) => ({ id, fixture: parseFixture(bad()) }))
+  const fixtures = allRules.map(({ id, bad }) => ({ id, fixture: parseFixture(bad) }))
   const plain = fixtures.filter(({ fixture }) => !fixture.release)
   const files = plain.flatMap(({ id, fixture }) =>
     under(

@@ -1,7 +1,7 @@
 /** Promises and names of foretell.yaml as findings; the counterexample or the missing fact is named. */
 import { describe, expect, test } from 'vitest'
-import { exampleInterface, examplePeer } from '../../server/src/core/rules/example-mesh.ts'
 import { checkFix, findingsOf } from '../check.ts'
+import { exampleInterface, examplePeer } from '../example-mesh.ts'
 
 const schema = (map: string) =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${map}};\n`

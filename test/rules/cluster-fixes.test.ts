@@ -1,8 +1,8 @@
 /** What the fixes of rules about clusters write, beyond that they remove their finding. */
 import { expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { textAt } from '../../server/src/core/source/span.ts'
 import { findingsOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 
 /** `file: old → new` of the first fix of the only finding. */
 function fixOf(rule: string, fixture: string): string[] {

@@ -3,8 +3,8 @@
  * unsaid, and who is the odd one out.
  */
 import { describe, expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { findingsOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 
 /** `severity[rule] path` of the findings of a rule or group. */
 function said(ruleOrGroup: string, fixture: string): string[] {

@@ -1,7 +1,7 @@
 /** Settings that differ between nodes: effective values, who is the odd one, and what is never compared. */
 import { describe, expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { checkFix, findingsOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 
 const said = (text: string, group = 'drift') =>
   findingsOf(group, text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)

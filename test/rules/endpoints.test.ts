@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
 import { ruleById } from '../../server/src/core/findings/rule-by-id.ts'
-import { type Changes, exampleMesh } from '../../server/src/core/rules/example-mesh.ts'
+import { type Changes, exampleMesh } from '../example-mesh.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 
 type PeerChanges = Readonly<Record<string, Changes | undefined>>

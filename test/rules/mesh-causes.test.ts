@@ -3,16 +3,9 @@
  * seeds beyond their examples.
  */
 import { describe, expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
-import {
-  exampleEnd,
-  exampleFile,
-  exampleInterface,
-  exampleMesh,
-  examplePeer,
-  setKey,
-} from '../../server/src/core/rules/example-mesh.ts'
 import { findingsOf, snapshotOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
+import { exampleEnd, exampleFile, exampleInterface, exampleMesh, examplePeer, setKey } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 
 const rulesOf = (group: string, text: string) =>

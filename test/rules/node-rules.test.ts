@@ -1,7 +1,7 @@
 /** Cases of the rules about the JVM, security, disks and detection beyond their examples. */
 import { describe, expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { findingsOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 
 const said = (ruleOrGroup: string, fixture: string) =>
   findingsOf(ruleOrGroup, fixture).map(({ severity, rule }) => `${severity}[${rule}]`)

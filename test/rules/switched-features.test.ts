@@ -1,7 +1,7 @@
 /** Which statements need which switch, beyond the rule's example. */
 import { expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { findingsOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 
 const keyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 const found = (statement: string, settings = {}, release = '4.1') =>

@@ -1,7 +1,7 @@
 /** CREATE KEYSPACE cannot set the replication of a keyspace that Cassandra creates itself. */
 import { describe, expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { snapshotOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 

@@ -1,7 +1,7 @@
 /** Timeouts against declared round trips: the level decides for whom a request waits. */
 import { expect, test } from 'vitest'
-import { exampleCluster } from '../../server/src/core/rules/example-cluster.ts'
 import { findingsOf } from '../check.ts'
+import { exampleCluster } from '../example-cluster.ts'
 
 const said = (
   workload: string,

@@ -2,14 +2,8 @@
  * Cases of the WireGuard and mesh rules beyond their examples: what is unknown stays silent, what is declared counts.
  */
 import { describe, expect, test } from 'vitest'
-import {
-  exampleEnd,
-  exampleInterface,
-  exampleKeys,
-  exampleMesh,
-  examplePeer,
-} from '../../server/src/core/rules/example-mesh.ts'
 import { findingsOf } from '../check.ts'
+import { exampleEnd, exampleInterface, exampleKeys, exampleMesh, examplePeer } from '../example-mesh.ts'
 
 const rulesOf = (group: string, text: string) =>
   findingsOf(group, text).map(({ rule, severity }) => `${severity} ${rule}`)

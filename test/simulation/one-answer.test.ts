@@ -9,10 +9,10 @@ import { failureReport } from '../../server/src/core/reports/failure-report.ts'
 import { survivalInOneLine } from '../../server/src/core/reports/keyspace-hover.ts'
 import { losableThingsOf } from '../../server/src/core/reports/losable-things.ts'
 import { resilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { exampleMesh, exampleKeys as keys } from '../../server/src/core/rules/example-mesh.ts'
 import { keyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
 import { simulate } from '../../server/src/lsp/simulate-answer.ts'
 import { findingsOf, snapshotOf } from '../check.ts'
+import { exampleMesh, exampleKeys as keys } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 
 const schema = (factors: string) =>

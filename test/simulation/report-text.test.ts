@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest'
 import { matrixRows } from '../../client/panel/matrix-rows.ts'
-import { exampleMesh } from '../../server/src/core/rules/example-mesh.ts'
+import { exampleMesh } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 import { readFolder } from '../read-corpus.ts'
 import { cluster, keyspace, simulate, text } from './workspace.ts'

@@ -10,10 +10,10 @@ import { documentSymbolsOf } from '../../../server/src/core/editor/document-symb
 import { hoverAt } from '../../../server/src/core/editor/hover.ts'
 import { inlayHintsOf } from '../../../server/src/core/editor/inlay-hints.ts'
 import { semanticTokensOf } from '../../../server/src/core/editor/semantic-tokens.ts'
-import { exampleKeys, exampleMesh } from '../../../server/src/core/rules/example-mesh.ts'
 import { positionAt } from '../../../server/src/core/source/line-index.ts'
 import { type Span, textAt } from '../../../server/src/core/source/span.ts'
 import { snapshotOf } from '../../check.ts'
+import { exampleKeys, exampleMesh } from '../../example-mesh.ts'
 import { parseFixture } from '../../fixture.ts'
 
 const mesh = exampleMesh(

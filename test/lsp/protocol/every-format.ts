@@ -1,6 +1,6 @@
 /** A small cluster with a file of every format, and a client that can do everything. */
 import type { ClientCapabilities } from 'vscode-languageserver'
-import { exampleEnd } from '../../../server/src/core/rules/example-mesh.ts'
+import { exampleEnd } from '../../example-mesh.ts'
 import { twoDatacenters } from '../two-datacenters.ts'
 
 export function everyFormat(): Record<string, string> {

@@ -1,8 +1,8 @@
 /** The consistency level and keyspace that logins depend on, by version and setting. */
 import { expect, test } from 'vitest'
 import { findLogins } from '../../../server/src/core/model/keyspace/logins.ts'
-import { exampleCluster } from '../../../server/src/core/rules/example-cluster.ts'
 import { snapshotOf } from '../../check.ts'
+import { exampleCluster } from '../../example-cluster.ts'
 import { parseFixture } from '../../fixture.ts'
 
 function logins(version: string, settings: Record<string, string> = {}, schema = '') {

@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest'
 import { nodesTalk } from '../../../server/src/core/analysis/network/reach-after-loss.ts'
 import { type Network, route } from '../../../server/src/core/analysis/network/reachability.ts'
 import { wayBetween } from '../../../server/src/core/analysis/network/routes.ts'
-import { exampleMesh } from '../../../server/src/core/rules/example-mesh.ts'
 import { projectCluster } from '../../../server/src/core/simulation/cluster-projection.ts'
 import { snapshotOf } from '../../check.ts'
+import { exampleMesh } from '../../example-mesh.ts'
 import { healthyCluster, parseFixture } from '../../fixture.ts'
 
 function networkOfFixture(text: string) {

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import { sayBytes } from '../../../server/src/core/format/words.ts'
 import { jvmFacts, jvmSize } from '../../../server/src/core/model/node/jvm-facts.ts'
-import { exampleCluster } from '../../../server/src/core/rules/example-cluster.ts'
 import { snapshotOf } from '../../check.ts'
+import { exampleCluster } from '../../example-cluster.ts'
 import { parseFixture } from '../../fixture.ts'
 
 function factsOf(files: Readonly<Record<string, string>>, release = '4.1') {

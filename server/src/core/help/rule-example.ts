@@ -1,66 +1,63 @@
 /**
- * A rule's example as a reader sees it: each file under its path, and in words what else is given. The notation that
- * its test reads is in test/fixture.ts.
+ * Renders a rule's example as Markdown: a sentence that describes the setup, then each file under its path. The fixture
+ * notation is described in CONTRIBUTING.md; its marks are for the tests and are left out.
  */
-import { count } from '../format/words.ts'
+import { capitalize, count } from '../format/words.ts'
 
-const mark = /^\s*(?:#|--|\/\/|!)\s*\^+\s*(?:💡\s*)?(?:error|warning|info|hint)\[/u
+const markLine = /^\s*(?:#|--|\/\/|!)\s*\^+(?:\.\.\.)?\s*(?:💡\s*)?(?:error|warning|info|hint)\[/u
 
-/** Markdown. */
-export function exampleMarkdown(fixture: string): string {
-  const given: string[] = []
-  const parts: Part[] = []
-  for (const line of fixture.replaceAll('$0', '').split('\n')) {
-    const header = line.startsWith('#- ') ? line.slice(3).trim() : undefined
-    if (header !== undefined) addHeader(header, given, parts)
-    else if (!mark.test(line)) parts.at(-1)?.lines.push(line)
-  }
-  const intro = given.join(', ')
-  const start = intro === '' ? [] : [intro[0]!.toUpperCase() + intro.slice(1) + (parts[0]?.path ? ', with:' : '.')]
-  return [...start, ...parts.map(shown)].join('\n\n')
-}
-
-function addHeader(header: string, given: string[], parts: Part[]): void {
-  const [, kind = header, value = ''] = /^(cluster|cassandra|today|removed): (\S+)$/.exec(header) ?? []
-  switch (kind) {
-    case 'cluster':
-      given.unshift(clusterInWords(value))
-      break
-    case 'cassandra':
-      given.push(`Cassandra ${value}`)
-      break
-    case 'today':
-      given.push(`on ${value}`)
-      break
-    case 'edit':
-      parts.push({ said: 'Then changed:', lines: [] })
-      break
-    case 'removed':
-      parts.push({ said: `\`${value}\` is removed.`, lines: [] })
-      break
-    case 'isolated':
-      break
-    default:
-      parts.push({ path: header, lines: [] })
-  }
-}
-
-/** A file, or words between files. */
-interface Part {
-  readonly path?: string
-  readonly said?: string
+/** A `#- header` line and the lines up to the next one. */
+interface Section {
+  readonly header: string
   readonly lines: string[]
 }
 
-function shown({ path, said, lines }: Part): string {
-  return path === undefined ? (said ?? '') : `\`${path}\`\n\n${fenced(lines.join('\n').trim(), path)}`
+export function exampleMarkdown(fixture: string): string {
+  const sections = splitSections(fixture)
+  const headers = sections.map(({ header }) => header)
+  const editIndex = headers.includes('edit') ? headers.indexOf('edit') : headers.length
+  const before = renderRevision(sections.slice(0, editIndex))
+  if (editIndex === headers.length) return before.join('\n\n')
+  const after = renderRevision(sections.slice(editIndex + 1))
+  return [...before, after.length > 0 ? 'Then changed:' : 'Then nothing changes.', ...after].join('\n\n')
 }
 
-/** `2x3` */
-function clusterInWords(shape: string): string {
+function splitSections(fixture: string): Section[] {
+  const sections: Section[] = []
+  for (const line of fixture.split('\n')) {
+    if (line.startsWith('#- ')) sections.push({ header: line.slice(3).trim(), lines: [] })
+    else if (!markLine.test(line)) sections.at(-1)?.lines.push(line)
+  }
+  return sections
+}
+
+/** The paragraphs for the sections on one side of `#- edit`. */
+function renderRevision(sections: readonly Section[]): string[] {
+  const setup: string[] = []
+  const paragraphs: string[] = []
+  let hasCluster = false
+  for (const section of sections) {
+    const [directive, value = ''] = section.header.split(': ')
+    if (directive === 'cluster') {
+      setup.unshift(describeCluster(value))
+      hasCluster = true
+    } else if (directive === 'mesh')
+      setup.push(hasCluster ? 'connected by a full WireGuard mesh' : `a healthy WireGuard mesh of ${value} hosts`)
+    else if (directive === 'cassandra') setup.push(`Cassandra ${value}`)
+    else if (directive === 'today') setup.push(`on ${value}`)
+    else if (directive === 'removed') paragraphs.push(`\`${value}\` is removed.`)
+    else if (directive !== 'isolated') paragraphs.push(renderFile(section))
+  }
+  if (setup.length === 0) return paragraphs
+  const startsWithFile = paragraphs[0]?.endsWith('```') ?? false
+  return [capitalize(setup.join(', ')) + (startsWithFile ? ', with:' : '.'), ...paragraphs]
+}
+
+/** `shape` is datacenters × nodes, such as `2x3`. */
+function describeCluster(shape: string): string {
   const [datacenters, nodes] = shape.split('x').map(Number)
-  const each = count(nodes!, 'node')
-  return `a healthy cluster of ${datacenters === 1 ? each : `${datacenters} datacenters with ${each} each`}`
+  const nodeCount = count(nodes!, 'node')
+  return `a healthy cluster of ${datacenters === 1 ? nodeCount : `${datacenters} datacenters with ${nodeCount} each`}`
 }
 
 const languages: readonly (readonly [RegExp, string])[] = [
@@ -70,7 +67,10 @@ const languages: readonly (readonly [RegExp, string])[] = [
   [/\.(?:conf|properties)$/, 'ini'],
 ]
 
-function fenced(text: string, path: string): string {
-  const language = languages.find(([ending]) => ending.test(path))?.[1] ?? 'text'
-  return `\`\`\`${language}\n${text.replaceAll('```', "'''")}\n\`\`\``
+function renderFile({ header, lines }: Section): string {
+  const [, path = header, patch, removedKey] = /^(\S+) \((patch)(?:, without (\w+))?\)$/.exec(header) ?? []
+  const note = removedKey ? ` (excerpt; \`${removedKey}\` is not set)` : patch ? ' (excerpt)' : ''
+  const language = languages.find(([extension]) => extension.test(path))?.[1] ?? 'text'
+  const code = lines.join('\n').trim().replaceAll('```', "'''")
+  return `\`${path}\`${note}\n\n\`\`\`${language}\n${code}\n\`\`\``
 }

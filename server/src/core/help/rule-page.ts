@@ -42,9 +42,9 @@ export function rulePage(rule: AnyRule): string {
     '## What to do',
     rule.remedy,
     '## Found in',
-    exampleMarkdown(rule.bad()),
+    exampleMarkdown(rule.bad),
     '## Not found in',
-    exampleMarkdown(rule.good()),
+    exampleMarkdown(rule.good),
     '## Sources',
     rule.sources.map(source => `- ${source}`).join('\n'),
     [

@@ -155,18 +155,12 @@ export interface Rule<S extends Scope> {
    * be looked up is looked up (test/rule-sources.ts).
    */
   readonly sources: readonly [string, ...string[]]
-  /**
-   * A fixture (test/fixture.ts) that gives at least one finding of this rule; also the documentation's example.
-   * Examples are made when they are asked for: all of them together would slow every start.
-   */
-  readonly bad: () => string
-  /**
-   * Fixtures for the effects that `bad` does not show, marked as `bad` is: each declared effect is shown once. Tests,
-   * not documentation.
-   */
-  readonly alsoBad?: () => readonly string[]
-  /** A fixture that gives none of this rule. */
-  readonly good: () => string
+  /** A fixture (see CONTRIBUTING.md) with this rule's findings marked. It is a test and the documented example. */
+  readonly bad: string
+  /** More marked fixtures, one for each effect that `bad` does not show. They are tested but not documented. */
+  readonly alsoBad?: readonly string[]
+  /** A fixture on which this rule reports nothing. It is a test and the documented counterexample. */
+  readonly good: string
   /** Which findings explain one of this rule. */
   readonly yieldsTo?: readonly Yield[]
   check(subject: Subjects[S]): Iterable<Report>

@@ -5,7 +5,6 @@ import type { Node } from '../../model/node/node.ts'
 import { settingIn } from '../../model/thing.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({
@@ -18,13 +17,19 @@ export default rule({
   why: 'foretell.yaml adds what no file says. Where a file of the node says something else, the file counts, and the line in foretell.yaml is out of date or about another node.',
   remedy: 'Correct the one that is wrong; where the file is right, the line in foretell.yaml can go.',
   sources: ['Foretell: files count over foretell.yaml'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- foretell.yaml\nnodes:\n  db3: { rack: r9 }\n#              ^^ 💡 warning[assertions/contradicts-files]: r3\n',
-    ),
-  good: () => exampleCluster('1x3', {}, '#- foretell.yaml\nnodes:\n  db3: { rack: r3, memory: 64GiB }\n'),
+  bad: `
+#- cluster: 1x3
+#- foretell.yaml
+nodes:
+  db3: { rack: r9 }
+#              ^^ 💡 warning[assertions/contradicts-files]: r3
+`,
+  good: `
+#- cluster: 1x3
+#- foretell.yaml
+nodes:
+  db3: { rack: r3, memory: 64GiB }
+`,
   *check(cluster) {
     for (const node of cluster.nodes) {
       const { declared, location } = node

@@ -5,13 +5,6 @@ import { parseAssertion } from '../../model/project-config/assertion.ts'
 import { datacenterNamed, keyspaceNamed, useOf } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
 
-const files = (assertion: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-assertions:
-${assertion}`
-
 export default rule({
   id: 'assertions/failed',
   scope: 'cluster',
@@ -22,11 +15,24 @@ export default rule({
   why: 'foretell.yaml promises what the cluster survives, and these files do not keep it: there is a loss within the promise after which requests fail.',
   remedy: 'Change factors, racks, levels or tunnels until it holds; or change the promise.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Cassandra: NetworkTopologyStrategy'],
-  bad: () =>
-    files(`  - shop QUORUM from dc1 survives any 1 datacenter
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+assertions:
+  - shop QUORUM from dc1 survives any 1 datacenter
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[assertions/failed]: dc2
-`),
-  good: () => files('  - shop LOCAL_QUORUM from dc1 survives any 1 rack\n  - shop survives any 1 datacenter\n'),
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM from dc1 survives any 1 rack
+  - shop survives any 1 datacenter
+`,
   *check(cluster) {
     for (const declared of cluster.declared.assertions) {
       const assertion = parseAssertion(declared)

@@ -10,13 +10,6 @@ import { textAt } from '../../source/span.ts'
 import { nearestName } from '../../strings/nearest-name.ts'
 import { type Fix, rule } from '../rule.ts'
 
-const files = (assertion: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-assertions:
-${assertion}`
-
 export default rule({
   id: 'assertions/names-nothing',
   scope: 'foretell',
@@ -27,17 +20,35 @@ export default rule({
   why: 'A promise or a workload about a keyspace, datacenter, rack or node that does not exist is never checked: a mistyped name looks like a kept promise. A promise about something that is nowhere is broken; of a workload it is a warning.',
   remedy: 'Use the name as the files have it; case counts.',
   sources: ['Foretell: names of foretell.yaml are those of the files'],
-  bad: () =>
-    files(`  - shop LOCAL_QUORUM from dc-1 survives any 1 rack
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM from dc-1 survives any 1 rack
 #                          ^^^^ 💡 error[assertions/names-nothing]: dc1
-`),
-  alsoBad: () => [
-    files(`workloads:
+`,
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+assertions:
+workloads:
   - { keyspace: shop, read: ONE, write: ONE, clients: [dc-1] }
 #                                                      ^^^^ 💡 warning[assertions/names-nothing]: dc1 is meant
-`),
+`,
   ],
-  good: () => files('  - shop LOCAL_QUORUM from dc1 survives any 1 rack\n'),
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM from dc1 survives any 1 rack
+`,
   *check({ declared, clusters }) {
     if (clusters.length === 0) return
     const said = new Set<string>()

@@ -8,11 +8,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { workloadsOf } from '../../model/keyspace/workload.ts'
 import { parseAssertion, type ReadablePromise } from '../../model/project-config/assertion.ts'
 import { useOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
-
-const schema =
-  "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 
 export default rule({
   id: 'assertions/undecidable',
@@ -24,11 +20,9 @@ export default rule({
   why: 'Whether the promise holds depends on something that these files do not say: tokens, a node that is not here, the datacenter of the clients. It is neither kept nor broken as far as can be seen.',
   remedy: 'Add the missing fact: the file of the node, its tokens, or the datacenter of the clients in foretell.yaml.',
   sources: ['Foretell: facts that are not known'],
-  bad: () =>
-    exampleCluster(
-      '1x6',
-      {},
-      `#- dc1/db4/cassandra-rackdc.properties
+  bad: `
+#- cluster: 1x6
+#- dc1/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc1/db5/cassandra-rackdc.properties
@@ -47,8 +41,14 @@ assertions:
   - shop QUORUM survives any 1 rack
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[assertions/undecidable]: tokens
 `,
-    ),
-  good: () => `#- cluster: 1x3\n${schema}#- foretell.yaml\nassertions:\n  - shop LOCAL_QUORUM survives any 1 rack\n`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM survives any 1 rack
+`,
   *check({ declared, clusters }) {
     for (const { value, span } of declared.assertions) {
       const promise = parseAssertion({ value, span })

@@ -6,10 +6,7 @@ import type { Node } from '../../model/node/node.ts'
 import { addressIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const address = { listen_address: '10.20.1.31', rpc_address: '10.20.1.31' }
 
 export default rule({
   id: 'change/address-moved',
@@ -28,17 +25,25 @@ export default rule({
     { rule: 'seeds/seed-is-no-node', sharing: 'node' },
     { rule: 'seeds/not-the-broadcast-address', sharing: 'node' },
   ],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      { 'dc1/db3': address },
-      {
-        given: '#- dc1/db1/cassandra-topology.properties\n10.20.1.13=dc1:r3\n',
-        files:
-          '#- dc1/db1/cassandra-topology.properties\n10.20.1.13=dc1:r3\n#^^^^^^^^^ 💡 warning[change/address-moved]: 10.20.1.31\n',
-      },
-    ),
-  good: () => exampleEdit('1x3', { 'dc1/db3': address }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/cassandra-topology.properties
+10.20.1.13=dc1:r3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+listen_address: 10.20.1.31
+rpc_address: 10.20.1.31
+#- dc1/db1/cassandra-topology.properties
+10.20.1.13=dc1:r3
+#^^^^^^^^^ 💡 warning[change/address-moved]: 10.20.1.31
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+listen_address: 10.20.1.31
+rpc_address: 10.20.1.31
+`,
   *check(change) {
     for (const { before, after } of change.nodes) {
       const [was, is] = [before, after].map(node => knownValue(node.addresses.effectiveBroadcast))

@@ -6,12 +6,8 @@ import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, setting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
-
-const mark = '\n#^^^^^^^^^^^^^^^^^ 💡 info[change/bootstraps-in-new-datacenter]: nothing to copy'
-const seeds = '"10.20.1.11,10.20.1.12"'
 
 export default rule({
   id: 'change/bootstraps-in-new-datacenter',
@@ -24,9 +20,34 @@ export default rule({
   remedy:
     'Write `auto_bootstrap: false` for them, add the datacenter to the keyspaces once they have joined, and run `nodetool rebuild -- OLD` on each. Then take the line out.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'cassandra.yaml: auto_bootstrap'],
-  bad: () =>
-    `#- cluster: 2x3\n#- removed: dc2\n#- edit\n${exampleCluster('2x3', { 'dc2/db4': { cluster_name: `prod${mark}`, seeds }, 'dc2/db5': { seeds }, 'dc2/db6': { seeds } })}`,
-  good: () => '#- cluster: 2x2\n#- edit\n#- cluster: 2x2\n',
+  bad: `
+#- cluster: 2x3
+#- removed: dc2
+#- edit
+#- cluster: 2x3
+#- dc2/db4/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ 💡 info[change/bootstraps-in-new-datacenter]: nothing to copy
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/db5/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/db6/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+`,
+  good: `
+#- cluster: 2x2
+#- edit
+#- cluster: 2x2
+`,
   *check({ before, after, added }) {
     const settled = new Set(before.datacenters.map(({ name }) => name as string))
     for (const datacenter of after.datacenters) {

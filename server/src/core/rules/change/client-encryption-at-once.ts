@@ -4,16 +4,8 @@ import { sentences } from '../../format/say.ts'
 import { clientEncryption } from '../../model/node/encryption.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting } from './change-words.ts'
-
-const keystore = '\n  keystore: /etc/cassandra/keystore.jks\n  keystore_password: example'
-const options = (more: string) => ({
-  'dc1/db3': {
-    client_encryption_options: `\n  enabled: true${more}${keystore}`,
-  },
-})
 
 export default rule({
   id: 'change/client-encryption-at-once',
@@ -28,8 +20,26 @@ export default rule({
     'cassandra.yaml: client_encryption_options',
     'Measured: plain clients after a restart, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () => exampleEdit('1x3', options('\n#          ^^^^ warning[change/client-encryption-at-once]: optional: true')),
-  good: () => exampleEdit('1x3', options('\n  optional: true')),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+#          ^^^^ warning[change/client-encryption-at-once]: optional: true
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  optional: true
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

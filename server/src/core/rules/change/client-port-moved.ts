@@ -4,7 +4,6 @@ import { sentences } from '../../format/say.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 import { placeOfSetting, restoredSetting } from './change-words.ts'
@@ -21,11 +20,19 @@ export default rule({
   why: 'Contact points of clients, firewalls and load balancers have the old port. Drivers that learned the ports of nodes lose each one as it restarts.',
   remedy: 'Open the new port everywhere and tell the clients both, then restart one node after another.',
   sources: ['cassandra.yaml: native_transport_port', 'Measured: restarts of nodes, 3.11.19, 4.1.10 and 5.0.9'],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': { [name]: '9142\n#                      ^^^^ warning[change/client-port-moved]: 9042' },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { [name]: '9042' } }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+native_transport_port: 9142
+#                      ^^^^ warning[change/client-port-moved]: 9042
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+native_transport_port: 9042
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

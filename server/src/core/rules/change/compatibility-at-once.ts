@@ -4,13 +4,10 @@ import { sentences } from '../../format/say.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, restoredSetting } from './change-words.ts'
 
 const name = 'storage_compatibility_mode'
-const mode = (value: string) => ({ 'dc1/db1': { [name]: value } })
-const release = '#- cassandra: 5.0\n'
 
 export default rule({
   id: 'change/compatibility-at-once',
@@ -22,9 +19,25 @@ export default rule({
   why: 'With NONE a node uses what nodes in the old mode do not understand yet. UPGRADING lies between: new formats on disk, old ones between nodes. From the first new table on there is no way back to 4.x.',
   remedy: 'Write UPGRADING on every node and restart them one after another, then NONE in the same way.',
   sources: ['Cassandra: StorageCompatibilityMode', 'cassandra.yaml: storage_compatibility_mode'],
-  bad: () =>
-    `${release}${exampleEdit('1x2', mode('NONE\n#                           ^^^^ 💡 warning[change/compatibility-at-once]: UPGRADING'), { before: mode('CASSANDRA_4') })}`,
-  good: () => `${release}${exampleEdit('1x2', mode('UPGRADING'), { before: mode('CASSANDRA_4') })}`,
+  bad: `
+#- cluster: 1x2
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+#                           ^^^^ 💡 warning[change/compatibility-at-once]: UPGRADING
+`,
+  good: `
+#- cluster: 1x2
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: UPGRADING
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

@@ -4,14 +4,11 @@ import { sentences } from '../../format/say.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, restoredSetting } from './change-words.ts'
 
 const name = 'storage_compatibility_mode'
-const release = '#- cassandra: 5.0\n'
-const mode = (value: string) => ({ 'dc1/db1': { [name]: value } })
 
 export default rule({
   id: 'change/compatibility-lowered',
@@ -26,9 +23,25 @@ export default rule({
     'Cassandra: StorageCompatibilityMode, BigFormat',
     'Measured: a restart of 5.0.9 in mode CASSANDRA_4 on data of mode NONE',
   ],
-  bad: () =>
-    `${release}${exampleEdit('1x1', mode('CASSANDRA_4\n#                           ^^^^^^^^^^^ 💡 error[change/compatibility-lowered]: NONE'), { before: mode('NONE') })}`,
-  good: () => `${release}${exampleEdit('1x1', mode('NONE'), { before: mode('CASSANDRA_4') })}`,
+  bad: `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#                           ^^^^^^^^^^^ 💡 error[change/compatibility-lowered]: NONE
+`,
+  good: `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       const { line } = after.release

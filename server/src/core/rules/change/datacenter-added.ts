@@ -7,15 +7,6 @@ import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts
 import { datacenterNamed } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
 
-const schema = (factors: string) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
-const workload = (level: string) =>
-  `#- foretell.yaml\nworkloads: [{ keyspace: shop, read: ${level}, write: ${level}, clients: [dc1] }]\n`
-
-/** dc2 with three copies beside some in dc1. */
-const comes = (factor: number) => `${schema(`'dc1': ${factor}`)}#- edit\n${schema(`'dc1': ${factor}, 'dc2': 3`)}`
-const mark = `--${' '.repeat(38)}${'^'.repeat(56)}`
-
 export default rule({
   id: 'change/datacenter-added',
   scope: 'change',
@@ -30,11 +21,37 @@ export default rule({
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
   ],
-  bad: () => `#- cluster: 2x3\n${workload('THREE')}${comes(3)}${mark} warning[change/datacenter-added]: THREE\n`,
-  alsoBad: () => [
-    `#- cluster: 2x3\n${workload('LOCAL_QUORUM')}${comes(3)}${mark} info[change/datacenter-added]: rebuild -- dc1\n`,
+  bad: `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: THREE, write: THREE, clients: [dc1] }]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/datacenter-added]: THREE
+`,
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/datacenter-added]: rebuild -- dc1
+`,
   ],
-  good: () => `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}#- edit\n#- cluster: 2x3\n`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- edit
+#- cluster: 2x3
+`,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs) {
       const factors = changedFactors(pair) ?? []

@@ -8,19 +8,6 @@ import { datacenterNamed } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
 import { restored } from './change-words.ts'
 
-const schema = (factors: string) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
-const workload = (clients: string, mark = '') =>
-  [
-    '#- foretell.yaml',
-    `workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [${clients}] }]`,
-    mark,
-  ].join('\n')
-const before = (clients: string, mark = '') =>
-  `#- cluster: 2x3\n${workload(clients, mark)}${schema("'dc1': 3, 'dc2': 3")}`
-const neverMet = `#${' '.repeat(35)}${'^'.repeat(12)} error[consistency/level-never-met]\n`
-const statement = '--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡'
-
 export default rule({
   id: 'change/datacenter-dropped',
   scope: 'change',
@@ -32,11 +19,39 @@ export default rule({
   remedy:
     'In this order: clients away, `nodetool repair --full` for what they wrote last, this statement, `nodetool decommission` on each node.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
-  bad: () => `${before('dc1')}#- edit\n${schema("'dc1': 3")}${statement} warning[change/datacenter-dropped]: dc2\n`,
-  alsoBad: () => [
-    `${before('dc1, dc2', neverMet)}#- edit\n${schema("'dc1': 3")}${statement} error[change/datacenter-dropped]: LOCAL_QUORUM\n`,
+  bad: `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/datacenter-dropped]: dc2
+`,
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- foretell.yaml
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2] }]
+#                                   ^^^^^^^^^^^^ error[consistency/level-never-met]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/datacenter-dropped]: LOCAL_QUORUM
+`,
   ],
-  good: () => `#- cluster: 1x3\n${schema("'dc1': 3")}#- edit\n${schema("'dc1': 3")}`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs)
       for (const { datacenter, after } of changedFactors(pair) ?? []) {

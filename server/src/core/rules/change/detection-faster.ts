@@ -5,7 +5,6 @@ import { trimNumber } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
 
@@ -21,11 +20,19 @@ export default rule({
   why: 'A lower phi_convict_threshold shortens the silence after which others mark a node down. Short losses of a link then take a whole datacenter down and up again.',
   remedy: 'Keep 12 where datacenters are far apart.',
   sources: ['Cassandra: FailureDetector', 'cassandra.yaml: phi_convict_threshold'],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': { [name]: '6\n#                      ^ info[change/detection-faster]: 13.8 s' },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { [name]: '8' } }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+phi_convict_threshold: 6
+#                      ^ info[change/detection-faster]: 13.8 s
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+phi_convict_threshold: 8
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

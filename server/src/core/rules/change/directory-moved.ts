@@ -5,11 +5,8 @@ import type { Node } from '../../model/node/node.ts'
 import { setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { withoutEnding } from '../../strings/text-ends.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
-
-const directory = (path: string) => ({ 'dc1/db3': { commitlog_directory: path } })
 
 export default rule({
   id: 'change/directory-moved',
@@ -25,20 +22,23 @@ export default rule({
     'cassandra.yaml: data_file_directories, commitlog_directory, hints_directory',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      directory('/mnt/log\n#                    ^^^^^^^^ 💡 warning[change/directory-moved]: commitlog'),
-      {
-        before: directory('/var/lib/cassandra/commitlog'),
-      },
-    ),
-  good: () =>
-    exampleEdit(
-      '1x3',
-      { 'dc1/db3': { data_file_directories: '[/srv/a, /srv/b]' } },
-      { before: { 'dc1/db3': { data_file_directories: '[/srv/a]' } } },
-    ),
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+commitlog_directory: /var/lib/cassandra/commitlog
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+commitlog_directory: /mnt/log
+#                    ^^^^^^^^ 💡 warning[change/directory-moved]: commitlog
+`,
+  good: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+data_file_directories: [/srv/a]
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+data_file_directories: [/srv/a, /srv/b]
+`,
   *check({ nodes }) {
     for (const pair of nodes)
       for (const name of Object.keys(effects)) {

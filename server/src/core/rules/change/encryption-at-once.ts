@@ -6,17 +6,9 @@ import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting } from './change-words.ts'
 
-const keystore = '\n  keystore: /etc/cassandra/keystore.jks\n  keystore_password: example'
-const options = (words: string, mark = '') => `\n  internode_encryption: ${words}${mark}${keystore}\n  optional: true`
-const both = (value: string) => ({
-  'dc1/db1': { server_encryption_options: value },
-  'dc1/db2': { server_encryption_options: value },
-})
-const mark = '\n#                       ^^^ warning[change/encryption-at-once]'
 const mode = 'server_encryption_options.internode_encryption'
 
 export default rule({
@@ -35,8 +27,42 @@ export default rule({
     'Measured: a rolling restart of two nodes of 4.1.10 and 5.0.9',
   ],
   yieldsTo: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
-  bad: () => exampleEdit('1x2', both(options('all', mark)), { given: '#- foretell.yaml\ncassandra: "4.1"\n' }),
-  good: () => exampleEdit('1x2', both(options('all')), { before: both(options('none')) }),
+  bad: `
+#- cluster: 1x2
+#- foretell.yaml
+cassandra: "4.1"
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[change/encryption-at-once]
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+#- dc1/db2/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[change/encryption-at-once]
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+`,
+  good: `
+#- cluster: 1x2
+#- dc1/*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: none
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+#- edit
+#- dc1/*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: /etc/cassandra/keystore.jks
+  keystore_password: example
+  optional: true
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

@@ -5,7 +5,6 @@ import { sayMillis } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
 
@@ -24,11 +23,19 @@ export default rule({
     'Repair nodes after shorter outages than before, or keep the longer window. `nodetool setmaxhintwindow` changes it without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
   yieldsTo: [{ rule: 'hints/outlived-by-outage', sharing: 'setting' }],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': { [name]: '30m\n#                ^^^ info[change/hint-window-lowered]: 3 h' },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { [name]: '180m' } }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+max_hint_window: 30m
+#                ^^^ info[change/hint-window-lowered]: 3 h
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+max_hint_window: 180m
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

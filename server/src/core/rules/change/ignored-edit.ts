@@ -6,7 +6,6 @@ import { settingChanges } from '../../changes/setting-changes.ts'
 import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { datacenterOfPlace, settingOf } from '../../model/thing.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting } from './change-words.ts'
 
@@ -26,14 +25,19 @@ export default rule({
     'Cassandra: StorageService (Using saved tokens)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': {
-        allocate_tokens_for_local_replication_factor:
-          '3\n#                                             ^ info[change/ignored-edit]: keeps its tokens',
-      },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { auto_bootstrap: 'true' } }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ info[change/ignored-edit]: keeps its tokens
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+auto_bootstrap: true
+`,
   *check({ nodes }) {
     for (const pair of nodes) {
       yield* registeredFacts(pair)

@@ -4,7 +4,6 @@ import { type SavedStateConflict, savedStateConflicts } from '../../changes/save
 import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { datacenterOfPlace, rackOfPlace, settingOf, type Thing } from '../../model/thing.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { nodeFirst, restored } from './change-words.ts'
@@ -31,24 +30,29 @@ export default rule({
     'Cassandra: StartupChecks (Cannot start node if snitch)',
     'Measured: restarts of nodes with data, 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      {},
-      {
-        files:
-          '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=row7\n#    ^^^^ 💡 error[change/immutable-setting]: r3\n',
-      },
-    ),
-  alsoBad: () => [
-    exampleEdit('1x1', {
-      'dc1/db1': {
-        partitioner:
-          'RandomPartitioner\n#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: starts empty',
-      },
-    }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=row7
+#    ^^^^ 💡 error[change/immutable-setting]: r3
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+partitioner: RandomPartitioner
+#            ^^^^^^^^^^^^^^^^^ 💡 error[change/immutable-setting]: starts empty
+`,
   ],
-  good: () => exampleEdit('1x3', { 'dc1/db3': { partitioner: 'Murmur3Partitioner' } }),
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+partitioner: Murmur3Partitioner
+`,
   *check({ nodes }) {
     for (const pair of nodes) yield* reportsOf(pair)
   },

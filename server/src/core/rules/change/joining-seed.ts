@@ -5,12 +5,7 @@ import { rewriteLists, seedMap, seedNodes, seedTextOf } from '../../model/cluste
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const newNode = (seeds: string) =>
-  exampleCluster('1x4', { 'dc1/db4': { seeds } }, '#- dc1/db4/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n')
-const before = '#- cluster: 1x4\n#- removed: dc1/db4\n#- edit\n'
 
 export default rule({
   id: 'change/joining-seed',
@@ -22,9 +17,30 @@ export default rule({
   why: 'A node in its own seed list takes itself for one of the first: it joins without a bootstrap, owns its ranges at once and answers reads of them with nothing.',
   remedy: 'Leave it out of its own list until it has joined; then every node may name it.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'Cassandra: DatabaseDescriptor.getSeeds'],
-  bad: () =>
-    `${before}${newNode('"10.20.1.11,10.20.1.14"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/joining-seed]: db4')}`,
-  good: () => `${before}${newNode('"10.20.1.11,10.20.1.12"')}`,
+  bad: `
+#- cluster: 1x4
+#- removed: dc1/db4
+#- edit
+#- cluster: 1x4
+#- dc1/db4/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.14"
+#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/joining-seed]: db4
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+`,
+  good: `
+#- cluster: 1x4
+#- removed: dc1/db4
+#- edit
+#- cluster: 1x4
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+`,
   *check({ before: cluster, after, added }) {
     const settled = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {

@@ -2,11 +2,6 @@
 import { sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 
-const schema = (name: string) =>
-  `#- ${name}.cql\nCREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n`
-
-const mark = '--              ^^^^^ info[change/keyspace-removed]: audit\n'
-
 export default rule({
   id: 'change/keyspace-removed',
   scope: 'change',
@@ -17,9 +12,25 @@ export default rule({
   why: 'Nothing happens in the cluster: the keyspace and its data stay, and nobody who reads the files knows of them.',
   remedy: 'Run `DROP KEYSPACE` where it is to go, or leave the statement where it is.',
   sources: ['Cassandra: DropKeyspaceStatement'],
-  bad: () => `#- cluster: 1x3\n${schema('shop')}${schema('audit')}${mark}#- edit\n#- removed: audit.cql\n`,
-  good: () =>
-    `#- cluster: 1x3\n${schema('shop')}#- edit\n#- removed: shop.cql\n#- schema/all.cql\n${schema('shop').replace(/^.*\n/, '')}`,
+  bad: `
+#- cluster: 1x3
+#- shop.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- audit.cql
+CREATE KEYSPACE audit WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--              ^^^^^ info[change/keyspace-removed]: audit
+#- edit
+#- removed: audit.cql
+`,
+  good: `
+#- cluster: 1x3
+#- shop.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- removed: shop.cql
+#- schema/all.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check({ after, keyspaces }) {
     for (const keyspace of keyspaces.removed) {
       if (keyspace.isSystem) continue

@@ -4,7 +4,6 @@ import { sentences } from '../../format/say.ts'
 import { classSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
 
@@ -24,14 +23,19 @@ export default rule({
     'Cassandra: PasswordAuthenticator',
     'Measured: clients without a password after a restart, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () =>
-    exampleEdit('1x3', {
-      'dc1/db3': {
-        authenticator:
-          'PasswordAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ warning[change/login-at-once]: system_auth',
-      },
-    }),
-  good: () => exampleEdit('1x3', { 'dc1/db3': { authenticator: open } }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#              ^^^^^^^^^^^^^^^^^^^^^ warning[change/login-at-once]: system_auth
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: AllowAllAuthenticator
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

@@ -3,10 +3,7 @@
 import { say, sentences } from '../../format/say.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const mark = '\n#^^^^^^^^^^^^^^^^^ info[change/node-joining]: cleanup'
 
 export default rule({
   id: 'change/node-joining',
@@ -22,9 +19,20 @@ export default rule({
     'Cassandra: StorageService (Other bootstrapping/leaving/moving nodes detected)',
     'Apache Cassandra documentation: adding nodes (nodetool cleanup)',
   ],
-  bad: () =>
-    `#- cluster: 1x4\n#- removed: dc1/db4\n#- edit\n${exampleCluster('1x4', { 'dc1/db4': { cluster_name: `prod${mark}` } })}`,
-  good: () => '#- cluster: 1x4\n#- edit\n#- cluster: 1x4\n',
+  bad: `
+#- cluster: 1x4
+#- removed: dc1/db4
+#- edit
+#- cluster: 1x4
+#- dc1/db4/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[change/node-joining]: cleanup
+`,
+  good: `
+#- cluster: 1x4
+#- edit
+#- cluster: 1x4
+`,
   *check({ before, after, added }) {
     for (const datacenter of after.datacenters) {
       if (!before.datacenters.some(({ name }) => name === datacenter.name)) continue

@@ -5,10 +5,7 @@ import { say, sentences } from '../../format/say.ts'
 import { seedsOfNodes } from '../../model/cluster/seed-map.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const mark = '\n#^^^^^^^^^^^^^^^^^ warning[change/nodes-removed]: decommission'
 
 export default rule({
   id: 'change/nodes-removed',
@@ -21,8 +18,19 @@ export default rule({
   remedy:
     'Run `nodetool decommission` on the node, wait for its end, then remove its files; one node at a time. A dead node is taken out with `nodetool removenode`.',
   sources: ['Cassandra: StorageService.decommission', 'Cassandra: NodeTool'],
-  bad: () => `${exampleCluster('1x4', { 'dc1/db4': { cluster_name: `prod${mark}` } })}#- edit\n#- removed: dc1/db4\n`,
-  good: () => '#- cluster: 1x4\n#- edit\n#- cluster: 1x4\n',
+  bad: `
+#- cluster: 1x4
+#- dc1/db4/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ warning[change/nodes-removed]: decommission
+#- edit
+#- removed: dc1/db4
+`,
+  good: `
+#- cluster: 1x4
+#- edit
+#- cluster: 1x4
+`,
   *check(change) {
     const { removed, before, after } = change
     const [first] = removed

@@ -5,10 +5,7 @@ import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const runs = (line: string) => `#- foretell.yaml\ncassandra: "${line}"\n`
 
 export default rule({
   id: 'change/release-lowered',
@@ -23,24 +20,37 @@ export default rule({
     'Cassandra: BigFormat, StorageCompatibilityMode',
     'Measured: 3.11.19 on data of 4.1.10, and 4.1.10 on data of 5.0.9 in both modes',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x1',
-      { 'dc1/db1': {} },
-      {
-        before: { 'dc1/db1': { storage_compatibility_mode: 'NONE' } },
-        given: runs('5.0'),
-        files: `${runs('4.1')}#^^^^^^^^^^^^^^^ error[change/release-lowered]: newer\n`,
-      },
-    ),
-  alsoBad: () => [
-    exampleEdit(
-      '1x1',
-      {},
-      { given: runs('5.0'), files: `${runs('4.1')}#^^^^^^^^^^^^^^^ warning[change/release-lowered]: 4.1 read\n` },
-    ),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+#- foretell.yaml
+cassandra: "5.0"
+#- edit
+#- dc1/db1/cassandra.yaml (patch, without storage_compatibility_mode)
+#- foretell.yaml
+cassandra: "4.1"
+#^^^^^^^^^^^^^^^ error[change/release-lowered]: newer
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- foretell.yaml
+cassandra: "5.0"
+#- edit
+#- foretell.yaml
+cassandra: "4.1"
+#^^^^^^^^^^^^^^^ warning[change/release-lowered]: 4.1 read
+`,
   ],
-  good: () => exampleEdit('1x1', {}, { given: runs('4.1'), files: runs('5.0') }),
+  good: `
+#- cluster: 1x1
+#- foretell.yaml
+cassandra: "4.1"
+#- edit
+#- foretell.yaml
+cassandra: "5.0"
+`,
   *check(change) {
     for (const { before, after, isLowered, nodes, at } of releaseChanges(change)) {
       if (!isLowered) continue

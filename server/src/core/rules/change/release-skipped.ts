@@ -4,9 +4,6 @@ import { releaseChanges } from '../../changes/release-changes.ts'
 import { sentences } from '../../format/say.ts'
 import { rule } from '../rule.ts'
 
-const runs = (line: string) => `#- foretell.yaml\ncassandra: "${line}"\n`
-const node = '#- cluster: 1x2\n'
-
 export default rule({
   id: 'change/release-skipped',
   scope: 'change',
@@ -17,9 +14,23 @@ export default rule({
   why: 'While nodes are upgraded one after another, old and new ones have to talk to each other. 5.0 speaks only to 4.0 and later: the first upgraded node would find no cluster.',
   remedy: 'Upgrade all nodes to the release between, then go on.',
   sources: ['Cassandra: MessagingService.accept_messaging', 'Apache Cassandra NEWS: upgrading'],
-  bad: () =>
-    `${node}${runs('3.11')}#- edit\n${runs('5.0')}#^^^^^^^^^^^^^^^ warning[change/release-skipped]: 4.1 first\n`,
-  good: () => `${node}${runs('4.1')}#- edit\n${runs('5.0')}`,
+  bad: `
+#- cluster: 1x2
+#- foretell.yaml
+cassandra: "3.11"
+#- edit
+#- foretell.yaml
+cassandra: "5.0"
+#^^^^^^^^^^^^^^^ warning[change/release-skipped]: 4.1 first
+`,
+  good: `
+#- cluster: 1x2
+#- foretell.yaml
+cassandra: "4.1"
+#- edit
+#- foretell.yaml
+cassandra: "5.0"
+`,
   *check(change) {
     if (change.before.nodes.length < 2) return
     for (const { before, after, nodes, at } of releaseChanges(change)) {

@@ -2,13 +2,11 @@
 
 import { sentences } from '../../format/say.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst } from './change-words.ts'
 
 const property = 'cassandra.replace_address'
-const flag = `#- dc1/db3/jvm-server.options\n-D${property}`
 
 export default rule({
   id: 'change/replace-flag-left',
@@ -23,15 +21,19 @@ export default rule({
     'Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      {},
-      {
-        files: `${flag}=10.20.1.19\n#${'^'.repeat(37)} 💡 error[change/replace-flag-left]: db3\n`,
-      },
-    ),
-  good: () => exampleEdit('1x3', {}, { files: `${flag}_first_boot=10.20.1.19\n` }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address=10.20.1.19
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/replace-flag-left]: db3
+`,
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address_first_boot=10.20.1.19
+`,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       const found = before === after ? undefined : jvmFacts(after).properties.get(property)

@@ -6,11 +6,6 @@ import { count } from '../../format/words.ts'
 import { rule } from '../rule.ts'
 import { restored } from './change-words.ts'
 
-const schema = (factor: number) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factor}};\n`
-
-const mark = `--${' '.repeat(38)}${'^'.repeat(46)}`
-
 export default rule({
   id: 'change/replicas-dropped',
   scope: 'change',
@@ -22,8 +17,23 @@ export default rule({
   remedy:
     'Lower it only where the fewer copies are enough, then run `nodetool cleanup` for the keyspace on each node of the datacenter.',
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
-  bad: () => `#- cluster: 1x5\n${schema(5)}#- edit\n${schema(3)}${mark} 💡 info[change/replicas-dropped]: cleanup\n`,
-  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
+  bad: `
+#- cluster: 1x5
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 5};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[change/replicas-dropped]: cleanup
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check({ keyspaces }) {
     for (const pair of keyspaces.pairs) {
       const lowered = changedFactors(pair)?.filter(({ before, after }) => 0 < after && after < before) ?? []

@@ -12,11 +12,6 @@ import { datacenterNamed } from '../../model/thing.ts'
 import { type Report, rule } from '../rule.ts'
 import { restored } from './change-words.ts'
 
-const schema = (factor: number) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factor}};\n`
-
-const mark = `--${' '.repeat(38)}${'^'.repeat(46)}`
-
 export default rule({
   id: 'change/replicas-moved',
   scope: 'change',
@@ -31,8 +26,23 @@ export default rule({
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: altering a keyspace (run a full repair after increasing the replication factor)',
   ],
-  bad: () => `#- cluster: 1x3\n${schema(2)}#- edit\n${schema(3)}${mark} 💡 warning[change/replicas-moved]: 2 → 3\n`,
-  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3).replace("'dc1': 3", "'dc1': '3'")}`,
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[change/replicas-moved]: 2 → 3
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': '3'};
+`,
   *check(change) {
     for (const pair of change.keyspaces.pairs) {
       const message = messageOf(pair, change)

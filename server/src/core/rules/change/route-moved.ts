@@ -8,14 +8,7 @@ import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { peerOf, prefixIn, tunnelOfEnds } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleEnd, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
-
-const prefix = '10.30.0.0/16'
-const via = (n: 2 | 3, marked = '') =>
-  `#- dc1/db1/wg0.conf\n${exampleEnd(1, 3, { peers: { [n]: { AllowedIPs: `10.20.1.1${n}/32, ${prefix}${marked}` } } })}`
-
-const mark = `\n#${' '.repeat(27)}${'^'.repeat(prefix.length)} warning[change/route-moved]: db3`
 
 export default rule({
   id: 'change/route-moved',
@@ -34,8 +27,71 @@ export default rule({
     { rule: 'wireguard/peer-without-prefix', sharing: 'peer' },
     { rule: 'reach/missing-path', sharing: 'node' },
   ],
-  bad: () => `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(3, mark)}`,
-  good: () => `${exampleMesh(3, {}, true)}${via(2)}#- edit\n${via(2)}`,
+  bad: `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/16
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- edit
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32, 10.30.0.0/16
+#                           ^^^^^^^^^^^^ warning[change/route-moved]: db3
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/16
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- edit
+`,
   *check(change) {
     for (const pair of changedEnds(change))
       for (const { text, at, from, to } of movedPrefixes(pair)) {

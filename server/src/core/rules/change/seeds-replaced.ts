@@ -7,12 +7,9 @@ import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 import { nodeFirst, restored } from './change-words.ts'
-
-const list = (seeds: string) => ({ 'dc1/db1': { seeds } })
 
 export default rule({
   id: 'change/seeds-replaced',
@@ -29,19 +26,37 @@ export default rule({
     'Measured: restarts of nodes with data, 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   yieldsTo: [{ rule: 'seeds/islands', sharing: 'cluster' }],
-  bad: () =>
-    exampleEdit(
-      '1x3',
-      list('"10.20.1.13"\n#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: one after another'),
-    ),
-  alsoBad: () => [
-    exampleEdit('1x1', {
-      'dc1/db1': {
-        seeds: '"10.20.1.77"\n#              ^^^^^^^^^^^^ 💡 error[change/seeds-replaced]: refuses to start',
-      },
-    }),
+  bad: `
+#- cluster: 1x3
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.13"
+#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: one after another
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.77"
+#              ^^^^^^^^^^^^ 💡 error[change/seeds-replaced]: refuses to start
+`,
   ],
-  good: () => exampleEdit('1x3', list('"10.20.1.13,10.20.1.11"')),
+  good: `
+#- cluster: 1x3
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.13,10.20.1.11"
+`,
   *check(change) {
     const context = contextOf(change)
     for (const pair of change.nodes) {

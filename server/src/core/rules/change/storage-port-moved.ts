@@ -3,11 +3,8 @@ import { isCertainlyBefore } from '../../catalog/release.ts'
 import { sentences } from '../../format/say.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEdit } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
-
-const port = (value: string) => ({ 'dc1/db1': { storage_port: value }, 'dc1/db2': { storage_port: value } })
 
 export default rule({
   id: 'change/storage-port-moved',
@@ -21,8 +18,22 @@ export default rule({
     'Stop all nodes for it, or move to a new datacenter. From 4.0 on the seed lists need the port, too: `address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
   yieldsTo: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
-  bad: () => exampleEdit('1x2', port('7100\n#             ^^^^ warning[change/storage-port-moved]: 7000')),
-  good: () => exampleEdit('1x2', port('7000')),
+  bad: `
+#- cluster: 1x2
+#- edit
+#- dc1/db1/cassandra.yaml (patch)
+storage_port: 7100
+#             ^^^^ warning[change/storage-port-moved]: 7000
+#- dc1/db2/cassandra.yaml (patch)
+storage_port: 7100
+#             ^^^^ warning[change/storage-port-moved]: 7000
+`,
+  good: `
+#- cluster: 1x2
+#- edit
+#- dc1/*/cassandra.yaml (patch)
+storage_port: 7000
+`,
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

@@ -6,12 +6,6 @@ import { list } from '../../format/words.ts'
 import { requestsOfKeyspace } from '../../simulation/workload-requests.ts'
 import { rule } from '../rule.ts'
 
-const schema = (factor: number) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factor}};\n`
-/** Who does not want to hear of single losses still hears of a new one. */
-const quiet = '#- foretell.yaml\nrules: { failure: "off" }\n'
-const mark = `--${'^'.repeat(85)} warning[change/tolerance-lost]: LOCAL_QUORUM\n`
-
 const unitNames = { nodes: 'node', racks: 'rack', datacenters: 'datacenter', tunnels: 'tunnel', gateways: 'gateway' }
 
 export default rule({
@@ -32,8 +26,25 @@ export default rule({
     { rule: 'consistency/*', sharing: 'keyspace', ifAtLeast: 'warning' },
     { rule: 'change/datacenter-dropped', sharing: 'keyspace' },
   ],
-  bad: () => `#- cluster: 1x3\n${quiet}${schema(3)}#- edit\n${schema(2)}${mark}`,
-  good: () => `#- cluster: 1x3\n${schema(3)}#- edit\n${schema(3)}`,
+  bad: `
+#- cluster: 1x3
+#- foretell.yaml
+rules: { failure: "off" }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+--^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/tolerance-lost]: LOCAL_QUORUM
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- edit
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(change) {
     const lost = resilienceChanges(change).filter(({ before, after }) => survivesOne(before) && !survivesOne(after))
     for (const { before, after: keyspace } of change.keyspaces.pairs) {

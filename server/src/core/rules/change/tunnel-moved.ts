@@ -6,14 +6,7 @@ import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleEnd, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
-
-const moved = (mark: string) =>
-  [
-    `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2, { interface: { ListenPort: `51821${mark}` } })}`,
-    `#- dc1/db2/wg0.conf\n${exampleEnd(2, 2, { peers: { 1: { Endpoint: '192.0.2.1:51821' } } })}`,
-  ].join('')
 
 export default rule({
   id: 'change/tunnel-moved',
@@ -26,8 +19,41 @@ export default rule({
   remedy: 'Open the new port in the firewall, then apply the files on the moved host first.',
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
   yieldsTo: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
-  bad: () => `${exampleMesh(2, {}, true)}#- edit\n${moved('\n#            ^^^^^ info[change/tunnel-moved]: 51821')}`,
-  good: () => `${exampleMesh(2, {}, true)}#- edit\n`,
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51821
+#            ^^^^^ info[change/tunnel-moved]: 51821
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51821
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+`,
   *check(change) {
     for (const { before, after } of changedEnds(change)) {
       const port = after.file.interface.listenPort

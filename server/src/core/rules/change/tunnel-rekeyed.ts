@@ -3,15 +3,7 @@ import { changedEnds } from '../../changes/changed-ends.ts'
 import { sentences } from '../../format/say.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf } from '../../model/thing.ts'
-import { exampleEnd, exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
-
-const mark = `\n#            ${'^'.repeat(44)} info[change/tunnel-rekeyed]: db1`
-const rekeyed = (marked: string) =>
-  [
-    `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2, { interface: { PrivateKey: exampleKeys[2].private + marked } })}`,
-    `#- dc1/db2/wg0.conf\n${exampleEnd(2, 2, { peers: { 1: { PublicKey: exampleKeys[2].public } } })}`,
-  ].join('')
 
 export default rule({
   id: 'change/tunnel-rekeyed',
@@ -25,8 +17,41 @@ export default rule({
     'Apply the files everywhere within the hint window, at a time when the loss of that host is survived. Without a gap: a second interface with the new key, then the routes move there.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
   yieldsTo: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
-  bad: () => `${exampleMesh(2, {}, true)}#- edit\n${rekeyed(mark)}`,
-  good: () => `${exampleMesh(2, {}, true)}#- edit\n`,
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/tunnel-rekeyed]: db1
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+#- edit
+`,
   *check(change) {
     for (const { before, after } of changedEnds(change)) {
       if (!before.publicKey || !after.publicKey || before.publicKey === after.publicKey) continue

@@ -4,7 +4,6 @@ import { sayBytes } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'
 
@@ -22,14 +21,19 @@ export default rule({
   remedy: 'Raise the limit, or run fewer compactors.',
   sources: ['cassandra.yaml: compaction_throughput', 'Cassandra: CompactionManager'],
   yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        concurrent_compactors: '16\n#                      ^^ info[compaction/throttle-per-compactor]: 2 MiB',
-        compaction_throughput: '32MiB/s',
-      },
-    }),
-  good: () => exampleCluster('1x1', { 'dc1/db1': { concurrent_compactors: '4', compaction_throughput: '64MiB/s' } }),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+concurrent_compactors: 16
+#                      ^^ info[compaction/throttle-per-compactor]: 2 MiB
+compaction_throughput: 32MiB/s
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+concurrent_compactors: 4
+compaction_throughput: 64MiB/s
+`,
   *check(node) {
     const compactors = numberSetting(node, 'concurrent_compactors')
     const limit = numberSetting(node, 'compaction_throughput')

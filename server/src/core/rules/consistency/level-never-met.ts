@@ -10,13 +10,6 @@ import { rule } from '../rule.ts'
 import { assumedNote, capital, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
 import { untilNamesAreRight } from '../yields.ts'
 
-const schema = (workload: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
 /** `2 copies in dc1 must answer, and there is only 1. Lower the factor …`. */
 function sayMissing({ datacenter, needed, left }: Shortage): string {
   const where = datacenter !== null && ` in ${datacenter}`
@@ -43,16 +36,34 @@ export default rule({
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'replication/factor-exceeds-nodes', sharing: ['keyspace', 'datacenter'], upTo: 'info' },
   ],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc2] }
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc2] }
 #                           ^^^^^^^^^^^^ error[consistency/level-never-met]: dc2
-`),
-  alsoBad: () => [
-    schema(
-      '  - { keyspace: shop, clients: [dc2] }\n#               ^^^^ info[consistency/level-never-met]: LOCAL_QUORUM is assumed\n',
-    ),
+`,
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc2] }
+#               ^^^^ info[consistency/level-never-met]: LOCAL_QUORUM is assumed
+`,
   ],
-  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

@@ -13,13 +13,6 @@ import { useOf } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
 import { rule } from '../rule.ts'
 
-const schema = (workload: string) => `#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
 const kinds: { readonly [K in UseKind]: { readonly noun: string; readonly refused: string } } = {
   read: { noun: 'reads', refused: 'ANY exists only for writes' },
   write: { noun: 'plain writes', refused: 'serial levels are for conditional updates (IF …) and for reads' },
@@ -39,11 +32,23 @@ export default rule({
     'Cassandra: ConsistencyLevel.validateForRead, validateForWrite',
     'Cassandra: Guardrails.readConsistencyLevels, writeConsistencyLevels',
   ],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^ error[consistency/level-refused]: reads
-`),
-  good: () => schema('  - { keyspace: shop, read: LOCAL_ONE, write: ANY, clients: [dc1] }\n'),
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_ONE, write: ANY, clients: [dc1] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     if (!cluster) return

@@ -8,13 +8,6 @@ import { datacenterNamed, useOf } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
 import { levelFix, placeOfLevel } from '../workload-words.ts'
 
-const schema = (workload: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
 export default rule({
   id: 'consistency/local-serial-in-two-datacenters',
   scope: 'keyspace',
@@ -25,12 +18,18 @@ export default rule({
   why: 'LOCAL_SERIAL lets the copies of one datacenter decide who wins. Two datacenters that decide about the same row do not see each other: both conditional updates can be told that they won, and the later timestamp stays.',
   remedy: 'Use SERIAL, or make conditional updates of a keyspace in one datacenter only.',
   sources: ['Cassandra: Paxos, electorate of LOCAL_SERIAL'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }
 #                                                                      ^^^^^^^^^^^^ warning[consistency/local-serial-in-two-datacenters]: dc1 and dc2
-`),
-  alsoBad: () => [
-    `#- cluster: 3x3
+`,
+  alsoBad: [
+    `
+#- cluster: 3x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3, 'dc3': 3};
 #- foretell.yaml
@@ -41,10 +40,14 @@ workloads:
     clients: [dc1, dc2]
 `,
   ],
-  good: () =>
-    schema(
-      '  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1], failover: [dc2] }\n',
-    ),
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1], failover: [dc2] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

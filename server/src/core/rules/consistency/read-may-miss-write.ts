@@ -11,13 +11,6 @@ import { isMissing } from '../../simulation/workload-losses.ts'
 import { rule } from '../rule.ts'
 import { placeOfLevel } from '../workload-words.ts'
 
-const schema = (workload: string) => `#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
 export default rule({
   id: 'consistency/read-may-miss-write',
   scope: 'keyspace',
@@ -29,16 +22,34 @@ export default rule({
   remedy:
     'Read and write at LOCAL_QUORUM within one datacenter; across datacenters write at EACH_QUORUM, or read and write at QUORUM.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Quorum arithmetic: R + W > N'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: ONE, write: ONE, strong: true, clients: [dc1] }
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: ONE, write: ONE, strong: true, clients: [dc1] }
 #                           ^^^ error[consistency/read-may-miss-write]: 1 + 1
-`),
-  alsoBad: () => [
-    schema(
-      '  - { keyspace: shop, read: ONE, write: ONE, clients: [dc1] }\n#                           ^^^ info[consistency/read-may-miss-write]: 1 + 1\n',
-    ),
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: ONE, write: ONE, clients: [dc1] }
+#                           ^^^ info[consistency/read-may-miss-write]: 1 + 1
+`,
   ],
-  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1] }\n'),
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1] }
+`,
   *check(keyspace) {
     const replication = placedReplication(keyspace)
     if (!keyspace.cluster || !replication) return

@@ -6,13 +6,6 @@ import { datacenterNamed, useOf } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
 import { placeOfLevel } from '../workload-words.ts'
 
-const schema = (workload: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-${workload}`
-
 export default rule({
   id: 'consistency/stale-after-failover',
   scope: 'keyspace',
@@ -24,12 +17,23 @@ export default rule({
   remedy:
     'Plan for it: move back only after hints are delivered, or after a repair when the outage was longer than the hint window. Data that must not be missed needs EACH_QUORUM writes, which stop when a datacenter does.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
 #                                                ^^^^^^^^^^^^ info[consistency/stale-after-failover]: dc2
-`),
-  good: () =>
-    schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1], failover: [dc2] }\n'),
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1], failover: [dc2] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

@@ -8,7 +8,6 @@ import { booleanSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { FeatureUse, SwitchedFeature } from '../../validation/cql/switched-feature.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 
 interface FeatureWords {
@@ -42,11 +41,9 @@ export default rule({
     'Cassandra: CreateViewStatement.apply, UDFunction.assertUdfsEnabled, CreateIndexStatement.apply, AlterTableStatement',
     "Cassandra: SchemaKeyspace (Only add CDC-enabled flag to schema if it's enabled on the node)",
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `#- cassandra: 4.1
+  bad: `
+#- cluster: 1x3
+#- cassandra: 4.1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid)
@@ -56,16 +53,12 @@ CREATE MATERIALIZED VIEW shop.by_customer AS SELECT * FROM shop.orders
 --                            ^^^^^^^^^^^ error[cql/feature-switched-off]: materialized_views_enabled
   WHERE customer IS NOT NULL AND id IS NOT NULL PRIMARY KEY (customer, id);
 `,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `#- schema.cql
+  good: `
+#- cluster: 1x3
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid);
 `,
-    ),
   *check(keyspace) {
     const nodes = keyspace.cluster?.nodes ?? []
     const byFeature = new Map<SwitchedFeature, FeatureUse[]>()

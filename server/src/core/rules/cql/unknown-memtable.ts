@@ -4,7 +4,6 @@ import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { holdsPlaceholder } from '../../source/placeholder.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -17,27 +16,23 @@ export default rule({
   why: 'A table names its memtable by a configuration of cassandra.yaml. Without one of that name the statement is refused, and the table is missing. 6.0 takes the statement, and the table gets the default memtable.',
   remedy: 'Add the configuration to memtable.configurations of every node, or leave the option out.',
   sources: ['Cassandra: MemtableParams.parseConfiguration (not found.)'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `#- cassandra: 5.0
+  bad: `
+#- cluster: 1x3
+#- cassandra: 5.0
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
 --                                                             ^^^^^^ error[cql/unknown-memtable]: configurations
 `,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x3',
-      { 'dc1/db1': { memtable: '{configurations: {trie: {class_name: TrieMemtable}}}' } },
-      `#- cassandra: 5.0
+  good: `
+#- cluster: 1x3
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+memtable: {configurations: {trie: {class_name: TrieMemtable}}}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
 `,
-    ),
   *check({ cluster, tables }) {
     const nodes = cluster?.nodes ?? []
     if (nodes.length === 0) return

@@ -20,7 +20,7 @@ export default rule({
     "Measured: the official image with `bash -c 'cassandra -f'` keeps the shipped cassandra.yaml whatever the variables",
     'docker-library/cassandra: Dockerfile.template (backwards compat link for 3.x only)',
   ],
-  bad: () => `
+  bad: `
 #- compose.yaml
 services:
   db1:
@@ -30,7 +30,7 @@ services:
     environment:
       CASSANDRA_CLUSTER_NAME: shop
 `,
-  good: () => `
+  good: `
 #- compose.yaml
 services:
   db1:

@@ -16,7 +16,7 @@ export default rule({
     'Measured: cass-operator, SplitRacks, answers a size below the number of racks with an error',
     'k8ssandra/cass-operator: CassandraDatacenter',
   ],
-  bad: () => `
+  bad: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -29,7 +29,7 @@ spec:
 #       ^ error[deploy/fewer-nodes-than-racks]: 3 racks
   racks: [{ name: r1 }, { name: r2 }, { name: r3 }]
 `,
-  good: () => `
+  good: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter

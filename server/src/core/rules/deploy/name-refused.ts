@@ -16,7 +16,7 @@ export default rule({
     'Measured: casskop refuses a datacenter or rack whose name holds a hyphen',
     'Orange-OpenSource/casskop: CassandraCluster',
   ],
-  bad: () => `
+  bad: `
 #- cluster.yaml
 apiVersion: db.orange.com/v2
 kind: CassandraCluster
@@ -30,7 +30,7 @@ spec:
 #             ^^^^ error[deploy/name-refused]: hyphen
         rack: [{ name: r1 }]
 `,
-  good: () => `
+  good: `
 #- cluster.yaml
 apiVersion: db.orange.com/v2
 kind: CassandraCluster

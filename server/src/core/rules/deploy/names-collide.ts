@@ -20,7 +20,7 @@ export default rule({
     'Measured: cass-operator makes `ring` of both `Ring 8` and `Ring 9`',
     'k8ssandra/cass-operator: CleanupForKubernetes, newSeedServiceForCassandraDatacenter',
   ],
-  bad: () => `
+  bad: `
 #- a.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -33,7 +33,7 @@ metadata: { name: b }
 spec: { clusterName: Ring 9, serverType: cassandra, serverVersion: 4.1.8, size: 1 }
 #                    ^^^^^^ error[deploy/names-collide]: ring
 `,
-  good: () => `
+  good: `
 #- a.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter

@@ -19,7 +19,7 @@ export default rule({
     'Measured: k8ssandra-operator keeps `true` of the cluster where a datacenter says `false`',
     'k8ssandra/k8ssandra-operator: pkg/cassandra/datacenter.go, Coalesce',
   ],
-  bad: () => `
+  bad: `
 #- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
@@ -38,7 +38,7 @@ spec:
             hinted_handoff_enabled: false
 #                                   ^^^^^ error[deploy/override-ignored]: stays true
 `,
-  good: () => `
+  good: `
 #- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster

@@ -5,18 +5,6 @@ import { baseName } from '../../source/source-file.ts'
 import { rule } from '../rule.ts'
 import { faultsOf } from './deployment-faults-data.ts'
 
-const yaml = `cluster_name: shop
-num_tokens: 16
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period: 10s
-endpoint_snitch: SimpleSnitch
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: db1
-`
-
 export default rule({
   id: 'deploy/read-only-mount',
   scope: 'node',
@@ -34,7 +22,7 @@ export default rule({
     'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml ends with status 1',
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
-  bad: () => `
+  bad: `
 #- compose.yaml
 services:
   db1:
@@ -43,8 +31,18 @@ services:
       - ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro
       # ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[deploy/read-only-mount]: stops
 #- cassandra.yaml
-${yaml}`,
-  good: () => `
+cluster_name: shop
+num_tokens: 16
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+endpoint_snitch: SimpleSnitch
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: db1
+`,
+  good: `
 #- compose.yaml
 services:
   db1:
@@ -52,7 +50,17 @@ services:
     volumes:
       - ./cassandra.yaml:/etc/cassandra/cassandra.yaml
 #- cassandra.yaml
-${yaml}`,
+cluster_name: shop
+num_tokens: 16
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+endpoint_snitch: SimpleSnitch
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: db1
+`,
   *check(node) {
     for (const { at, target, isAlways } of faultsOf(node, 'read-only-mount'))
       yield {

@@ -19,7 +19,7 @@ export default rule({
     'Measured: the webhook of cass-operator, ValidateSingleDatacenter, refuses jvm-options with serverVersion 4.0.0',
     'k8ssandra/cass-operator: CassandraDatacenter',
   ],
-  bad: () => `
+  bad: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -34,7 +34,7 @@ spec:
 #   ^^^^^^^^^^^ error[deploy/section-refused]: jvm-server-options
       max_heap_size: 8G
 `,
-  good: () => `
+  good: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter

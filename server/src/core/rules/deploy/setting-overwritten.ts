@@ -16,7 +16,7 @@ export default rule({
     'Measured: the configuration builder of k8ssandra-client writes listen_address, seed_provider and endpoint_snitch',
     'k8ssandra/k8ssandra-client: pkg/config/builder.go',
   ],
-  bad: () => `
+  bad: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -31,7 +31,7 @@ spec:
       listen_address: 10.0.0.1
 #     ^^^^^^^^^^^^^^ error[deploy/setting-overwritten]: listen_address
 `,
-  good: () => `
+  good: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter

@@ -19,7 +19,7 @@ export default rule({
     "Measured: docker-entrypoint.sh with CASSANDRA_CLUSTER_NAME='Prod #1' writes `cluster_name: Prod #1`, which is Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
-  bad: () => `
+  bad: `
 #- compose.yaml
 services:
   db1:
@@ -28,7 +28,7 @@ services:
       CASSANDRA_CLUSTER_NAME: "Prod #1"
       #                        ^^^^^^^ error[deploy/value-mangled]: Prod
 `,
-  alsoBad: () => [
+  alsoBad: [
     `
 #- compose.yaml
 services:
@@ -39,7 +39,7 @@ services:
       #                        ^^^^^^^^^^ error[deploy/value-mangled]: cannot be read
 `,
   ],
-  good: () => `
+  good: `
 #- compose.yaml
 services:
   db1:

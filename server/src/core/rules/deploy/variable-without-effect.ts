@@ -20,7 +20,7 @@ export default rule({
     'docker-library/cassandra: docker-entrypoint.sh',
     'bitnami/containers: bitnami/cassandra, libcassandra.sh',
   ],
-  bad: () => `
+  bad: `
 #- compose.yaml
 services:
   db1:
@@ -30,7 +30,7 @@ services:
 #     ^^^^^^^^^^^^^^^^^^^^ error[deploy/variable-without-effect]: CASSANDRA_DC
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
-  good: () => `
+  good: `
 #- compose.yaml
 services:
   db1:

@@ -7,24 +7,11 @@ import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'
 
 /** Longest stall of a restarted tunnel without keepalive, in seconds; measured. */
 const longestStall = 16.1
-
-const end = (address: string, peer: string, key: string, keepalive: string) =>
-  `[Interface]
-Address = ${address}/24
-ListenPort = 51820
-PostUp = wg set %i private-key /etc/wireguard/key
-
-[Peer]
-PublicKey = ${key}
-Endpoint = 192.0.2.${peer}:51820
-AllowedIPs = 10.20.${peer}.11/32
-${keepalive}`
 
 export default rule({
   id: 'detection/convicts-during-rekey',
@@ -37,19 +24,33 @@ export default rule({
   remedy: 'Set PersistentKeepalive = 25 on the peers, or phi_convict_threshold to 10 or more.',
   sources: ['Cassandra: FailureDetector', 'WireGuard protocol: REKEY_TIMEOUT and keepalive (measured)'],
   yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {
-        'dc1/db1': {
-          phi_convict_threshold: '6\n#                      ^ warning[detection/convicts-during-rekey]: 13.8 s',
-        },
-        'dc2/db2': { phi_convict_threshold: '6' },
-      },
-      `#- dc1/db1/wg0.conf\n${end('10.20.1.11', '2', 'Yf3bMxSDTTcqEUaMSPZHUUVkTnMGOOqzI0HQhtNCRG8=', '')}` +
-        `#- dc2/db2/wg0.conf\n${end('10.20.2.11', '1', 'hTUMUAP8OgJTkTcsTDoQ8Ce1xu3pVbLBTAlxRe3PTlQ=', '')}`,
-    ),
-  good: () => '#- cluster: 2x1',
+  bad: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 6
+#                      ^ warning[detection/convicts-during-rekey]: 13.8 s
+#- dc1/db1/wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+PostUp = wg set %i private-key /etc/wireguard/key
+
+[Peer]
+PublicKey = Yf3bMxSDTTcqEUaMSPZHUUVkTnMGOOqzI0HQhtNCRG8=
+Endpoint = 192.0.2.2:51820
+AllowedIPs = 10.20.2.11/32
+#- dc2/db2/wg0.conf
+[Interface]
+Address = 10.20.2.11/24
+ListenPort = 51820
+PostUp = wg set %i private-key /etc/wireguard/key
+
+[Peer]
+PublicKey = hTUMUAP8OgJTkTcsTDoQ8Ce1xu3pVbLBTAlxRe3PTlQ=
+Endpoint = 192.0.2.1:51820
+AllowedIPs = 10.20.1.11/32
+`,
+  good: '#- cluster: 2x1',
   *check(cluster) {
     const hasty = cluster.nodes.filter(isHasty)
     const first = hasty[0]

@@ -9,7 +9,6 @@ import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt, unlessOutOfRange } from '../yields.ts'
 
@@ -31,22 +30,25 @@ export default rule({
     'DataStax documentation: phi_convict_threshold (12 in unreliable networks)',
   ],
   yieldsTo: [unlessOutOfRange, unlessMisspelt, { rule: 'detection/convicts-during-rekey', sharing: 'cluster' }],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { phi_convict_threshold: '6\n#                      ^ 💡 warning[detection/hasty-phi]: 13.8 s' },
-      'dc2/db2': { phi_convict_threshold: '6' },
-    }),
-  alsoBad: () => [
-    exampleCluster('2x1', {
-      'dc1/db1': { phi_convict_threshold: '8\n#                      ^ 💡 info[detection/hasty-phi]: 18.4 s' },
-      'dc2/db2': { phi_convict_threshold: '8' },
-    }),
+  bad: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 6
+#                      ^ 💡 warning[detection/hasty-phi]: 13.8 s
+`,
+  alsoBad: [
+    `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 8
+#                      ^ 💡 info[detection/hasty-phi]: 18.4 s
+`,
   ],
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { phi_convict_threshold: '12' },
-      'dc2/db2': { phi_convict_threshold: '12' },
-    }),
+  good: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+phi_convict_threshold: 12
+`,
   *check(cluster) {
     if (cluster.datacenters.length < 2 || areOnOneMachine(cluster.nodes)) return
     const below = (from: number, to: number) =>

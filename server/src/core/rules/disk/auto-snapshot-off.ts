@@ -2,7 +2,6 @@
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -17,11 +16,17 @@ export default rule({
   why: 'Before a table is dropped or truncated Cassandra keeps a snapshot of it. With auto_snapshot: false the data is gone with the statement, on every node at once.',
   remedy: 'Take the line out, and remove old snapshots with nodetool clearsnapshot.',
   sources: ['cassandra.yaml: auto_snapshot', 'Cassandra: ColumnFamilyStore.truncateBlocking'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': { auto_snapshot: 'false\n#              ^^^^^ 💡 warning[disk/auto-snapshot-off]: TRUNCATE' },
-    }),
-  good: () => exampleCluster('1x1', { 'dc1/db1': { auto_snapshot: 'true' } }),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+auto_snapshot: false
+#              ^^^^^ 💡 warning[disk/auto-snapshot-off]: TRUNCATE
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+auto_snapshot: true
+`,
   *check(node) {
     const setting = booleanSetting(node, 'auto_snapshot')
     if (setting.kind !== 'known' || knownValue(setting) !== false || !setting.span) return

@@ -7,7 +7,6 @@ import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { withoutEnding } from '../../strings/text-ends.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -25,19 +24,17 @@ export default rule({
     'cassandra.yaml: commitlog_directory (when running on magnetic HDD, this should be a separate spindle)',
     'Apache Cassandra documentation: Hardware choices',
   ],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {
-        'dc1/db1': {
-          data_file_directories: '[/data/cassandra]',
-          commitlog_directory:
-            '/data/commitlog\n#                    ^^^^^^^^^^^^^^^ info[disk/commitlog-shares-volume]: sdb',
-        },
-      },
-      '#- foretell.yaml\nnodes:\n  db1: { volumes: { /data: sdb } }\n',
-    ),
-  good: () => '#- cluster: 1x1',
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+data_file_directories: [/data/cassandra]
+commitlog_directory: /data/commitlog
+#                    ^^^^^^^^^^^^^^^ info[disk/commitlog-shares-volume]: sdb
+#- foretell.yaml
+nodes:
+  db1: { volumes: { /data: sdb } }
+`,
+  good: '#- cluster: 1x1',
   *check(node) {
     const { volumes } = node.declared
     const log = writtenSetting(node, 'commitlog_directory')

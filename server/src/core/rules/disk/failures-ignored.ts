@@ -3,7 +3,6 @@
 import { sentences } from '../../format/say.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { linesOfNeighbours } from '../neighbour-values.ts'
 import { rule } from '../rule.ts'
@@ -22,16 +21,25 @@ export default rule({
   remedy: 'Write stop, as the shipped file does: the node leaves the cluster and stays for inspection.',
   sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy'],
   yieldsTo: [unlessMisspelt],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': { disk_failure_policy: 'ignore\n#                    ^^^^^^ 💡 warning[disk/failures-ignored]: stop' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x1', {
-      'dc1/db1': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ 💡 info[disk/failures-ignored]: not set' },
-    }),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+disk_failure_policy: ignore
+#                    ^^^^^^ 💡 warning[disk/failures-ignored]: stop
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ 💡 info[disk/failures-ignored]: not set
+`,
   ],
-  good: () => exampleCluster('1x1', { 'dc1/db1': { disk_failure_policy: 'stop' } }),
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+disk_failure_policy: stop
+`,
   *check(node) {
     const policy = textSetting(node, 'disk_failure_policy')
     if (policy.kind === 'known' && policy.value.toLowerCase() === 'ignore' && policy.span) {

@@ -6,7 +6,6 @@ import { comparedSettings, disagreements, majorityEdit, sayValue } from '../../m
 import type { Node } from '../../model/node/node.ts'
 import { topologyGroups } from '../../model/node/topology-agreement.ts'
 import { fileThing, settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessWrongThere } from '../yields.ts'
 
@@ -44,21 +43,25 @@ export default rule({
     'Montecristo (Apache Cassandra health checks): configuration drift',
   ],
   yieldsTo: unlessWrongThere,
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { authenticator: 'PasswordAuthenticator' },
-      'dc1/db2': { authenticator: 'PasswordAuthenticator' },
-      'dc1/db3': {
-        authenticator:
-          'AllowAllAuthenticator\n#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { authenticator: 'PasswordAuthenticator' },
-      'dc1/db2': { authenticator: 'org.apache.cassandra.auth.PasswordAuthenticator' },
-      'dc1/db3': { authenticator: 'PasswordAuthenticator' },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- dc1/db2/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: AllowAllAuthenticator
+#              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2
+`,
+  good: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- dc1/db2/cassandra.yaml (patch)
+authenticator: org.apache.cassandra.auth.PasswordAuthenticator
+#- dc1/db3/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+`,
   *check(cluster) {
     for (const { name, groups } of disagreements(cluster.nodes, compared)) {
       const [most, ...others] = groups

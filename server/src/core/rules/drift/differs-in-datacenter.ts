@@ -10,7 +10,6 @@ import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { unlessWrongThere } from '../yields.ts'
 
@@ -56,16 +55,21 @@ export default rule({
     'cassandra-analyzer: configuration comparison',
   ],
   yieldsTo: unlessWrongThere,
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { phi_convict_threshold: '12' },
-      'dc1/db2': { phi_convict_threshold: '12' },
-      'dc1/db3': { phi_convict_threshold: '8\n#                      ^ 💡 info[drift/differs-in-datacenter]: 12' },
-    }),
-  good: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { phi_convict_threshold: '8' },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+phi_convict_threshold: 12
+#- dc1/db2/cassandra.yaml (patch)
+phi_convict_threshold: 12
+#- dc1/db3/cassandra.yaml (patch)
+phi_convict_threshold: 8
+#                      ^ 💡 info[drift/differs-in-datacenter]: 12
+`,
+  good: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+phi_convict_threshold: 8
+`,
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 3) return

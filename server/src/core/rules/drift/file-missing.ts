@@ -2,7 +2,6 @@
 
 import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessWrongThere } from '../yields.ts'
 
@@ -23,24 +22,6 @@ const kinds: readonly {
   },
 ]
 
-const yaml = (number: number, mark = '') => `#- db${number}/cassandra.yaml
-cluster_name: prod${mark}
-num_tokens: 16
-listen_address: 10.20.1.1${number}
-endpoint_snitch: GossipingPropertyFileSnitch
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period: 10s
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-`
-const rackdc = (number: number) => `#- db${number}/cassandra-rackdc.properties
-dc=dc1
-rack=r${number}
-`
-
 export default rule({
   id: 'drift/file-missing',
   scope: 'cluster',
@@ -55,9 +36,52 @@ export default rule({
     'Cassandra: GossipingPropertyFileSnitch',
   ],
   yieldsTo: unlessWrongThere,
-  bad: () =>
-    yaml(1) + rackdc(1) + yaml(2) + rackdc(2) + yaml(3, '\n#^^^^^^^^^^^^^^^^^ warning[drift/file-missing]: db3'),
-  good: () => exampleCluster('1x3', {}),
+  bad: `
+#- db1/cassandra.yaml
+cluster_name: prod
+num_tokens: 16
+listen_address: 10.20.1.11
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#- db2/cassandra.yaml
+cluster_name: prod
+num_tokens: 16
+listen_address: 10.20.1.12
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- db2/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- db3/cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ warning[drift/file-missing]: db3
+num_tokens: 16
+listen_address: 10.20.1.13
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10s
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const { nodes } = cluster
     if (nodes.length < 3 || cluster.templates.length > 0) return

@@ -7,12 +7,9 @@ import { isComplete } from '../../model/cluster/cluster.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { datacenterNamed } from '../../model/thing.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { sayShare } from '../workload-words.ts'
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
-
-const tokens = (from: number) => `${from}, ${from + 1}`
 
 export default rule({
   id: 'failure/data-in-one-rack',
@@ -32,18 +29,20 @@ export default rule({
     { rule: 'replication/single-copy', sharing: 'keyspace' },
     unlessPromised,
   ],
-  bad: () =>
-    exampleCluster(
-      '1x4',
-      {
-        'dc1/db1': { num_tokens: '2', initial_token: tokens(0) },
-        'dc1/db2': { num_tokens: '2', initial_token: tokens(100) },
-        'dc1/db3': { num_tokens: '2', initial_token: tokens(200) },
-        'dc1/db4': { num_tokens: '2', initial_token: tokens(300) },
-      },
-      `#- dc1/db1/cassandra-rackdc.properties
-dc=dc1
-rack=r1
+  bad: `
+#- cluster: 1x4
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 0, 1
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 100, 101
+#- dc1/db3/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 200, 201
+#- dc1/db4/cassandra.yaml (patch)
+num_tokens: 2
+initial_token: 300, 301
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc1
 rack=r1
@@ -57,9 +56,9 @@ rack=r2
 CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};
 --                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: r1
 `,
-    ),
-  alsoBad: () => [
-    `#- cluster: 1x3
+  alsoBad: [
+    `
+#- cluster: 1x3
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc1
 rack=r1
@@ -69,8 +68,11 @@ CREATE KEYSPACE shop WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[failure/data-in-one-rack]: may be in one rack
 `,
   ],
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)

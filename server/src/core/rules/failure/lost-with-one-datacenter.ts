@@ -18,9 +18,6 @@ import {
 } from '../workload-words.ts'
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
 
-const schema =
-  "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n#- foretell.yaml\nworkloads:\n"
-
 export default rule({
   id: 'failure/lost-with-one-datacenter',
   scope: 'keyspace',
@@ -32,19 +29,34 @@ export default rule({
   remedy: 'Use LOCAL_QUORUM; or, where a majority over datacenters is wanted, three datacenters with copies.',
   sources: ['Cassandra: ConsistencyLevel.blockFor'],
   yieldsTo: [...untilNamesAreRight, { rule: 'replication/unknown-datacenter', sharing: 'datacenter' }, unlessPromised],
-  bad: () => `#- cluster: 2x3
-${schema}  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ 💡 warning[failure/lost-with-one-datacenter]: dc2
 `,
-  alsoBad: () => [
-    `#- cluster: 2x3
-${schema}  - { keyspace: shop, clients: [dc1], failover: [dc2] }
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], failover: [dc2] }
 #               ^^^^ info[failure/lost-with-one-datacenter]: LOCAL_QUORUM is assumed
 datacenters: { dc2: { state: joining } }
 `,
   ],
-  good: () => `#- cluster: 2x3
-${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(keyspace) {
     for (const uses of bySmallest(usesOf(keyspace), 'datacenter')) {

@@ -5,20 +5,10 @@ import { say, sentences } from '../../format/say.ts'
 import { list } from '../../format/words.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { usesOf } from '../../simulation/workload-losses.ts'
-import { exampleEnd, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
 import { sayCutOff } from './loss-words.ts'
-
-const schema = `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-`
-const spoke = (n: number) =>
-  `#- dc1/db${n}/wg0.conf\n${exampleInterface(n)}${examplePeer(4, { AllowedIPs: '10.20.1.0/24' })}`
-const hub = `#- hub/wg0.conf\n${exampleEnd(4, 4, { peers: { 1: {}, 2: {}, 3: {} } })}`
 
 export default rule({
   id: 'failure/lost-with-one-gateway',
@@ -37,15 +27,148 @@ export default rule({
     { rule: 'failure/lost-with-one-tunnel', sharing: 'use' },
     unlessPromised,
   ],
-  bad: () => `#- cluster: 1x3\n${spoke(1)}${spoke(2)}${spoke(3)}${hub}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.13/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- hub/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb4///////////////////A=
+Address = 10.20.1.14/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^^^^^^^^^^ warning[failure/lost-with-one-gateway]: hub
 `,
-  alsoBad: () => [
-    `#- cluster: 1x3\n${spoke(1)}${spoke(2)}${spoke(3)}${hub}${schema}  - { keyspace: shop, clients: [dc1] }
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.13/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- hub/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb4///////////////////A=
+Address = 10.20.1.14/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1] }
 #               ^^^^ info[failure/lost-with-one-gateway]: LOCAL_QUORUM is assumed
 `,
   ],
-  good: () => `#- cluster: 1x3\n${[1, 2, 3].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 3)}`).join('')}${schema}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+  good: `
+#- cluster: 1x3
+#- mesh: 3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return

@@ -5,14 +5,10 @@ import { say, sentences } from '../../format/say.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { shortageText } from '../../simulation/shortage-words.ts'
 import { usesOf } from '../../simulation/workload-losses.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { adviseOnNodeFailure, findWeakerLevel, type ReplicatedRequest } from '../replica-advice.ts'
 import { rule } from '../rule.ts'
 import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
-
-const schema =
-  "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};\n"
 
 export default rule({
   id: 'failure/lost-with-one-node',
@@ -38,21 +34,29 @@ export default rule({
     { rule: 'replication/factor-exceeds-nodes', sharing: ['keyspace', 'datacenter'] },
     unlessPromised,
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `${schema}#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: ONE, clients: [dc1] }\n#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: any one node of dc1\n`,
-    ),
-  alsoBad: () => [
-    `#- cluster: 1x3
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: ONE, clients: [dc1] }
+#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: any one node of dc1
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop
 --^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-node]: LOCAL_QUORUM is assumed
 WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
 `,
   ],
-  good: () => exampleCluster('1x3', {}, schema.replace('2}', '3}')),
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(keyspace) {
     for (const uses of bySmallest(usesOf(keyspace), 'node')) {
       const { workload, use } = uses[0]!

@@ -5,7 +5,6 @@ import { say, sentences } from '../../format/say.ts'
 import { list } from '../../format/words.ts'
 import { shortageText } from '../../simulation/shortage-words.ts'
 import { usesOf } from '../../simulation/workload-losses.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import {
   aboutLosses,
@@ -18,9 +17,6 @@ import {
   sayUse,
 } from '../workload-words.ts'
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
-
-const twoRacks =
-  "#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 
 export default rule({
   id: 'failure/lost-with-one-rack',
@@ -39,25 +35,31 @@ export default rule({
     { rule: 'topology/racks-fewer-than-factor', sharing: ['keyspace', 'datacenter'], upTo: 'info' },
     unlessPromised,
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      `${twoRacks}#- foretell.yaml
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^^^^^^^^^^ warning[failure/lost-with-one-rack]: 2 of 3 copies
 `,
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': { num_tokens: '1', initial_token: '0' },
-        'dc1/db2': { num_tokens: '1', initial_token: '100' },
-        'dc1/db3': { num_tokens: '1', initial_token: '200' },
-      },
-      `#- dc1/db3/cassandra-rackdc.properties
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 100
+#- dc1/db3/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 200
+#- dc1/db3/cassandra-rackdc.properties
 dc=dc1
 rack=r2
 #- schema.cql
@@ -65,9 +67,9 @@ CREATE KEYSPACE shop
 --^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-rack]: It holds 2 of 3 copies
 WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
 `,
-    ),
   ],
-  good: () => `#- cluster: 1x3
+  good: `
+#- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 #- foretell.yaml

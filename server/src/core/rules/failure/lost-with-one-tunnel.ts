@@ -2,20 +2,10 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { usesOf } from '../../simulation/workload-losses.ts'
-import { exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
 import { sayCutOff } from './loss-words.ts'
-
-const files = (workload: string) => `#- cluster: 2x3
-#- gw1/wg0.conf
-${exampleInterface(1, { Address: '10.99.0.1/24' })}${examplePeer(2, { AllowedIPs: '10.99.0.2/32, 10.20.2.0/24' })}#- gw2/wg0.conf
-${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs: '10.99.0.1/32, 10.20.1.0/24' })}#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-${workload}`
 
 export default rule({
   id: 'failure/lost-with-one-tunnel',
@@ -33,15 +23,69 @@ export default rule({
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
     unlessPromised,
   ],
-  bad: () =>
-    files(`  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
+  bad: `
+#- cluster: 2x3
+#- gw1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: gw1/gw2
-`),
-  alsoBad: () => [
-    // One datacenter on both sides of the tunnel.
-    `${files(`  - { keyspace: shop, clients: [dc1] }
+`,
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- gw1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 6};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1] }
 #               ^^^^ info[failure/lost-with-one-tunnel]: LOCAL_QUORUM is assumed
-`).replace("'dc1': 3, 'dc2': 3", "'dc1': 6")}#- dc2/db4/cassandra-rackdc.properties
+#- dc2/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1
 #- dc2/db5/cassandra-rackdc.properties
@@ -52,7 +96,36 @@ dc=dc1
 rack=r3
 `,
   ],
-  good: () => files('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+  good: `
+#- cluster: 2x3
+#- gw1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+`,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
     for (const uses of bySmallest(usesOf(keyspace), 'tunnel')) {

@@ -6,16 +6,7 @@ import { sayMillis } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const files = `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-cassandra: "5.0"
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
-`
 
 export default rule({
   id: 'hints/full-before-the-window',
@@ -29,18 +20,29 @@ export default rule({
   remedy:
     'Raise max_hints_size_per_host to what is written in max_hint_window, or repair after shorter outages already.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {
-        'dc1/db1': {
-          max_hints_size_per_host:
-            '512MiB\n#                        ^^^^^^ warning[hints/full-before-the-window]: about 63 min',
-        },
-      },
-      files,
-    ),
-  good: () => exampleCluster('2x3', { 'dc1/db1': { max_hints_size_per_host: '8GiB' } }, files),
+  bad: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+max_hints_size_per_host: 512MiB
+#                        ^^^^^^ warning[hints/full-before-the-window]: about 63 min
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
+`,
+  good: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+max_hints_size_per_host: 8GiB
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
+`,
   *check(cluster) {
     const windows = cluster.nodes.flatMap(node => {
       const value = numberSetting(node, 'max_hint_window')

@@ -26,10 +26,19 @@ export default rule({
     'Set gc_grace_seconds to at least max_hint_window, better to more than the interval of repairs; or repair after every outage.',
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],
   yieldsTo: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
-  bad: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;\n--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h\n",
-  good: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;\n",
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;
+--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
+`,
   *check(keyspace) {
     const { cluster, tables, name } = keyspace
     const window = cluster ? longestWindow(cluster).millis : undefined

@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -16,18 +15,17 @@ export default rule({
   why: 'The coordinator of a write stores its hints. Where some coordinators leave a datacenter out, the writes that happen to go through them are missing there after an outage, and all others are not: nobody notices, and only a repair mends it.',
   remedy: 'Name the same datacenters in hinted_handoff_disabled_datacenters on every node.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: hinted_handoff_disabled_datacenters'],
-  bad: () =>
-    exampleCluster('2x3', {
-      'dc1/db1': {
-        hinted_handoff_disabled_datacenters:
-          '[dc2]\n#                                     ^^^ warning[hints/off-on-one-coordinator]: db1',
-      },
-    }),
-  good: () =>
-    exampleCluster(
-      '2x1',
-      Object.fromEntries(['dc1/db1', 'dc2/db2'].map(name => [name, { hinted_handoff_disabled_datacenters: '[dc2]' }])),
-    ),
+  bad: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters: [dc2]
+#                                     ^^^ warning[hints/off-on-one-coordinator]: db1
+`,
+  good: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters: [dc2]
+`,
   *check(cluster) {
     for (const { name } of cluster.datacenters) {
       // Nodes of the datacenter itself may well leave it in.

@@ -6,7 +6,6 @@ import type { Node } from '../../model/node/node.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 const usualGrace = 864_000
@@ -26,13 +25,17 @@ export default rule({
     'Apache Cassandra documentation: Hints',
     'cassandra.yaml: max_hint_window',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      '#- foretell.yaml\nlongestOutage: 6h\n#              ^^ warning[hints/outlived-by-outage]: 3 h\n',
-    ),
-  good: () => exampleCluster('2x3', {}, '#- foretell.yaml\nlongestOutage: 2h\n'),
+  bad: `
+#- cluster: 2x3
+#- foretell.yaml
+longestOutage: 6h
+#              ^^ warning[hints/outlived-by-outage]: 3 h
+`,
+  good: `
+#- cluster: 2x3
+#- foretell.yaml
+longestOutage: 2h
+`,
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return

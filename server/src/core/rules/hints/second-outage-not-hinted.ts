@@ -4,16 +4,7 @@ import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
 import { sayMillis } from '../../format/words.ts'
 import { lastingRefusal, lostDatacenters } from '../../simulation/time/hint-forecast.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const files = (writes: number) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-cassandra: "5.0"
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: ${writes}, meanWriteSize: 400B }
-`
 
 export default rule({
   id: 'hints/second-outage-not-hinted',
@@ -31,13 +22,27 @@ export default rule({
     'cassandra.yaml: hint_window_persistent_enabled, max_hint_window',
   ],
   yieldsTo: [{ rule: 'hints/slower-than-the-outage', sharing: 'cluster' }],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `${files(400)}longestOutage: 150m\n#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h\n`,
-    ),
-  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 400, meanWriteSize: 400B }
+longestOutage: 150m
+#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
+longestOutage: 2h
+`,
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return

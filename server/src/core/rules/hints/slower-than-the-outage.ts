@@ -6,15 +6,7 @@ import { sayMillis } from '../../format/words.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const files = (writes: number) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: ${writes}, meanWriteSize: 400B }
-`
 
 export default rule({
   id: 'hints/slower-than-the-outage',
@@ -31,13 +23,25 @@ export default rule({
     'Cassandra: HintsDispatchExecutor.DispatchHintsTask',
     'cassandra.yaml: hinted_handoff_throttle, max_hints_delivery_threads',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `${files(5000)}longestOutage: 2h\n#              ^^ warning[hints/slower-than-the-outage]: at least 13 h\n`,
-    ),
-  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 5000, meanWriteSize: 400B }
+longestOutage: 2h
+#              ^^ warning[hints/slower-than-the-outage]: at least 13 h
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
+longestOutage: 2h
+`,
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return

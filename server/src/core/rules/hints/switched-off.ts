@@ -8,7 +8,6 @@ import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { datacenterNamed, settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -23,19 +22,21 @@ export default rule({
   remedy: 'Leave hinted_handoff_enabled at true; where hints are off on purpose, repair after every outage.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
   yieldsTo: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { hinted_handoff_enabled: 'false\n#                       ^^^^^ 💡 warning[hints/switched-off]: db1' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        hinted_handoff_disabled_datacenters:
-          '[dc1]\n#                                     ^^^ info[hints/switched-off]: nodes of dc1',
-      },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_enabled: false
+#                       ^^^^^ 💡 warning[hints/switched-off]: db1
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters: [dc1]
+#                                     ^^^ info[hints/switched-off]: nodes of dc1
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const off = cluster.nodes.filter(keepsNoHints)
     const places = placesOf(off, node => placeOf(booleanSetting(node, 'hinted_handoff_enabled')))

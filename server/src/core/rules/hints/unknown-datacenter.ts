@@ -6,7 +6,6 @@ import { isComplete } from '../../model/cluster/cluster.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import { datacenterNamed, settingOf } from '../../model/thing.ts'
 import { nearestName } from '../../strings/nearest-name.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 
@@ -21,13 +20,14 @@ export default rule({
   remedy: 'Write the name as the nodes have it, letter by letter.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Cassandra: DatabaseDescriptor.hintedHandoffDisabledDCs'],
   yieldsTo: untilNamesAreRight,
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        hinted_handoff_disabled_datacenters: '\n  - DC2\n#   ^^^ 💡 warning[hints/unknown-datacenter]: dc2',
-      },
-    }),
-  good: () => '#- cluster: 2x2',
+  bad: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+hinted_handoff_disabled_datacenters:
+  - DC2
+#   ^^^ 💡 warning[hints/unknown-datacenter]: dc2
+`,
+  good: '#- cluster: 2x2',
   *check(cluster) {
     if (!isComplete(cluster)) return
     const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { textAt } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessEntryPointBypassed } from '../yields.ts'
 
@@ -28,11 +27,13 @@ export default rule({
     'Cassandra: SystemKeyspace (Saved cluster name)',
   ],
   yieldsTo: [{ rule: 'deploy/names-collide', sharing: 'node' }, unlessEntryPointBypassed],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { cluster_name: 'Prod\n#             ^^^^ error[identity/cluster-name-differs]: prod' },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+cluster_name: Prod
+#             ^^^^ error[identity/cluster-name-differs]: prod
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const [most, ...others] = groupByValue(cluster.nodes, node => node.clusterName)
     if (!most) return

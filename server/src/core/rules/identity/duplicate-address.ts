@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { sharedEndpoints } from '../../model/cluster/shared-endpoints.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -22,11 +21,13 @@ export default rule({
     'Usually a file was copied and this line forgotten.',
   ),
   sources: ['Cassandra: StorageService.checkForEndpointCollision (A node with address … already exists)'],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { listen_address: '10.20.1.12\n#               ^^^^^^^^^^ error[identity/duplicate-address]: db2' },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+listen_address: 10.20.1.12
+#               ^^^^^^^^^^ error[identity/duplicate-address]: db2
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     for (const { address, span, node, first } of sharedEndpoints(cluster)) {
       const there = first.addresses.effectiveBroadcast

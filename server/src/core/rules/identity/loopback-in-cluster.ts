@@ -7,7 +7,6 @@ import { wireguardAddresses } from '../../model/mesh/wireguard-addresses.ts'
 import { placeOf, placesOf, type SharedPlace } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { unlessEntryPointBypassed } from '../yields.ts'
 
@@ -31,18 +30,21 @@ export default rule({
     'Cassandra: DatabaseDescriptor.applyAddressConfig',
     'Apache Cassandra documentation: cassandra.yaml, listen_address and rpc_address',
   ],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { listen_address: 'localhost\n#               ^^^^^^^^^ warning[identity/loopback-in-cluster]: db3' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        rpc_address: 'localhost\n#            ^^^^^^^^^ info[identity/loopback-in-cluster]: clients on the same host',
-      },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+listen_address: localhost
+#               ^^^^^^^^^ warning[identity/loopback-in-cluster]: db3
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+rpc_address: localhost
+#            ^^^^^^^^^ info[identity/loopback-in-cluster]: clients on the same host
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2 || runsOnOneHost(cluster)) return
     const unreachable = cluster.nodes.filter(node => isLoopback(knownValue(node.addresses.effectiveBroadcast) ?? ''))

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { textAt } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -20,14 +19,13 @@ export default rule({
   ),
   remedy: 'Give a new node the partitioner of the others. On a node with data it cannot be changed.',
   sources: ['Cassandra: GossipDigestSynVerbHandler (Partitioner mismatch)', 'Cassandra: DatabaseDescriptor'],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        partitioner:
-          'RandomPartitioner\n#            ^^^^^^^^^^^^^^^^^ error[identity/partitioner-differs]: Murmur3Partitioner',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+partitioner: RandomPartitioner
+#            ^^^^^^^^^^^^^^^^^ error[identity/partitioner-differs]: Murmur3Partitioner
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const [most, ...others] = groupByValue(cluster.nodes, node => node.partitioner)
     if (!most) return

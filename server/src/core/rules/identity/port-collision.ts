@@ -8,7 +8,6 @@ import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -25,13 +24,13 @@ export default rule({
   ),
   remedy: 'Give each service a port of its own: 7000 between nodes, 9042 for clients, 7199 for JMX are usual.',
   sources: ['bind(2): EADDRINUSE', 'cassandra.yaml: storage_port, native_transport_port'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        native_transport_port: '7000\n#                      ^^^^ error[identity/port-collision]: storage_port',
-      },
-    }),
-  good: () => '#- cluster: 1x1',
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+native_transport_port: 7000
+#                      ^^^^ error[identity/port-collision]: storage_port
+`,
+  good: '#- cluster: 1x1',
   *check(node) {
     const listeners = listenersOf(node)
     for (let i = 0; i < listeners.length; i++)

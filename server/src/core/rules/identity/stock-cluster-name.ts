@@ -22,7 +22,7 @@ export default rule({
     'Cassandra: SystemKeyspace (Saved cluster name … != configured name)',
     'Apache Cassandra documentation: cassandra.yaml, cluster_name',
   ],
-  bad: () => `
+  bad: `
 #- a/cassandra.yaml
 cluster_name: 'Test Cluster'
 #             ^^^^^^^^^^^^^^ info[identity/stock-cluster-name]
@@ -47,7 +47,7 @@ seed_provider:
     parameters:
       - seeds: "10.0.0.1"
 `,
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const stock = cluster.nodes.filter(node => knownValue(node.clusterName) === 'Test Cluster')

@@ -7,10 +7,7 @@ import { internodeEncryption } from '../../model/node/encryption.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const old = { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' }
 
 export default rule({
   id: 'identity/storage-port-differs',
@@ -26,13 +23,22 @@ export default rule({
   remedy: 'Use one port on all nodes. From 4.0 ports may differ.',
   sources: ['Cassandra: OutboundTcpConnectionPool', 'NEWS 4.0: nodes may use different ports'],
   yieldsTo: [{ rule: 'seeds/port-mismatch', sharing: 'node' }],
-  bad: () =>
-    `#- cassandra: 3.11\n${exampleCluster('1x3', {
-      'dc1/db1': old,
-      'dc1/db2': old,
-      'dc1/db3': { ...old, storage_port: '7010\n#             ^^^^ error[identity/storage-port-differs]: 7000' },
-    })}`,
-  good: () => '#- cassandra: 3.11\n#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- cassandra: 3.11
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- dc1/db2/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- dc1/db3/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+storage_port: 7010
+#             ^^^^ error[identity/storage-port-differs]: 7000
+`,
+  good: `
+#- cluster: 1x3
+#- cassandra: 3.11
+`,
   *check(cluster) {
     const encrypted = cluster.nodes.some(node => (knownValue(internodeEncryption(node)) ?? 'none') !== 'none')
     for (const name of ['storage_port', ...(encrypted ? ['ssl_storage_port'] : [])]) {

@@ -4,7 +4,6 @@ import { sayBytes } from '../../format/words.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { textAt } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { firstUncompressed } from './heap-table.ts'
 
@@ -21,13 +20,21 @@ export default rule({
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
     'Apache Cassandra documentation: Hardware choices, Memory',
   ],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms32G\n-Xmx32G\n#^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB\n-XX:+UseG1GC\n',
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms31G\n-Xmx31G\n-XX:+UseG1GC\n'),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms32G
+-Xmx32G
+#^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB
+-XX:+UseG1GC
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms31G
+-Xmx31G
+-XX:+UseG1GC
+`,
   *check(node) {
     const { maxHeapBytes, collector, flags } = jvmFacts(node)
     const heap = knownValue(maxHeapBytes)

@@ -2,7 +2,6 @@
 
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { dangerousProperties } from './dangerous-properties-table.ts'
 
@@ -17,18 +16,18 @@ export default rule({
   why: 'Such a property is meant for one start under supervision. In a file it acts at every start, also at the one where the check would have saved the data.',
   remedy: 'Remove the line; give the property on the command line of the one start that needs it.',
   sources: ['Cassandra: StartupChecks', 'Cassandra: StorageService', 'Cassandra: CassandraRelevantProperties'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Dcassandra.ignore_rack=true\n#^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/dangerous-property-left]: rack\n',
-    ),
-  good: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n#-Dcassandra.ignore_rack=true\n-Dcassandra.join_ring=true\n',
-    ),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Dcassandra.ignore_rack=true
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/dangerous-property-left]: rack
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+#-Dcassandra.ignore_rack=true
+-Dcassandra.join_ring=true
+`,
   *check(node) {
     const { properties } = jvmFacts(node)
     for (const { name, acts, what, keepsNodeOffline } of dangerousProperties) {

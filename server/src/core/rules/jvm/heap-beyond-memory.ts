@@ -4,7 +4,6 @@ import { sentences } from '../../format/say.ts'
 import { sayBytes } from '../../format/words.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -18,18 +17,27 @@ export default rule({
   why: 'Beside the heap, Cassandra keeps memtables, bloom filters and buffers off-heap, and reads data through the page cache. Without room for them the node swaps or is killed.',
   remedy: 'Give the heap at most half of the memory; a quarter is usual.',
   sources: ['cassandra-env.sh: calculate_heap_sizes', 'Apache Cassandra documentation: Hardware choices, Memory'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms12G\n-Xmx12G\n#^^^^^^ warning[jvm/heap-beyond-memory]: 16 GiB\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 16GiB }\n',
-    ),
-  good: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n-XX:+UseG1GC\n#- foretell.yaml\nnodes:\n  db1: { memory: 32GiB }\n',
-    ),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms12G
+-Xmx12G
+#^^^^^^ warning[jvm/heap-beyond-memory]: 16 GiB
+-XX:+UseG1GC
+#- foretell.yaml
+nodes:
+  db1: { memory: 16GiB }
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms8G
+-Xmx8G
+-XX:+UseG1GC
+#- foretell.yaml
+nodes:
+  db1: { memory: 32GiB }
+`,
   *check(node) {
     const { maxHeapBytes } = jvmFacts(node)
     const heap = knownValue(maxHeapBytes)

@@ -6,7 +6,6 @@ import { isReadByServer, jvmFacts, shownFlag } from '../../model/node/jvm-facts.
 import type { Node } from '../../model/node/node.ts'
 import { fileThing, settingIn } from '../../model/thing.ts'
 import { baseName } from '../../source/source-file.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { optionName } from './flag-words.ts'
 
@@ -21,9 +20,17 @@ export default rule({
   remedy: 'Begin the line with the dash, put it into the file that is read, and keep one value per flag.',
   sources: ['cassandra.in.sh (grep "^-")', 'Cassandra: YamlConfigurationLoader (cassandra.settings.)'],
   yieldsTo: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\nXss1m\n#^^^^ 💡 warning[jvm/ignored-option]: dash\n'),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xss1m\n'),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+Xss1m
+#^^^^ 💡 warning[jvm/ignored-option]: dash
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xss1m
+`,
   *check(node) {
     for (const file of node.jvmOptions) {
       if (file.audience === 'clients') continue

@@ -4,7 +4,6 @@ import { sentences } from '../../format/say.ts'
 import { sayBytes } from '../../format/words.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 import { largeHeap } from './heap-table.ts'
@@ -27,13 +26,21 @@ export default rule({
     { rule: 'jvm/heap-beyond-memory', sharing: 'node' },
     { rule: 'jvm/compressed-oops-lost', sharing: 'node' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/jvm-server.options\n-Xms24G\n-Xmx24G\n#^^^^^^ info[jvm/large-heap]: 24 GiB\n-XX:+UseG1GC\n',
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms16G\n-Xmx16G\n-XX:+UseG1GC\n'),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms24G
+-Xmx24G
+#^^^^^^ info[jvm/large-heap]: 24 GiB
+-XX:+UseG1GC
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms16G
+-Xmx16G
+-XX:+UseG1GC
+`,
   *check(node) {
     const { maxHeapBytes, collector } = jvmFacts(node)
     const heap = knownValue(maxHeapBytes)

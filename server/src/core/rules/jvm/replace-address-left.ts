@@ -3,7 +3,6 @@
 import { sentences } from '../../format/say.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 import { optionName } from './flag-words.ts'
@@ -19,14 +18,17 @@ export default rule({
   remedy: 'Use replace_address_first_boot, which later starts ignore, or remove the line once the node has joined.',
   sources: ['Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)'],
   yieldsTo: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address=10.20.1.19\n#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/replace-address-left]\n',
-    ),
-  good: () =>
-    exampleCluster('1x3', {}, '#- dc1/db3/jvm-server.options\n-Dcassandra.replace_address_first_boot=10.20.1.19\n'),
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address=10.20.1.19
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/replace-address-left]
+`,
+  good: `
+#- cluster: 1x3
+#- dc1/db3/jvm-server.options
+-Dcassandra.replace_address_first_boot=10.20.1.19
+`,
   *check(node) {
     const flag = jvmFacts(node).properties.get('cassandra.replace_address')
     if (!flag || flag.value === '') return

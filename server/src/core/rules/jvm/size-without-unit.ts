@@ -1,7 +1,6 @@
 /** A size of the JVM without a unit counts bytes. */
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { optionName } from './flag-words.ts'
 
@@ -23,17 +22,19 @@ export default rule({
   remedy: 'Write the unit: -XX:G1HeapRegionSize=32m.',
   sources: ['Measured: OpenJDK 11, 17 and 21 make 1 MiB of -XX:G1HeapRegionSize=32'],
   yieldsTo: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      `#- dc1/db1/jvm-server.options
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
 -XX:+UseG1GC
 -XX:G1HeapRegionSize=32
 #^^^^^^^^^^^^^^^^^^^^^^ 💡 info[jvm/size-without-unit]: 32 bytes
 `,
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-XX:+UseG1GC\n-XX:G1HeapRegionSize=32m\n'),
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-XX:+UseG1GC
+-XX:G1HeapRegionSize=32m
+`,
   *check(node) {
     for (const flag of jvmFacts(node).flags) {
       const number = sizes.exec(flag.text)?.[1]

@@ -6,7 +6,6 @@ import type { Node } from '../../model/node/node.ts'
 import { settingIn } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
 import type { OptionRefusal } from '../../validation/java/java-option.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { insertAbove } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
@@ -33,11 +32,9 @@ export default rule({
     'Cassandra: DatabaseDescriptor.getReplaceAddress, StorageService.prepareForReplacement',
   ],
   yieldsTo: [{ rule: 'migration/version-contradicted', sharing: 'node' }],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      `#- dc1/db1/jvm11-server.options
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm11-server.options
 -Xms8G
 -Xmx8GB
 #^^^^^^ 💡 error[jvm/startup-refused]: k, m or g
@@ -49,8 +46,12 @@ export default rule({
 #                           ^^ error[jvm/startup-refused]: ExitOnOutOfMemoryError
 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED
 `,
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n'),
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms8G
+-Xmx8G
+`,
   *check(node) {
     const { flags } = jvmFacts(node)
     for (const { at, message, see, fixes } of heapConflicts(node, flags))

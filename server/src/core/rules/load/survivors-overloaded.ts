@@ -5,16 +5,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { readsPerNode } from '../../simulation/time/read-growth.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const files = (capacity: number, mark = '') => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-datacenters:
-  dc1: { capacity: { readsPerSecond: ${capacity} } }
-${mark}workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
-`
 
 export default rule({
   id: 'load/survivors-overloaded',
@@ -27,8 +18,25 @@ export default rule({
   why: 'Reads of a lost node are answered by the other replicas of its ranges: of three nodes with three copies each one that is left answers half as many again at LOCAL_QUORUM. Nodes that are at their limit before do not bear that, and the outage spreads.',
   remedy: 'Add nodes, or read less: a cluster has to serve its load with one rack lost.',
   sources: ['Cassandra: ReplicaPlans.contactForRead', 'Foretell: a load that is spread evenly over the live replicas'],
-  bad: () => exampleCluster('1x3', {}, files(8000, '# ^^^ warning[load/survivors-overloaded]: about 9000 reads\n')),
-  good: () => exampleCluster('1x3', {}, files(10000)),
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+datacenters:
+  dc1: { capacity: { readsPerSecond: 8000 } }
+# ^^^ warning[load/survivors-overloaded]: about 9000 reads
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+datacenters:
+  dc1: { capacity: { readsPerSecond: 10000 } }
+workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
+`,
   *check(cluster) {
     const atRest = readsPerNode(cluster, nothingLost)
     if (!atRest) return

@@ -5,7 +5,6 @@ import { showAddress, widthOf } from '../../ip/ip-network.ts'
 import type { Mesh, MeshPeer, OwnAddress } from '../../model/mesh/mesh.ts'
 import { nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
-import { exampleMesh, setKey } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 import { untilPeersMeet, untilPrefixesHaveOnePeer } from '../yields.ts'
@@ -33,32 +32,53 @@ export default rule({
     { rule: 'mesh/duplicate-address', sharing: 'node' },
     { rule: 'mesh/duplicate-address', sharing: 'tunnel' },
   ],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: { AllowedIPs: '10.20.1.22/32\n#            ^^^^^^^^^^^^^ 💡 error[mesh/address-not-allowed]: 10.20.1.12' },
-        },
-      },
-    }),
-  alsoBad: () => [
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: {
-              AllowedIPs:
-                '10.20.1.12/32\n#            ^^^^^^^^^^^^^ 💡 warning[mesh/address-not-allowed]: addresses say',
-            },
-          },
-        },
-        2: { interface: { Address: '10.20.1.12/24, 10.20.1.22/24', PrivateKey: undefined, PostUp: setKey } },
-      },
-      true,
-    ),
+  bad: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.22/32
+#            ^^^^^^^^^^^^^ 💡 error[mesh/address-not-allowed]: 10.20.1.12
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+#            ^^^^^^^^^^^^^ 💡 warning[mesh/address-not-allowed]: addresses say
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+Address = 10.20.1.12/24, 10.20.1.22/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(2),
+  good: '#- mesh: 2',
   *check(mesh) {
     for (const peer of bothWays(mesh)) {
       if (peer.prefixes.length === 0 || peer.prefixes.some(({ lost }) => lost)) continue

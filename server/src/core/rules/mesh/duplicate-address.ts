@@ -6,7 +6,6 @@ import type { Mesh, MeshEnd, OwnAddress } from '../../model/mesh/mesh.ts'
 import { addressKeysOf, hostPrefix, isLinkLocal, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
@@ -26,16 +25,52 @@ export default rule({
   remedy: 'Give every host an address of its own.',
   sources: ['Measured with three nodes: two nodes with one Address, the second one’s packets are dropped'],
   yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(3, {
-      3: {
-        interface: { Address: '10.20.1.12/24\n#         ^^^^^^^^^^^^^ error[mesh/duplicate-address]: db2' },
-        peers: { 2: undefined },
-      },
-      1: { peers: { 3: { AllowedIPs: '10.20.1.13/32' } } },
-      2: { peers: { 3: undefined } },
-    }).replace('AllowedIPs = 10.20.1.13/32', 'AllowedIPs = 10.20.1.0/24'),
-  good: () => exampleMesh(3),
+  bad: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+#- db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.12/24
+#         ^^^^^^^^^^^^^ error[mesh/duplicate-address]: db2
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  good: '#- mesh: 3',
   *check(mesh) {
     const holders = new Map<string | number, Holder>()
     for (const end of mesh.ends)

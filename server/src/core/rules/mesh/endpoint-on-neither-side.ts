@@ -6,7 +6,6 @@ import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
-import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
 import { addWithKeepalive, needsKeepalive } from '../peer-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
@@ -32,38 +31,73 @@ export default rule({
     'Measured with two nodes: no Endpoint on either side, nothing is ever sent',
   ],
   yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            Endpoint: undefined,
-            PublicKey:
-              'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\n#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/endpoint-on-neither-side]: db2',
-          },
-        },
-      },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    }),
-  alsoBad: () => [
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: {
-              Endpoint: undefined,
-              PublicKey: `${exampleKeys[1].public}
-#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/endpoint-on-neither-side]: addresses say`,
-            },
-          },
-        },
-        2: { interface: { PrivateKey: undefined, PostUp: setKey }, peers: { 1: { Endpoint: undefined } } },
-      },
-      true,
-    ),
+  bad: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/endpoint-on-neither-side]: db2
+AllowedIPs = 10.20.1.12/32
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/endpoint-on-neither-side]: addresses say
+AllowedIPs = 10.20.1.12/32
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(2, { 1: { peers: { 2: { Endpoint: undefined } } } }),
+  good: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
       if (!hasNoEndpoint(a) || !hasNoEndpoint(b)) continue

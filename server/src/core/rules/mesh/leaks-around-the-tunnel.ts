@@ -6,7 +6,6 @@ import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { mayRouteOtherwise, peerFor, routeLength } from '../../model/mesh/mesh-routes.ts'
 import { hostOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -27,22 +26,53 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured with wireguard-tools 1.0.20210914: ip route get shows the default gateway',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          interface: {
-            Address: '10.20.9.11/32',
-            PostUp: 'ip addr add 10.20.1.11/32 dev %i',
-            Table: 'off\n#^^^^^^^^^^ 💡 warning[mesh/leaks-around-the-tunnel]: 10.20.1.12',
-          },
-        },
-        2: { peers: { 1: { AllowedIPs: '10.20.9.11/32, 10.20.1.11/32' } } },
-      },
-      true,
-    ),
-  good: () => exampleMesh(2, { 1: { interface: { Table: 'off' } } }, true),
+  bad: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.9.11/32
+ListenPort = 51820
+MTU = 1420
+PostUp = ip addr add 10.20.1.11/32 dev %i
+Table = off
+#^^^^^^^^^^ 💡 warning[mesh/leaks-around-the-tunnel]: 10.20.1.12
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.9.11/32, 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+Table = off
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     const dialled = mesh.hosts.flatMap(({ node, name }) => {
       const text = node && (knownValue(node.addresses.effectiveBroadcast) ?? knownValue(node.addresses.listen))

@@ -7,17 +7,9 @@ import { isShared } from '../../model/mesh/mesh-ends.ts'
 import { covers, hasOpenPrefixes, knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { addBothPeers } from '../peer-edits.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
-
-/** A mesh whose own addresses are not those that Cassandra uses. */
-function aside(changes: Parameters<typeof exampleMesh>[1]): string {
-  return exampleMesh(3, changes, true)
-    .replace(/AllowedIPs = 10\.20\.1\.1(\d)\/32/g, 'AllowedIPs = 10.99.0.$1/32')
-    .replace(/Address = 10\.20\.1\.1(\d)\/24/g, 'Address = 10.99.0.$1/24')
-}
 
 export default rule({
   id: 'mesh/missing-pair',
@@ -36,15 +28,109 @@ export default rule({
     'Cassandra: OutboundConnections, one set of connections to every peer',
   ],
   yieldsTo: [...untilPeersMeet, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  bad: () =>
-    aside({
-      1: {
-        peers: { 3: undefined },
-        interface: { Address: '10.99.0.1/24\n#         ^^^^^^^^^^^^ 💡 warning[mesh/missing-pair]: db3' },
-      },
-      3: { peers: { 1: undefined }, interface: { Address: '10.99.0.3/24' } },
-    }),
-  good: () => aside({}),
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+#         ^^^^^^^^^^^^ 💡 warning[mesh/missing-pair]: db3
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.99.0.3/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.99.0.3/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.99.0.3/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.99.0.3/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.99.0.3/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     const ends = mesh.ends.filter(
       end =>

@@ -5,7 +5,6 @@ import { holds, type IpPrefix, PrefixTable, showPrefix, widthOf } from '../../ip
 import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd, sameAddress } from '../../model/mesh/mesh-facts.ts'
 import { peerOf, prefixIn } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { type Report, rule } from '../rule.ts'
 import { untilPrefixesHaveOnePeer } from '../yields.ts'
 
@@ -27,19 +26,29 @@ export default rule({
     'Measured with three nodes: /24 on one peer and /32 on another',
   ],
   yieldsTo: untilPrefixesHaveOnePeer,
-  bad: () =>
-    exampleMesh(3, {
-      1: {
-        peers: {
-          2: { AllowedIPs: '10.20.1.12/32, 10.30.0.0/16' },
-          3: {
-            AllowedIPs:
-              '10.20.1.13/32, 10.30.5.0/24\n#                           ^^^^^^^^^^^^ info[mesh/nested-prefix]: 10.30.0.0/16',
-          },
-        },
-      },
-    }),
-  good: () => exampleMesh(3),
+  bad: `
+#- mesh: 3
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/16
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32, 10.30.5.0/24
+#                           ^^^^^^^^^^^^ info[mesh/nested-prefix]: 10.30.0.0/16
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  good: '#- mesh: 3',
   *check(mesh) {
     for (const end of mesh.ends) yield* nestedIn(end)
   },

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
 import { addReversePeer } from '../peer-edits.ts'
 import { type Report, rule } from '../rule.ts'
 import { unlessLikely } from './likely-words.ts'
@@ -23,36 +22,65 @@ export default rule({
   remedy: 'Add the missing [Peer] block, or delete the one that stands alone.',
   sources: ['Measured with three nodes: A lists B, B does not list A; no handshake, no message'],
   yieldsTo: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            PublicKey:
-              'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\n#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/one-sided-peer]: db2 does not list db1',
-          },
-        },
-      },
-      2: { peers: { 1: undefined } },
-    }),
-  alsoBad: () => [
-    exampleMesh(
-      3,
-      {
-        1: {
-          peers: {
-            2: {
-              PublicKey: `${exampleKeys[1].public}
-#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[mesh/one-sided-peer]: addresses say`,
-            },
-          },
-        },
-        2: { interface: { PrivateKey: undefined, PostUp: setKey }, peers: { 1: undefined } },
-      },
-      true,
-    ),
+  bad: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/one-sided-peer]: db2 does not list db1
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[mesh/one-sided-peer]: addresses say
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(2),
+  good: '#- mesh: 2',
   *check(mesh) {
     const awaited = new Map<MeshEnd, Set<MeshEnd>>()
     for (const { from, meant } of mesh.misdirected)

@@ -5,7 +5,6 @@ import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
@@ -24,36 +23,73 @@ export default rule({
   remedy: 'Write PersistentKeepalive = 25 on the side that has the Endpoint, or an Endpoint on both.',
   sources: ['Measured with two nodes: Endpoint on one side only, 0 of 3 packets; with keepalive a restart costs 0.0 s'],
   yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: {
-              Endpoint: '192.0.2.2:51820\n#          ^^^^^^^^^^^^^^^ 💡 warning[mesh/passive-side-cut-off]: db2',
-              PersistentKeepalive: undefined,
-            },
-          },
-        },
-        2: { peers: { 1: { Endpoint: undefined } } },
-      },
-      true,
-    ),
-  alsoBad: () => [
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            Endpoint: '192.0.2.2:51820\n#          ^^^^^^^^^^^^^^^ 💡 info[mesh/passive-side-cut-off]: db2',
-            PersistentKeepalive: undefined,
-          },
-        },
-      },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    }),
+  bad: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+#          ^^^^^^^^^^^^^^^ 💡 warning[mesh/passive-side-cut-off]: db2
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+#          ^^^^^^^^^^^^^^^ 💡 info[mesh/passive-side-cut-off]: db2
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(2, { 2: { peers: { 1: { Endpoint: undefined } } } }),
+  good: `
+#- mesh: 2
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     for (const tunnel of mesh.tunnels) {
       const caller = onlyCaller(tunnel)

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { holds, prefixKey, readAddress, showPrefix, widthOf } from '../../ip/ip-network.ts'
 import { addressKeysOf, nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, prefixIn } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -23,22 +22,33 @@ export default rule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'digitalis.io: Meshing with Cassandra, advertise only the Cassandra subnets',
   ],
-  bad: () =>
-    exampleMesh(
-      3,
-      {
-        1: {
-          peers: {
-            2: {
-              AllowedIPs:
-                '10.20.1.12/32, 10.99.0.0/24\n#                           ^^^^^^^^^^^^ info[mesh/prefix-without-node]: 10.99.0.0/24',
-            },
-          },
-        },
-      },
-      true,
-    ),
-  good: () => exampleMesh(3, {}, true),
+  bad: `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.99.0.0/24
+#                           ^^^^^^^^^^^^ info[mesh/prefix-without-node]: 10.99.0.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x3
+#- mesh: 3
+`,
   *check(mesh) {
     const nodes = mesh.ends.filter(end => end.node)
     if (

@@ -6,7 +6,6 @@ import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { presharedKeysAgree } from '../../model/mesh/wireguard-keys.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleKeys, exampleMesh, setKey } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
 import { unlessLikely } from './likely-words.ts'
@@ -27,37 +26,55 @@ export default rule({
     'Measured with two nodes: a preshared key on one side, "Received invalid response message" in the debug log alone',
   ],
   yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            PresharedKey: [
-              exampleKeys[3].private,
-              `#              ${'^'.repeat(44)} error[mesh/preshared-key-mismatch]: db2`,
-            ].join('\n'),
-          },
-        },
-      },
-    }),
-  alsoBad: () => [
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: {
-              PresharedKey: `${exampleKeys[3].private}
-#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/preshared-key-mismatch]: addresses say`,
-            },
-          },
-        },
-        2: { interface: { PrivateKey: undefined, PostUp: setKey } },
-      },
-      true,
-    ),
+  bad: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+PresharedKey = foretellExampleKeyOfDb4///////////////////A=
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/preshared-key-mismatch]: db2
+`,
+  alsoBad: [
+    `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+PresharedKey = foretellExampleKeyOfDb4///////////////////A=
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/preshared-key-mismatch]: addresses say
+#- dc1/db2/wg0.conf
+[Interface]
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(2),
+  good: '#- mesh: 2',
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
       if (mayBeElsewhere(a) || mayBeElsewhere(b) || presharedKeysAgree(a.peer, b.peer) !== false) continue

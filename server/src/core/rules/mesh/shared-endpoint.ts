@@ -6,7 +6,6 @@ import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, peerOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { type Report, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
 
@@ -25,19 +24,49 @@ export default rule({
   remedy: 'Forward a port of its own to each host, and write it in the Endpoint.',
   sources: ['wireguard-go: device/receive.go (a handshake for another key is dropped)', 'udp(7): bind, EADDRINUSE'],
   yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(3, {
-      1: {
-        peers: {
-          2: { Endpoint: '192.0.2.9:51820' },
-          3: { Endpoint: '192.0.2.9:51820\n#          ^^^^^^^^^^^^^^^ error[mesh/shared-endpoint]: db2' },
-        },
-      },
-    }),
-  good: () =>
-    exampleMesh(3, {
-      1: { peers: { 2: { Endpoint: '192.0.2.9:51820' }, 3: { Endpoint: '192.0.2.9:51821' } } },
-    }),
+  bad: `
+#- mesh: 3
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.9:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.9:51820
+#          ^^^^^^^^^^^^^^^ error[mesh/shared-endpoint]: db2
+PersistentKeepalive = 25
+`,
+  good: `
+#- mesh: 3
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.9:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.9:51821
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     for (const end of mesh.ends) yield* sharedIn(end)
   },

@@ -6,7 +6,6 @@ import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
 
@@ -24,17 +23,34 @@ export default rule({
   remedy: 'Make a new key for one of the two and tell its peers.',
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
   yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(2, {
-      2: {
-        interface: {
-          PrivateKey: `${exampleKeys[0].private}\n#            ${'^'.repeat(44)} error[mesh/shared-private-key]: db1`,
-        },
-        peers: { 1: { PublicKey: exampleKeys[2].public } },
-      },
-      1: { peers: { 2: { PublicKey: exampleKeys[2].public } } },
-    }),
-  good: () => exampleMesh(2),
+  bad: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/shared-private-key]: db1
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  good: '#- mesh: 2',
   *check(mesh) {
     for (const ends of mesh.endsByKey.values()) {
       const [first, ...rest] = ends

@@ -5,7 +5,6 @@ import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow, replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
@@ -30,20 +29,51 @@ export default rule({
     'Measured with two nodes: a restart costs 16.1 s without keepalive, 0.0 s with it',
   ],
   yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: { 2: { PersistentKeepalive: '60\n#                     ^^ 💡 warning[mesh/slow-keepalive]: 30 s' } },
-      },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    }),
-  alsoBad: () => [
-    exampleMesh(2, { 1: { peers: { 2: { PersistentKeepalive: undefined } } } }, true).replace(
-      '[Peer]\n',
-      '[Peer]\n#^^^^^ 💡 hint[mesh/slow-keepalive]: 16 s\n',
-    ),
+  bad: `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 60
+#                     ^^ 💡 warning[mesh/slow-keepalive]: 30 s
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+#^^^^^ 💡 hint[mesh/slow-keepalive]: 16 s
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+`,
   ],
-  good: () => exampleMesh(2),
+  good: '#- mesh: 2',
   *check(mesh) {
     for (const end of mesh.ends) {
       for (const peer of end.peers) {

@@ -8,7 +8,6 @@ import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { hostOf, prefixIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleEnd, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({
@@ -28,23 +27,61 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured in a network namespace: "RTNETLINK answers: File exists"',
   ],
-  bad: () =>
-    [
-      `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
-      `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
-      examplePeer(4, {
-        AllowedIPs:
-          '10.98.0.0/24, 10.20.1.0/24\n#                          ^^^^^^^^^^^^ error[mesh/two-interfaces-one-prefix]: wg0',
-      }),
-      '#- cluster: 1x2\n',
-    ].join('\n'),
-  good: () =>
-    [
-      `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}`,
-      `#- dc1/db1/wg1.conf\n${exampleInterface(3, { Address: '10.98.0.1/24', ListenPort: '51821' })}`,
-      examplePeer(4, { AllowedIPs: '10.98.0.0/24' }),
-      '#- cluster: 1x2\n',
-    ].join('\n'),
+  bad: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db1/wg1.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.98.0.1/24
+ListenPort = 51821
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.98.0.0/24, 10.20.1.0/24
+#                          ^^^^^^^^^^^^ error[mesh/two-interfaces-one-prefix]: wg0
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db1/wg1.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.98.0.1/24
+ListenPort = 51821
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.98.0.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     for (const host of mesh.hosts) if (host.node && host.ends.length > 1) yield* conflictsOf(host)
   },

@@ -4,14 +4,11 @@ import { say, sentences } from '../../format/say.ts'
 import { holds, type IpPrefix, overlap, showPrefix, summarise, widthOf } from '../../ip/ip-network.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { prefixIn } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { deleteLines, replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
 /** From here on a list is worth a summary. */
 const many = 8
-
-const manyPrefixes = ['10.20.1.12/32', ...Array.from({ length: 8 }, (_, n) => `10.30.${n}.0/24`)].join(', ')
 
 export default rule({
   id: 'mesh/unsummarised-prefixes',
@@ -29,17 +26,37 @@ export default rule({
     'digitalis.io: Meshing with Cassandra, summarised prefixes on gateways',
     'Measured with wireguard-tools 1.0.20210914: one ip route for each prefix',
   ],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            AllowedIPs: `${manyPrefixes}\n#            ${'^'.repeat(manyPrefixes.length)} 💡 hint[mesh/unsummarised-prefixes]: 10.30.0.0/21`,
-          },
-        },
-      },
-    }),
-  good: () => exampleMesh(2, { 1: { peers: { 2: { AllowedIPs: '10.20.1.12/32, 10.30.0.0/21' } } } }),
+  bad: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/24, 10.30.1.0/24, 10.30.2.0/24, 10.30.3.0/24, 10.30.4.0/24, 10.30.5.0/24, 10.30.6.0/24, 10.30.7.0/24
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[mesh/unsummarised-prefixes]: 10.30.0.0/21
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 10.30.0.0/21
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check(mesh) {
     for (const end of mesh.ends)
       for (const peer of end.peers) {

@@ -7,7 +7,6 @@ import { isShared } from '../../model/mesh/mesh-ends.ts'
 import { nameOfEnd, sameAddress } from '../../model/mesh/mesh-facts.ts'
 import { peerFor, routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
 
@@ -28,13 +27,23 @@ export default rule({
     'Measured with wireguard-tools 1.0.20210914: an endpoint inside AllowedIPs',
   ],
   yieldsTo: untilPeersMeet,
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: { 2: { Endpoint: '10.20.1.12:51820\n#          ^^^^^^^^^^ error[mesh/unusable-endpoint]: tunnel' } },
-      },
-    }),
-  good: () => exampleMesh(2),
+  bad: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 10.20.1.12:51820
+#          ^^^^^^^^^^ error[mesh/unusable-endpoint]: tunnel
+PersistentKeepalive = 25
+`,
+  good: '#- mesh: 2',
   *check(mesh) {
     for (const end of mesh.ends)
       for (const peer of end.peers) {

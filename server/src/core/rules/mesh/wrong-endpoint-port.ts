@@ -5,7 +5,6 @@ import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { diallersOf, hostOfEndpoint, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { tunnelOfEnds } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 import { untilPeersMeet } from '../yields.ts'
@@ -28,28 +27,88 @@ export default rule({
     'wg(8): ListenPort, chosen randomly if not given',
   ],
   yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
-  bad: () =>
-    exampleMesh(4, {
-      1: {
-        peers: {
-          2: { Endpoint: '192.0.2.2:51821\n#                    ^^^^^ 💡 warning[mesh/wrong-endpoint-port]: 51820' },
-        },
-      },
-    }),
-  alsoBad: () => [
-    exampleMesh(4, {
-      1: {
-        peers: {
-          2: {
-            Endpoint:
-              '192.0.2.2:51821\n#                    ^^^^^ 💡 error[mesh/wrong-endpoint-port]: cannot call back',
-          },
-        },
-      },
-      2: { peers: { 1: { Endpoint: undefined } } },
-    }),
+  bad: `
+#- mesh: 4
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51821
+#                    ^^^^^ 💡 warning[mesh/wrong-endpoint-port]: 51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.14/32
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- mesh: 4
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51821
+#                    ^^^^^ 💡 error[mesh/wrong-endpoint-port]: cannot call back
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.14/32
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.14/32
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleMesh(4),
+  good: '#- mesh: 4',
   *check(mesh) {
     for (const end of mesh.ends)
       for (const peer of end.peers) {

@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -25,17 +24,23 @@ export default rule({
     'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" in the debug log alone',
     'Measured: a private key as PublicKey is accepted',
   ],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        peers: {
-          2: {
-            PublicKey: `${exampleKeys[3].public}\n#           ${'^'.repeat(44)} 💡 error[mesh/wrong-public-key]: db2`,
-          },
-        },
-      },
-    }),
-  good: () => exampleMesh(2),
+  bad: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[mesh/wrong-public-key]: db2
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: '#- mesh: 2',
   *check(mesh) {
     for (const { from, meant, why } of mesh.misdirected) {
       const [here, there] = [nameOfEnd(from.end), nameOfEnd(meant)]

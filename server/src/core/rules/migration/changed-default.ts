@@ -11,7 +11,6 @@ import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defaultSetting, type SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 
@@ -40,19 +39,27 @@ export default rule({
   why: 'What the file does not say is decided by the release. After the upgrade the node behaves differently, and nothing in the file has changed.',
   remedy: 'Write the old value into the file before the upgrade, or let the new one come.',
   sources: ['Cassandra: Config of each release', 'Apache Cassandra NEWS'],
-  bad: () => `#- foretell.yaml
+  bad: `
+#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.0"
-${exampleOfOldFile({
-  cluster_name: [
-    'prod',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: compaction_throughput_mb_per_sec',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: enable_materialized_views',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: start_native_transport',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: cross_node_timeout',
-  ].join('\n'),
-})}`,
-  good: () => '#- cluster: 1x1',
+#- cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: compaction_throughput_mb_per_sec
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: enable_materialized_views
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: start_native_transport
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: cross_node_timeout
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
+  good: '#- cluster: 1x1',
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line
     if (target === undefined) return

@@ -7,7 +7,6 @@ import { factOfNode } from '../../model/node/fact-of-node.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 const setting = 'storage_compatibility_mode'
@@ -24,19 +23,19 @@ export default rule({
   why: 'With CASSANDRA_4, which is the default, 5.0 gives up what 4.x could not read: times to live end in 2038, and the format bti is refused.',
   remedy: 'When no node will go back to 4.x, set UPGRADING on all nodes, and when all run with it, NONE.',
   sources: ['Cassandra: StorageCompatibilityMode (Deletion times will be limited to 2038)'],
-  bad: () => `#- cassandra: 5.0
-${exampleCluster('1x3', {
-  'dc1/db1': {
-    storage_compatibility_mode:
-      'CASSANDRA_4\n#                           ^^^^^^^^^^^ info[migration/compatibility-mode-left]: 2038',
-  },
-})}`,
-  good: () => `#- cassandra: 5.0
-${exampleCluster('1x3', {
-  'dc1/db1': { storage_compatibility_mode: 'NONE' },
-  'dc1/db2': { storage_compatibility_mode: 'NONE' },
-  'dc1/db3': { storage_compatibility_mode: 'NONE' },
-})}`,
+  bad: `
+#- cluster: 1x3
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+storage_compatibility_mode: CASSANDRA_4
+#                           ^^^^^^^^^^^ info[migration/compatibility-mode-left]: 2038
+`,
+  good: `
+#- cluster: 1x3
+#- cassandra: 5.0
+#- dc1/*/cassandra.yaml (patch)
+storage_compatibility_mode: NONE
+`,
   *check(cluster) {
     const { nodes, declared } = cluster
     if (nodes.length < 2 || !isComplete(cluster) || declared.upgradeTo) return

@@ -2,20 +2,6 @@
 import { linesBefore } from '../../catalog/release.ts'
 import { rule } from '../rule.ts'
 
-const settings = (mark = '') => `#- cassandra.yaml
-cluster_name: prod
-${mark}endpoint_snitch: SimpleSnitch
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period_in_ms: 10000
-disk_failure_policy: stop
-listen_address: 10.0.0.1
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: 10.0.0.1
-`
-
 export default rule({
   id: 'migration/judged-as-later-release',
   scope: 'cluster',
@@ -26,8 +12,37 @@ export default rule({
   why: 'The facts behind the rules were taken from 3.11 and later. 3.0 reads nearly the same configuration, but not all of it: a key that came with 3.11 is refused there.',
   remedy: 'Read verdicts about single settings with that in mind, or move on to 3.11, which takes the data of 3.0.',
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
-  bad: () => `#- cassandra: 3.0\n${settings('#^^^^^^^^^^^^^^^^^ info[migration/judged-as-later-release]: 3.11\n')}`,
-  good: () => `#- cassandra: 3.11\n${settings()}`,
+  bad: `
+#- cassandra: 3.0
+#- cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[migration/judged-as-later-release]: 3.11
+endpoint_snitch: SimpleSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+disk_failure_policy: stop
+listen_address: 10.0.0.1
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
+  good: `
+#- cassandra: 3.11
+#- cassandra.yaml
+cluster_name: prod
+endpoint_snitch: SimpleSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+disk_failure_policy: stop
+listen_address: 10.0.0.1
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
   *check(cluster) {
     const node = cluster.nodes.find(({ release }) => release.judgedAs30)
     if (!node) return

@@ -5,7 +5,6 @@ import { internodeEncryption } from '../../model/node/encryption.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 const setting = 'server_encryption_options.internode_encryption'
@@ -20,17 +19,30 @@ export default rule({
   why: 'Nodes of 3.x dial ssl_storage_port for TLS. From 4.0 on a node listens there only with legacy_ssl_storage_port_enabled: without it old nodes do not reach upgraded ones.',
   remedy: 'Give each upgraded node legacy_ssl_storage_port_enabled: true until the last one is upgraded.',
   sources: ['Cassandra: InboundSockets (legacy_ssl_storage_port_enabled)'],
-  bad: () => `#- foretell.yaml
+  bad: `
+#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.1"
-${exampleOfOldFile({
-  server_encryption_options:
-    '\n  internode_encryption: all\n#                       ^^^ warning[migration/legacy-ssl-port]: until all are upgraded',
-})}`,
-  good: () => `#- foretell.yaml
-cassandra: "3.11"
-upgradeTo: "4.1"
+#- cassandra.yaml
+cluster_name: prod
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ warning[migration/legacy-ssl-port]: until all are upgraded
+`,
+  good: `
 #- cluster: 1x3
+#- foretell.yaml
+cassandra: "3.11"
+upgradeTo: "4.1"
 `,
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line

@@ -6,7 +6,6 @@ import { say, sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -19,26 +18,30 @@ export default rule({
   why: 'While releases are mixed, schema changes, repairs and new nodes wait: each may fail between nodes that speak different versions.',
   remedy: 'Finish the upgrade. Until then leave 5.0 nodes in their compatibility mode.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
-  bad: () => `#- foretell.yaml
+  bad: `
+#- cluster: 1x3
+#- foretell.yaml
 cassandra: "4.1"
 nodes:
   db3: { cassandra: "5.0" }
-${exampleCluster('1x3', {
-  'dc1/db3': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/mixed-versions]: 5.0' },
-})}`,
-  alsoBad: () => [
-    `#- foretell.yaml
+#- dc1/db3/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[migration/mixed-versions]: 5.0
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- foretell.yaml
 cassandra: "4.1"
 nodes:
   db3: { cassandra: "5.0" }
-${exampleCluster('1x3', {
-  'dc1/db3': {
-    cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ warning[migration/mixed-versions]: CASSANDRA_4',
-    storage_compatibility_mode: 'NONE',
-  },
-})}`,
+#- dc1/db3/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ warning[migration/mixed-versions]: CASSANDRA_4
+storage_compatibility_mode: NONE
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const stated = cluster.nodes.filter(node => node.release.stated)
     const byLine = new Map<ReleaseLine, Node[]>()

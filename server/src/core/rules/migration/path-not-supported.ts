@@ -2,7 +2,6 @@
 
 import { stopOnTheWay } from '../../catalog/upgrade-path.ts'
 import { sentences } from '../../format/say.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -15,13 +14,24 @@ export default rule({
   why: 'During an upgrade old and new nodes talk to each other. 5.0 and later speak only to 4.0 and later: the first upgraded node would find no cluster.',
   remedy: 'Upgrade all nodes to the release between, then go on.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: MessagingService.accept_messaging'],
-  bad: () => `#- foretell.yaml
+  bad: `
+#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "5.0"
-${exampleOfOldFile({
-  cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ error[migration/path-not-supported]: 4.1 first',
-})}`,
-  good: () => '#- cluster: 1x1',
+#- cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ error[migration/path-not-supported]: 4.1 first
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
+  good: '#- cluster: 1x1',
   *check(cluster) {
     const target = cluster.declared.upgradeTo
     if (!target) return

@@ -13,13 +13,10 @@ import type { LoadRefusalKind } from '../../validation/cassandra-yaml/load/loade
 import { defaultSetting } from '../../validation/cassandra-yaml/setting/as-started.ts'
 import type { StartRefusal } from '../../validation/cassandra-yaml/start/start-refusal.ts'
 import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
-import { exampleCluster, exampleOfOldFile } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { conflictWords } from '../settings/conflict-words.ts'
 import { renameEdits } from '../settings/setting-words.ts'
 import { optionsRefusedBy, schemaRefusedBy } from './schema-of-target-table.ts'
-
-const own = '[migration/refused-after-upgrade]'
 
 export default rule({
   id: 'migration/refused-after-upgrade',
@@ -36,26 +33,34 @@ export default rule({
     'Cassandra: Config of each release',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- foretell.yaml
+  bad: `
+#- foretell.yaml
 cassandra: "4.0"
 upgradeTo: "5.0"
-${exampleOfOldFile({
-  commitlog_sync_period_in_ms: `10000\n#^^^^^^^^^^^^^^^^^^^^^^^^^^ hint${own}: commitlog_sync_period`,
-  enable_scripted_user_defined_functions: [
-    'true',
-    `#                                       ^^^^ warning${own}: JavaScript`,
-    `#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint${own}: scripted_user_defined_functions_enabled`,
-  ].join('\n'),
-  enable_user_defined_functions_threads: [
-    'true',
-    `#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint${own}: user_defined_functions_threads_enabled`,
-  ].join('\n'),
-})}`,
-  alsoBad: () => [
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { user_defined_functions_enabled: 'true' } },
-      `#- foretell.yaml
+#- cassandra.yaml
+cluster_name: prod
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+#^^^^^^^^^^^^^^^^^^^^^^^^^^ hint[migration/refused-after-upgrade]: commitlog_sync_period
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+enable_scripted_user_defined_functions: true
+#                                       ^^^^ warning[migration/refused-after-upgrade]: JavaScript
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint[migration/refused-after-upgrade]: scripted_user_defined_functions_enabled
+enable_user_defined_functions_threads: true
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint[migration/refused-after-upgrade]: user_defined_functions_threads_enabled
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+user_defined_functions_enabled: true
+#- foretell.yaml
 cassandra: "4.1"
 upgradeTo: "5.0"
 java: 8
@@ -70,9 +75,8 @@ CREATE TABLE shop.visits (page text PRIMARY KEY)
 CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANGUAGE javascript AS 'net * 1.2';
 --              ^^^^^^^^^^ warning[migration/refused-after-upgrade]: in Java alone
 `,
-    ),
   ],
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line
     if (target === undefined) return

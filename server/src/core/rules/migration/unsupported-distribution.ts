@@ -19,14 +19,15 @@ export default rule({
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
     'DataStax Enterprise, ScyllaDB and Cassandra 2.2 documentation: their configuration files',
   ],
-  bad: () => `#- cassandra.yaml
+  bad: `
+#- cassandra.yaml
 cluster_name: prod
 native_transport_address: 10.0.0.1
 #^^^^^^^^^^^^^^^^^^^^^^^ info[migration/unsupported-distribution]: DataStax Enterprise
 tpc_cores: 8
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     if (!node.yaml || node.release.stated) return
     const foreign = foreignDistribution(node.yaml)

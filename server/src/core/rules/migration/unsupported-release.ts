@@ -2,7 +2,6 @@
 import { endOfSupport } from '../../catalog/release-support.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { sentences } from '../../format/say.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -19,11 +18,25 @@ export default rule({
     'Foretell: catalog/release-support.ts, the dates',
     'Apache Cassandra: End-of-Life Announcement for 3.0.x and 3.11.x',
   ],
-  bad: () => `#- cassandra: 3.11
-${exampleOfOldFile({
-  cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/unsupported-release]: 2024-09-05',
-})}`,
-  good: () => '#- cassandra: 5.0\n#- cluster: 1x3',
+  bad: `
+#- cassandra: 3.11
+#- cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[migration/unsupported-release]: 2024-09-05
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
+  good: `
+#- cluster: 1x3
+#- cassandra: 5.0
+`,
   *check(cluster) {
     const node = cluster.nodes.find(({ release }) => release.stated && endOfSupport[release.line] !== undefined)
     if (!node || cluster.declared.upgradeTo) return

@@ -4,7 +4,6 @@ import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { javaOfRelease } from '../jvm/java-of-release-table.ts'
 import { rule } from '../rule.ts'
 
@@ -24,13 +23,16 @@ export default rule({
     'cassandra.in.sh (Cassandra … requires Java …)',
   ],
   yieldsTo: [{ rule: 'migration/path-not-supported', sharing: 'cluster' }],
-  bad: () => `#- foretell.yaml
+  bad: `
+#- cluster: 1x3
+#- foretell.yaml
 cassandra: "4.1"
 upgradeTo: "5.0"
-${exampleCluster('1x3', {
-  'dc1/db1': { cluster_name: 'prod\n#^^^^^^^^^^^^^^^^^ info[migration/upgrade-step]: UPGRADING' },
-})}`,
-  good: () => '#- cluster: 1x3',
+#- dc1/db1/cassandra.yaml (patch)
+cluster_name: prod
+#^^^^^^^^^^^^^^^^^ info[migration/upgrade-step]: UPGRADING
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line
     const first = cluster.nodes.find(({ release }) => release.stated)

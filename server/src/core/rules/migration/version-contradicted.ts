@@ -18,7 +18,8 @@ export default rule({
   why: 'Several keys are refused by the stated release and all taken by one other: the statement is wrong, or the file belongs to another node.',
   remedy: 'State the release that runs, in foretell.yaml or with --cassandra.',
   sources: ['Cassandra: Config of each release'],
-  bad: () => `#- cassandra: 3.11
+  bad: `
+#- cassandra: 3.11
 #- cassandra.yaml
 cluster_name: prod
 #^^^^^^^^^^^ warning[migration/version-contradicted]: 4.1
@@ -37,7 +38,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     const { release, yaml } = node
     if (!release.stated || !yaml?.root || !judgementOf(node)) return

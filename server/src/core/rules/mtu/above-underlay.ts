@@ -4,11 +4,8 @@ import { say, sentences } from '../../format/say.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
-
-const declared = '#- foretell.yaml\nnetwork:\n  underlayMtu: 1500\n'
 
 export default rule({
   id: 'mtu/above-underlay',
@@ -31,9 +28,31 @@ export default rule({
     'Measured: 38 of 38 underlays; small messages pass, 64 KiB frames and streams stall',
     'Cassandra: OutboundConnections, urgent, small and large messages',
   ],
-  bad: () =>
-    exampleMesh(2, { 1: { interface: { MTU: '1500\n#     ^^^^ 💡 warning[mtu/above-underlay]: 1440' } } }) + declared,
-  good: () => exampleMesh(2) + declared,
+  bad: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1500
+#     ^^^^ 💡 warning[mtu/above-underlay]: 1440
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
+  good: `
+#- mesh: 2
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
   *check(mesh) {
     for (const end of mesh.ends) {
       const mtu = writtenMtu(end)

@@ -6,13 +6,8 @@ import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { type MtuBudget, tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn } from '../../model/thing.ts'
 import { spanOf } from '../../source/span.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
-
-const clamp = (size: number, mark = '') =>
-  `iptables -t mangle -A FORWARD -o %i -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss ${size}${mark}`
-const declared = '#- foretell.yaml\nnetwork:\n  underlayMtu: 1500\n'
 
 export default rule({
   id: 'mtu/clamp-too-large',
@@ -30,16 +25,45 @@ export default rule({
     'wireguard-go: device/send.go, calculatePaddingSize',
     'Measured: 90 of 90 packet lengths; a clamp of 1280 on a path of 1400 bytes works',
   ],
-  bad: () =>
-    exampleMesh(2, {
-      1: {
-        interface: {
-          MTU: '1500',
-          PostUp: clamp(1420, `\n#${' '.repeat(95)}^^^^ 💡 warning[mtu/clamp-too-large]: 1400`),
-        },
-      },
-    }) + declared,
-  good: () => exampleMesh(2, { 1: { interface: { MTU: '1500', PostUp: clamp(1380) } } }) + declared,
+  bad: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1500
+PostUp = iptables -t mangle -A FORWARD -o %i -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss 1420
+#                                                                                               ^^^^ 💡 warning[mtu/clamp-too-large]: 1400
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
+  good: `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1500
+PostUp = iptables -t mangle -A FORWARD -o %i -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss 1380
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
+network:
+  underlayMtu: 1500
+`,
   *check(mesh) {
     for (const end of mesh.ends) {
       const mtu = writtenMtu(end)

@@ -6,7 +6,6 @@ import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { nameOfEnd, outerFamilyOf } from '../../model/mesh/mesh-facts.ts'
 import { declaredUnderlay, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn, tunnelOfEnds } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 
@@ -30,8 +29,29 @@ export default rule({
     { rule: 'mtu/above-underlay', sharing: 'node' },
     { rule: 'mtu/above-underlay', sharing: 'setting' },
   ],
-  bad: () => exampleMesh(3, { 2: { interface: { MTU: '1340\n#     ^^^^ 💡 info[mtu/differs]: 1404' } } }),
-  good: () => exampleMesh(3),
+  bad: `
+#- mesh: 3
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1340
+#     ^^^^ 💡 info[mtu/differs]: 1404
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  good: '#- mesh: 3',
   *check(mesh) {
     const told = new Set<MeshPeer>()
     for (const [end, peers] of unequalPeers(mesh)) {

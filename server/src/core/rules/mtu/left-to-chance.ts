@@ -5,11 +5,8 @@ import type { Mesh, MeshEnd } from '../../model/mesh/mesh.ts'
 import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
 import { automaticMtuOf, declaredUnderlay, tightestBudget } from '../../model/mesh/mesh-mtu.ts'
 import { hostOf, settingIn } from '../../model/thing.ts'
-import { exampleKeys, exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
-
-const header = '#- dc1/db1/wg0.conf\n[Interface]\n'
 
 export default rule({
   id: 'mtu/left-to-chance',
@@ -32,20 +29,46 @@ export default rule({
     'wireguard-tools: commit 5150cd6',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223: 16 cases',
   ],
-  bad: () =>
-    exampleMesh(2, { 1: { interface: { MTU: undefined, PrivateKey: exampleKeys[0].private } } }, true).replace(
-      header,
-      `${header}#^^^^^^^^^^ info[mtu/left-to-chance]: 1420\n`,
-    ),
-  alsoBad: () => [
-    `${exampleMesh(2, { 1: { interface: { MTU: undefined } } }, true).replace(
-      header,
-      `${header}#^^^^^^^^^^ 💡 warning[mtu/left-to-chance]: 8940\n`,
-    )}#- foretell.yaml
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+#^^^^^^^^^^ info[mtu/left-to-chance]: 1420
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+#^^^^^^^^^^ 💡 warning[mtu/left-to-chance]: 8940
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- foretell.yaml
 network: { underlayMtu: 9000 }
 `,
   ],
-  good: () => exampleMesh(2, {}, true),
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check(mesh) {
     for (const end of mesh.ends) if (end.node && hasNoMtu(end)) yield leftToChance(mesh, end)
   },

@@ -4,7 +4,6 @@ import { automaticMtu, smallestIpv6Mtu } from '../../analysis/network/tunnel-mtu
 import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -24,14 +23,23 @@ export default rule({
     'RFC 8200, section 5',
     'Measured with wireguard-tools 1.0.20210914: fd00::1/64 with MTU 1279, exit status 0, no address',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, {
-        Address: '10.20.1.11/24, fd00::1/64',
-        MTU: '1200\n#     ^^^^ 💡 error[mtu/loses-ipv6]: fd00::1',
-      }),
-    ),
-  good: () => exampleFile(exampleInterface(1, { Address: '10.20.1.11/24, fd00::1/64', MTU: '1280' })),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24, fd00::1/64
+ListenPort = 51820
+MTU = 1200
+#     ^^^^ 💡 error[mtu/loses-ipv6]: fd00::1
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24, fd00::1/64
+ListenPort = 51820
+MTU = 1280
+`,
   *check({ parsed, underlayMtu }) {
     if (parsed.kind !== 'wireguard') return
     const { mtu, addresses, settings, headers } = parsed.interface

@@ -5,13 +5,9 @@ import { showAddress } from '../../ip/ip-network.ts'
 import { endsOfNode, sameAddress } from '../../model/mesh/mesh-facts.ts'
 import { unboundAddresses } from '../../model/mesh/node-faults.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
-
-const files = `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}#- dc1/db2/wg0.conf\n${exampleEnd(2, 2)}`
 
 export default rule({
   id: 'reach/address-not-on-node',
@@ -28,13 +24,17 @@ export default rule({
   remedy: 'Write the node’s own Address, or give the interface that address.',
   sources: ['POSIX: bind, EADDRNOTAVAIL', 'Cassandra: InboundSockets'],
   yieldsTo: [unlessLoopback, { rule: 'mesh/duplicate-address', sharing: 'node' }],
-  bad: () =>
-    exampleCluster(
-      '1x2',
-      { 'dc1/db1': { rpc_address: '10.20.1.12\n#            ^^^^^^^^^^ 💡 error[reach/address-not-on-node]: db2' } },
-      files,
-    ),
-  good: () => exampleCluster('1x2', {}, files),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 10.20.1.12
+#            ^^^^^^^^^^ 💡 error[reach/address-not-on-node]: db2
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -8,18 +8,9 @@ import { placeOf } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
 import { insertBelow, replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
-
-const tunnelled = (n: number) => ({
-  listen_address: `10.20.1.1${n}`,
-  rpc_address: `10.20.1.1${n}`,
-  seeds: '"10.20.1.11,10.20.1.12"',
-})
-const files = `#- dc1/db1/wg0.conf\n${exampleEnd(1, 2)}#- dc2/db2/wg0.conf\n${exampleEnd(2, 2)}`
 
 export default rule({
   id: 'reach/bypasses-tunnel',
@@ -40,19 +31,86 @@ export default rule({
     'Measured with three nodes: an address outside AllowedIPs leaves by the default route',
   ],
   yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {
-        'dc1/db1': tunnelled(1),
-        'dc2/db2': {
-          ...tunnelled(2),
-          broadcast_address: '192.0.2.2\n#                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2',
-        },
-      },
-      files,
-    ),
-  good: () => exampleCluster('2x1', { 'dc1/db1': tunnelled(1), 'dc2/db2': tunnelled(2) }, files),
+  bad: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/db2/cassandra.yaml (patch)
+listen_address: 10.20.1.12
+rpc_address: 10.20.1.12
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+broadcast_address: 192.0.2.2
+#                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc2/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/db2/cassandra.yaml (patch)
+listen_address: 10.20.1.12
+rpc_address: 10.20.1.12
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc2/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -4,17 +4,9 @@ import { say, sentences } from '../../format/say.ts'
 import { readAddress } from '../../ip/ip-network.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
-
-const options = (line: string) => `#- dc1/db1/jvm-server.options\n${line}-XX:+UseThreadPriorities\n`
-const addresses = {
-  listen_address: 'fd00:20::11\n#               ^^^^^^^^^^^ 💡 warning[reach/ipv6-on-ipv4-only-java]: preferIPv4Stack',
-  rpc_address: '10.20.1.11',
-  seeds: '"fd00:20::11"',
-}
 
 export default rule({
   id: 'reach/ipv6-on-ipv4-only-java',
@@ -33,8 +25,30 @@ export default rule({
     'jvm-server.options of Cassandra: -Djava.net.preferIPv4Stack=true',
   ],
   yieldsTo: [unlessLoopback],
-  bad: () => exampleCluster('1x1', { 'dc1/db1': addresses }, options('-Djava.net.preferIPv4Stack=true\n')),
-  good: () => exampleCluster('1x1', { 'dc1/db1': { ...addresses, listen_address: 'fd00:20::11' } }, options('')),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: fd00:20::11
+#               ^^^^^^^^^^^ 💡 warning[reach/ipv6-on-ipv4-only-java]: preferIPv4Stack
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "fd00:20::11"
+#- dc1/db1/jvm-server.options
+-Djava.net.preferIPv4Stack=true
+-XX:+UseThreadPriorities
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: fd00:20::11
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "fd00:20::11"
+#- dc1/db1/jvm-server.options
+-XX:+UseThreadPriorities
+`,
   *check(node) {
     const flag = jvmFacts(node).properties.get('java.net.preferIPv4Stack')
     if (flag?.value !== 'true' || flag.placeholder) return

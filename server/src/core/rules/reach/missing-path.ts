@@ -6,7 +6,6 @@ import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
 import { type MeshMember, type MissingPath, missingPaths } from '../../model/mesh/missing-paths.ts'
 import { tunnelBetween } from '../../model/thing.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { addBothPeers, addReversePeer } from '../peer-edits.ts'
 import { type Fix, rule } from '../rule.ts'
@@ -33,22 +32,40 @@ export default rule({
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
     { rule: 'mesh/preshared-key-mismatch', sharing: 'tunnel' },
   ],
-  bad: () =>
-    exampleMesh(
-      3,
-      {
-        1: {
-          interface: { Address: '10.20.1.11/24\n#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db3' },
-          peers: { 3: undefined },
-        },
-        3: {
-          interface: { Address: '10.20.1.13/24\n#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db1' },
-          peers: { 1: undefined },
-        },
-      },
-      true,
-    ),
-  good: () => exampleMesh(3, {}, true),
+  bad: `
+#- cluster: 1x3
+#- mesh: 3
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db3
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.13/24
+#         ^^^^^^^^^^^^^ 💡 error[reach/missing-path]: db1
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x3
+#- mesh: 3
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -5,13 +5,8 @@ import { unheardAddress } from '../../model/mesh/node-faults.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { rule } from '../rule.ts'
-
-const files = [1, 2].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 2)}`).join('')
-const settings = { listen_address: '172.16.1.11', rpc_address: '172.16.1.11' }
 
 export default rule({
   id: 'reach/nobody-listens',
@@ -30,23 +25,24 @@ export default rule({
     'Cassandra: InboundSockets.withDefaultBindAddresses',
     'Cassandra: DatabaseDescriptor.shouldListenOnBroadcastAddress',
   ],
-  bad: () =>
-    exampleCluster(
-      '1x2',
-      {
-        'dc1/db1': {
-          ...settings,
-          broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ 💡 error[reach/nobody-listens]: 172.16.1.11',
-        },
-      },
-      files,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x2',
-      { 'dc1/db1': { ...settings, broadcast_address: '10.20.1.11', listen_on_broadcast_address: 'true' } },
-      files,
-    ),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+rpc_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+#                  ^^^^^^^^^^ 💡 error[reach/nobody-listens]: 172.16.1.11
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+rpc_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+listen_on_broadcast_address: true
+`,
   *check(cluster) {
     const nodes = cluster.nodes.filter(node => unheardAddress(node) !== undefined)
     const [first, ...rest] = nodes

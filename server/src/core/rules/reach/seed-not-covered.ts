@@ -5,12 +5,8 @@ import { readAddress, showAddress } from '../../ip/ip-network.ts'
 import { covers, endsOfNode, hasOpenPrefixes, inTunnelNetwork, knowsAllItsPeers } from '../../model/mesh/mesh-facts.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
-
-const files = (n: number) => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 2)}`
 
 export default rule({
   id: 'reach/seed-not-covered',
@@ -27,18 +23,20 @@ export default rule({
   remedy: 'Add the address to the AllowedIPs of a peer, or take the seed off the list.',
   sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address that no AllowedIPs hold'],
   yieldsTo: [unlessLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  bad: () =>
-    exampleCluster(
-      '1x2',
-      {
-        'dc1/db1': {
-          seeds:
-            '"10.20.1.11,10.20.1.12,10.20.1.99"\n#                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99',
-        },
-      },
-      files(1) + files(2),
-    ),
-  good: () => exampleCluster('1x2', {}, files(1) + files(2)),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.1.99"
+#                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { blockedStoragePort } from '../../model/mesh/node-faults.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
@@ -22,31 +21,41 @@ export default rule({
   remedy: 'Accept the port on the interface before the command that drops the rest.',
   sources: ['cassandra.yaml: storage_port, ssl_storage_port', 'iptables(8): the first rule that matches decides'],
   yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          interface: {
-            PostUp:
-              'iptables -A INPUT -i %i -p tcp --dport 9042 -j ACCEPT; iptables -A INPUT -i %i -j DROP\n#        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[reach/storage-port-blocked]: 7000',
-          },
-        },
-      },
-      true,
-    ),
-  good: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          interface: {
-            PostUp: 'iptables -A INPUT -i %i -p tcp --dport 7000 -j ACCEPT; iptables -A INPUT -i %i -j DROP',
-          },
-        },
-      },
-      true,
-    ),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = iptables -A INPUT -i %i -p tcp --dport 9042 -j ACCEPT; iptables -A INPUT -i %i -j DROP
+#        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[reach/storage-port-blocked]: 7000
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = iptables -A INPUT -i %i -p tcp --dport 7000 -j ACCEPT; iptables -A INPUT -i %i -j DROP
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

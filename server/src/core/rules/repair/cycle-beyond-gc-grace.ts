@@ -9,19 +9,9 @@ import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { tableOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 const usualGrace = 864_000
-
-const files = (speed: string) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 691200;
-#- foretell.yaml
-cassandra: "5.0"
-datacenters: { dc1: { load: 2TB } }
-repair: { interval: 7d, throughput: ${speed} }
-`
 
 export default rule({
   id: 'repair/cycle-beyond-gc-grace',
@@ -36,12 +26,27 @@ export default rule({
     'Repair more often or in smaller parts, or raise gc_grace_seconds above the interval and the length of a repair together.',
   sources: ['Cassandra: TableParams.gcGraceSeconds', 'Apache Cassandra documentation: Repair, and Tombstones'],
   yieldsTo: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
-  bad: () =>
-    exampleCluster('1x3', {}, files('10MB/s')).replace(
-      'gc_grace_seconds = 691200;\n',
-      'gc_grace_seconds = 691200;\n--                                                                   ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d\n',
-    ),
-  good: () => exampleCluster('1x3', {}, files('100MB/s')),
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 691200;
+--                                                                   ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d
+#- foretell.yaml
+cassandra: "5.0"
+datacenters: { dc1: { load: 2TB } }
+repair: { interval: 7d, throughput: 10MB/s }
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 691200;
+#- foretell.yaml
+cassandra: "5.0"
+datacenters: { dc1: { load: 2TB } }
+repair: { interval: 7d, throughput: 100MB/s }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     const interval = cluster?.declared.repairIntervalMillis

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { sayMillis } from '../../format/words.ts'
 import { tableOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 const usualGrace = 864_000
@@ -20,18 +19,22 @@ export default rule({
   why: 'A deletion leaves a tombstone for gc_grace_seconds. A replica that missed it and is not repaired in that time brings the deleted row back to all others.',
   remedy: 'Repair every table well within its gc_grace_seconds, or raise that.',
   sources: ['Apache Cassandra documentation: Repair, and Tombstones', 'Cassandra: TableParams.gcGraceSeconds'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;\n--                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 d\n",
-    ),
-  good: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- foretell.yaml\nrepair: { interval: 7d }\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
-    ),
+  bad: `
+#- cluster: 1x3
+#- foretell.yaml
+repair: { interval: 7d }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;
+--                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 d
+`,
+  good: `
+#- cluster: 1x3
+#- foretell.yaml
+repair: { interval: 7d }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(keyspace) {
     const interval = keyspace.cluster?.declared.repairIntervalMillis
     if (!interval || keyspace.isSystem) return

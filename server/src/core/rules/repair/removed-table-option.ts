@@ -36,7 +36,8 @@ export default rule({
     'Answers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
     'Cassandra: TableAttributes, TableParams, CompactionParams, CompressionParams, CachingParams',
   ],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- schema.cql
 CREATE TABLE shop.carts (id int PRIMARY KEY)
   WITH gc_grace_seconds = 864000 AND read_repair_chance = 0.1;
@@ -45,8 +46,11 @@ CREATE TABLE shop.orders (id int PRIMARY KEY)
   WITH compression = {'class': 'LZ4Compressor', 'chunk_length_in_kb': 60};
 --                                              ^^^^^^^^^^^^^^^^^^^^^^^^ error[repair/removed-table-option]: 64
 `,
-  good: () =>
-    "#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND read_repair = 'BLOCKING';\n",
+  good: `
+#- cassandra: 4.1
+#- schema.cql
+CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND read_repair = 'BLOCKING';
+`,
   *check({ parsed, release }) {
     if (parsed.kind !== 'cql' || isForAnotherProduct(parsed)) return
     for (const statement of parsed.statements) {

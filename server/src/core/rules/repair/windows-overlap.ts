@@ -3,7 +3,6 @@
 import { sentences } from '../../format/say.ts'
 import { weeklyWindows } from '../../model/keyspace/repair-window.ts'
 import { datacenterNamed } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 const days = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
@@ -24,18 +23,23 @@ export default rule({
   why: 'A repair compares and streams data between all replicas, over the link between datacenters too. Two at once share it, and each validates what the other is changing.',
   remedy: 'Let the windows of datacenters follow each other.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter', 'Apache Cassandra documentation: Repair, best practices'],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      '#- foretell.yaml\nrepair:\n  windows:\n    dc1: "Sat 02:00-06:00"\n    dc2: "Sat 05:00-08:00"\n#        ^^^^^^^^^^^^^^^^^ info[repair/windows-overlap]: Sat 05:00\n',
-    ),
-  good: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      '#- foretell.yaml\nrepair:\n  windows:\n    dc1: "Sat 02:00-06:00"\n    dc2: "Sun 02:00-06:00"\n',
-    ),
+  bad: `
+#- cluster: 2x3
+#- foretell.yaml
+repair:
+  windows:
+    dc1: "Sat 02:00-06:00"
+    dc2: "Sat 05:00-08:00"
+#        ^^^^^^^^^^^^^^^^^ info[repair/windows-overlap]: Sat 05:00
+`,
+  good: `
+#- cluster: 2x3
+#- foretell.yaml
+repair:
+  windows:
+    dc1: "Sat 02:00-06:00"
+    dc2: "Sun 02:00-06:00"
+`,
   *check(cluster) {
     const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
     const windows = [...cluster.declared.repairWindows]

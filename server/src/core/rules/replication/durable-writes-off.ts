@@ -18,10 +18,15 @@ export default rule({
     'Cassandra: KeyspaceParams.durableWrites',
     'Apache Cassandra documentation: CREATE KEYSPACE, durable_writes',
   ],
-  bad: () =>
-    "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = false;\n--                                                                                                          ^^^^^ 💡 warning[replication/durable-writes-off]: shop\n",
-  good: () =>
-    "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;\n",
+  bad: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = false;
+--                                                                                                          ^^^^^ 💡 warning[replication/durable-writes-off]: shop
+`,
+  good: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;
+`,
   *check(keyspace) {
     const { durableWrites, name } = keyspace
     if (durableWrites.kind !== 'known' || durableWrites.value || !durableWrites.span || keyspace.isSystem) return

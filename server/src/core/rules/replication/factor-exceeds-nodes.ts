@@ -23,10 +23,17 @@ export default rule({
   remedy: 'Add nodes, or lower the replication factor to the number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy.maybeWarnOnOptions, ConsistencyLevel.blockFor'],
   yieldsTo: untilNamesAreRight,
-  bad: () =>
-    "#- cluster: 2x2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};\n--                                                                                            ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes\n",
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  bad: `
+#- cluster: 2x2
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};
+--                                                                                            ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
     const known = knownDatacenters(keyspace.cluster)
     // The server warns of none of its own keyspaces.

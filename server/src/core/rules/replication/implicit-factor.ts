@@ -22,19 +22,29 @@ export default rule({
   why: '`replication_factor` with NetworkTopologyStrategy is written out for the datacenters that are known when the statement runs. One that joins later gets no copy until somebody alters the keyspace, and the file does not show it.',
   remedy: 'Write every datacenter with its factor.',
   sources: ['Cassandra: NetworkTopologyStrategy.prepareOptions', 'NEWS.txt of 4.0 and 4.1'],
-  bad: () =>
-    "#- cassandra: 4.1\n#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': 3};\n--                                                                           ^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/implicit-factor]: dc1 and dc2\n",
-  alsoBad: () => [
-    `#- cassandra: 4.1
+  bad: `
 #- cluster: 2x3
+#- cassandra: 4.1
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': 3};
+--                                                                           ^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/implicit-factor]: dc1 and dc2
+`,
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- cassandra: 4.1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
 {'class': 'NetworkTopologyStrategy'};
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/implicit-factor]: default_keyspace_rf
 `,
   ],
-  good: () =>
-    "#- cassandra: 4.1\n#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  good: `
+#- cluster: 2x3
+#- cassandra: 4.1
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
     const { name, replication, release } = keyspace
     const map = writtenMap(keyspace)

@@ -27,7 +27,8 @@ export default rule({
     'Answers of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
     'Cassandra: KeyspaceAttributes, ReplicationParams, NetworkTopologyStrategy',
   ],
-  bad: () => `#- schema.cql
+  bad: `
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategi', 'dc1': 3};
 --                                                ^^^^^^^^^^^^^^^^^^^^^^^^^ error[replication/statement-refused]: NetworkTopologyStrategi
 CREATE KEYSPACE logs WITH replication = {'Class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -37,16 +38,19 @@ CREATE KEYSPACE carts WITH replication = {'class': 'NetworkTopologyStrategy', 'd
 CREATE KEYSPACE users WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3, 'dc1': 3};
 --                                                                                            ^^^^^ error[replication/statement-refused]: dc1
 `,
-  alsoBad: () => [
-    `#- cassandra: 3.11
+  alsoBad: [
+    `
+#- cassandra: 3.11
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND
 durable_writes = 'on';
 --               ^^^^ 💡 warning[replication/statement-refused]: as false
 `,
   ],
-  good: () =>
-    "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;\n",
+  good: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;
+`,
   *check(keyspace) {
     for (const at of keyspace.refusedDrops)
       yield {

@@ -20,7 +20,6 @@ import { checksOfUse, lossQuestion, shortAtRest } from '../../simulation/workloa
 import { isShipped } from '../../source/rendered-file.ts'
 import { spanOf } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import {
   adviseOnNodeFailure,
   adviseOnUnmetLevel,
@@ -30,8 +29,6 @@ import {
 } from '../replica-advice.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { networkTopologyMap } from './replication-words.ts'
-
-const authenticated = { authenticator: 'PasswordAuthenticator' }
 
 export default rule({
   id: 'replication/system-keyspace-not-per-datacenter',
@@ -59,21 +56,29 @@ export default rule({
     // A workload that foretell.yaml declares for system_auth is checked like any other.
     { rule: 'failure/lost-with-one-node', sharing: 'keyspace', ifAtLeast: 'warning' },
   ],
-  bad: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n--              ^^^^ 💡 info[replication/system-keyspace-not-per-datacenter]: system_auth\n",
-  alsoBad: () => [
-    exampleCluster(
-      '1x3',
-      { 'dc1/db1': authenticated, 'dc1/db2': authenticated, 'dc1/db3': authenticated },
-      `#- schema.cql
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+--              ^^^^ 💡 info[replication/system-keyspace-not-per-datacenter]: system_auth
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+#- schema.cql
 ALTER KEYSPACE system_auth WITH replication =
 {'class': 'NetworkTopologyStrategy', 'dc1': 1};
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/system-keyspace-not-per-datacenter]: RF 1
 `,
-    ),
   ],
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\nALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(cluster) {
     const logins = findLogins(cluster)
     const keyspace = cluster.keyspaces.find(keyspace => keyspace.name === authKeyspaceName && stands(keyspace))

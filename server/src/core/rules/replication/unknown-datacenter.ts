@@ -5,7 +5,6 @@ import { list } from '../../format/words.ts'
 import { knownDatacenters } from '../../model/keyspace/keyspace-situation.ts'
 import { datacenterFor } from '../../model/thing.ts'
 import { nearestName } from '../../strings/nearest-name.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 
@@ -20,22 +19,29 @@ export default rule({
   remedy: 'Write the name as the nodes have it, or add the datacenter before the statement runs.',
   sources: ['Cassandra: AbstractReplicationStrategy.validateExpectedOptions, NetworkTopologyStrategy'],
   yieldsTo: [...untilNamesAreRight, { rule: 'replication/statement-refused', sharing: 'keyspace' }],
-  bad: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};\n--                                                                                     ^^^^^ 💡 error[replication/unknown-datacenter]: DC2\n",
-  alsoBad: () => [
-    `#- cassandra: 3.11
-${exampleCluster(
-  '1x1',
-  { 'dc1/db1': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' } },
-  `#- schema.cql
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};
+--                                                                                     ^^^^^ 💡 error[replication/unknown-datacenter]: DC2
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- cassandra: 3.11
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1,
 'dc2': 1};
 --^^^ 💡 error[replication/unknown-datacenter]: stores no copy
 `,
-)}`,
   ],
-  good: () =>
-    "#- cluster: 2x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+`,
   *check(keyspace) {
     const known = knownDatacenters(keyspace.cluster)
     const { replication, release } = keyspace

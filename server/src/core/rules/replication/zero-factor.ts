@@ -16,18 +16,26 @@ export default rule({
   why: 'Cassandra 3.x keeps the entry, and EACH_QUORUM then asks for one answer of no copies in that datacenter: it always fails. 4.0 and later drop the entry.',
   remedy: 'Leave the datacenter out of the map.',
   sources: ['Cassandra: NetworkTopologyStrategy, ConsistencyLevel.eachQuorumForRead'],
-  bad: () =>
-    "#- cassandra: 3.11\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 0};\n--                                                                                     ^^^^^^^^ 💡 warning[replication/zero-factor]: dc2\n",
-  alsoBad: () => [
-    `#- cassandra: 4.1
+  bad: `
+#- cassandra: 3.11
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 0};
+--                                                                                     ^^^^^^^^ 💡 warning[replication/zero-factor]: dc2
+`,
+  alsoBad: [
+    `
+#- cassandra: 4.1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3,
 'dc2': 0};
 --^^^^^^ 💡 hint[replication/zero-factor]: is dropped
 `,
   ],
-  good: () =>
-    "#- cassandra: 3.11\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+  good: `
+#- cassandra: 3.11
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(keyspace) {
     const { name, replication, release } = keyspace
     const map = writtenMap(keyspace)

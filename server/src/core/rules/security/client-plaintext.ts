@@ -9,7 +9,6 @@ import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt } from '../yields.ts'
 
@@ -28,30 +27,37 @@ export default rule({
     'Apache Cassandra documentation: TLS/SSL encryption, client to node',
   ],
   yieldsTo: [unlessMisspelt],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        rpc_address: '0.0.0.0\n#            ^^^^^^^ warning[security/client-plaintext]: 9042',
-        broadcast_rpc_address: '10.20.1.11',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        client_encryption_options: '\n  enabled: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-        native_transport_port_ssl:
-          '9142\n#                          ^^^^ info[security/client-plaintext]: native_transport_port_ssl',
-      },
-      'dc2/db2': {
-        client_encryption_options: '\n  enabled: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  bad: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 0.0.0.0
+#            ^^^^^^^ warning[security/client-plaintext]: 9042
+broadcast_rpc_address: 10.20.1.11
+`,
+  alsoBad: [
+    `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  keystore: conf/node.keystore
+  keystore_password: none
+native_transport_port_ssl: 9142
+#                          ^^^^ info[security/client-plaintext]: native_transport_port_ssl
+#- dc2/db2/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   ],
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
-      'dc2/db2': { client_encryption_options: '\n  enabled: true\n  require_client_auth: true' },
-    }),
+  good: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+client_encryption_options:
+  enabled: true
+  require_client_auth: true
+`,
   *check(cluster) {
     if (cluster.datacenters.length < 2) return
     const plain = cluster.nodes.filter(node => {

@@ -5,7 +5,6 @@ import { settingIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import { exampleFile, exampleInterface, exampleKeys, examplePeer, setKey } from '../example-mesh.ts'
 import { deleteLines, insertBelow, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 
@@ -23,25 +22,41 @@ export default rule({
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
     'wireguard-tools: src/man/wg.8, private-key and preshared-key take files',
   ],
-  bad: () =>
-    `#- wg0.conf\n${exampleInterface(1, {
-      PrivateKey: `foretellExampleKeyOfDb1///////////////////A=
-#            ${'^'.repeat(44)} 💡 warning[security/committed-key]: knows`,
-    })}`,
-  alsoBad: () => [
-    exampleFile(
-      exampleInterface(1, { PrivateKey: undefined, PostUp: setKey }),
-      examplePeer(2, {
-        PresharedKey: `${exampleKeys[3].private}
-#              ${'^'.repeat(44)} 💡 warning[security/committed-key]: 1 preshared key is`,
-      }),
-    ),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[security/committed-key]: knows
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
+  alsoBad: [
+    `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+PresharedKey = foretellExampleKeyOfDb4///////////////////A=
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[security/committed-key]: 1 preshared key is
+`,
   ],
-  good: () =>
-    `#- wg0.conf\n${exampleInterface(1, {
-      PrivateKey: undefined,
-      PostUp: 'wg set %i private-key /etc/wireguard/private.key',
-    })}`,
+  good: `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface

@@ -7,10 +7,7 @@ import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const strict = '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: none'
 
 export default rule({
   id: 'security/internode-encryption-differs',
@@ -27,21 +24,31 @@ export default rule({
     'Cassandra: InboundConnectionInitiator',
     'NEWS 4.0: internode encryption',
   ],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { server_encryption_options: strict },
-      'dc1/db2': { server_encryption_options: strict },
-      'dc1/db3': {
-        server_encryption_options:
-          '\n  internode_encryption: none\n#                       ^^^^ error[security/internode-encryption-differs]: db1',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { server_encryption_options: strict },
-      'dc1/db2': { server_encryption_options: strict },
-      'dc1/db3': { server_encryption_options: strict },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: conf/node.keystore
+  keystore_password: none
+#- dc1/db2/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: conf/node.keystore
+  keystore_password: none
+#- dc1/db3/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: none
+#                       ^^^^ error[security/internode-encryption-differs]: db1
+`,
+  good: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   *check(cluster) {
     const takers = cluster.nodes.filter(takesTlsOnly)
     const clashes = clashesOf(cluster.nodes, takers)

@@ -12,7 +12,6 @@ import { topologyGroups } from '../../model/node/topology-agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt } from '../yields.ts'
 
@@ -35,29 +34,33 @@ export default rule({
     { rule: 'mesh/duplicate-address', sharing: 'node' },
     unlessMisspelt,
   ],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: none\n#                       ^^^^ warning[security/internode-plaintext]: dc1',
-      },
-      'dc2/db2': { server_encryption_options: '\n  internode_encryption: none' },
-    }),
-  alsoBad: () => [
-    exampleCluster('2x1', {
-      'dc1/db1': {
-        listen_address: '100.64.1.1',
-        server_encryption_options:
-          '\n  internode_encryption: none\n#                       ^^^^ info[security/internode-plaintext]: overlay',
-      },
-      'dc2/db2': { listen_address: '100.64.2.1', server_encryption_options: '\n  internode_encryption: none' },
-    }),
+  bad: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: none
+#                       ^^^^ warning[security/internode-plaintext]: dc1
+`,
+  alsoBad: [
+    `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 100.64.1.1
+server_encryption_options:
+  internode_encryption: none
+#                       ^^^^ info[security/internode-plaintext]: overlay
+#- dc2/db2/cassandra.yaml (patch)
+listen_address: 100.64.2.1
+server_encryption_options:
+  internode_encryption: none
+`,
   ],
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { server_encryption_options: '\n  internode_encryption: dc' },
-      'dc2/db2': { server_encryption_options: '\n  internode_encryption: dc' },
-    }),
+  good: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: dc
+`,
   *check(cluster) {
     // Where topology files differ it is not certain who is in which datacenter: drift/differs-in-cluster says so.
     if (areOnOneMachine(cluster.nodes)) return

@@ -5,7 +5,6 @@ import { clientEncryption, internodeEncryption } from '../../model/node/encrypti
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -20,20 +19,25 @@ export default rule({
   why: 'Without require_client_auth only the side that is called shows a certificate. Whoever calls needs none, between nodes not even to pass for a node.',
   remedy: 'Set require_client_auth: true and give each side a certificate, with a truststore that holds the CA.',
   sources: ['Cassandra: EncryptionOptions.require_client_auth', 'Apache Cassandra documentation: TLS/SSL encryption'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n#                       ^^^ info[security/mutual-tls-off]: require_client_auth\n  require_client_auth: false\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+#                       ^^^ info[security/mutual-tls-off]: require_client_auth
+  require_client_auth: false
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  require_client_auth: true
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   *check(node) {
     const between = internodeEncryption(node)
     const mutual = booleanSetting(node, 'server_encryption_options.require_client_auth', false)

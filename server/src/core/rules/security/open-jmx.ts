@@ -7,7 +7,6 @@ import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -26,18 +25,22 @@ export default rule({
   why: 'Over JMX a node can be stopped, emptied and made to load code. With remote access and without authentication everybody who reaches the port can do so.',
   remedy: 'Leave LOCAL_JMX=yes, or keep authenticate=true with a password file and TLS.',
   sources: ['cassandra-env.sh: LOCAL_JMX', 'Apache Cassandra documentation: Security, JMX access', 'CVE-2015-0225'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/cassandra-env.sh\nLOCAL_JMX=no\nJMX_PORT="7199"\nJVM_OPTS="$JVM_OPTS -Dcassandra.jmx.remote.port=$JMX_PORT"\nJVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"\n#                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[security/open-jmx]: 7199\n',
-    ),
-  good: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      '#- dc1/db1/cassandra-env.sh\nLOCAL_JMX=yes\nJVM_OPTS="$JVM_OPTS -Dcassandra.jmx.local.port=7199"\nJVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"\n',
-    ),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra-env.sh
+LOCAL_JMX=no
+JMX_PORT="7199"
+JVM_OPTS="$JVM_OPTS -Dcassandra.jmx.remote.port=$JMX_PORT"
+JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
+#                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[security/open-jmx]: 7199
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra-env.sh
+LOCAL_JMX=yes
+JVM_OPTS="$JVM_OPTS -Dcassandra.jmx.local.port=7199"
+JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
+`,
   *check(node) {
     const { properties } = jvmFacts(node)
     const remote = properties.get('cassandra.jmx.remote.port') ?? properties.get('com.sun.management.jmxremote.port')

@@ -8,7 +8,6 @@ import type { Node } from '../../model/node/node.ts'
 import { classSetting, numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessMisspelt } from '../yields.ts'
 
@@ -24,23 +23,27 @@ export default rule({
     'In this order, or clients are cut off: give all clients a name and a password; replicate system_auth to every datacenter and repair it; set authenticator: PasswordAuthenticator node by node; make the roles and their grants, and change the password of cassandra; set authorizer: CassandraAuthorizer last.',
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
   yieldsTo: [unlessMisspelt],
-  bad: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': {
-        rpc_address: '0.0.0.0\n#            ^^^^^^^ warning[security/open-login]: 9042',
-        broadcast_rpc_address: '10.20.1.11',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x2', {
-      'dc1/db1': { rpc_address: '10.20.1.11\n#            ^^^^^^^^^^ info[security/open-login]: no login' },
-    }),
+  bad: `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 0.0.0.0
+#            ^^^^^^^ warning[security/open-login]: 9042
+broadcast_rpc_address: 10.20.1.11
+`,
+  alsoBad: [
+    `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+rpc_address: 10.20.1.11
+#            ^^^^^^^^^^ info[security/open-login]: no login
+`,
   ],
-  good: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': { authenticator: 'PasswordAuthenticator', authorizer: 'CassandraAuthorizer' },
-      'dc1/db2': { authenticator: 'PasswordAuthenticator', authorizer: 'CassandraAuthorizer' },
-    }),
+  good: `
+#- cluster: 1x2
+#- dc1/*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
+authorizer: CassandraAuthorizer
+`,
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const open = cluster.nodes.filter(asksNoLogin)

@@ -5,7 +5,6 @@ import { internodeEncryption } from '../../model/node/encryption.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -23,28 +22,35 @@ export default rule({
     'Cassandra: InboundConnectionInitiator, EncryptionOptions',
     'Measured: nodes of 4.1.10 and 5.0.9 with dc accept a plain handshake that names an address of their datacenter',
   ],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: dc\n#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: rack\n#                       ^^^^ warning[security/plain-from-any-datacenter-name]: certificate\n  require_client_auth: true\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: dc
+#                       ^^ info[security/plain-from-any-datacenter-name]: same datacenter
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: rack
+#                       ^^^^ warning[security/plain-from-any-datacenter-name]: certificate
+  require_client_auth: true
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   ],
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: none',
-      },
-    }),
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: conf/node.keystore
+  keystore_password: none
+`,
   *check(node) {
     const mode = internodeEncryption(node)
     if (mode.kind !== 'known' || !mode.span || (mode.value !== 'dc' && mode.value !== 'rack')) return

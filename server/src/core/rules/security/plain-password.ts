@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { writtenPasswords } from '../../model/node/password-settings.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -20,20 +19,23 @@ export default rule({
     'cassandra.yaml: server_encryption_options, client_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption',
   ],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: all\n  keystore: conf/node.keystore\n  keystore_password: s3cret-of-db1\n#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        server_encryption_options:
-          '\n  internode_encryption: none\n  keystore: conf/.keystore\n  keystore_password: cassandra',
-      },
-    }),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: all
+  keystore: conf/node.keystore
+  keystore_password: s3cret-of-db1
+#                    ^^^^^^^^^^^^^ warning[security/plain-password]: keystore_password
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+server_encryption_options:
+  internode_encryption: none
+  keystore: conf/.keystore
+  keystore_password: cassandra
+`,
   *check({ parsed }) {
     const plain = writtenPasswords(parsed).filter(password => !password.isStock || password.inUse === true)
     const [first, ...rest] = plain

@@ -5,7 +5,6 @@ import { placeOf } from '../../model/node/agreement.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -20,20 +19,23 @@ export default rule({
   remedy: 'Take user_defined_functions_threads_enabled: false out, and switch functions in JavaScript off.',
   sources: ['CVE-2021-44521', 'CASSANDRA-17352'],
   yieldsTo: [{ rule: 'settings/startup-conflict', sharing: 'setting' }],
-  bad: () =>
-    `#- cassandra: 4.1\n${exampleCluster('1x1', {
-      'dc1/db1': {
-        user_defined_functions_enabled: 'true',
-        scripted_user_defined_functions_enabled: 'true',
-        user_defined_functions_threads_enabled:
-          'false\n#                                       ^^^^^ 💡 warning[security/scripted-functions]: CVE-2021-44521',
-        allow_insecure_udfs: 'true',
-      },
-    })}`,
-  good: () =>
-    `#- cassandra: 4.1\n${exampleCluster('1x1', {
-      'dc1/db1': { user_defined_functions_enabled: 'true', scripted_user_defined_functions_enabled: 'true' },
-    })}`,
+  bad: `
+#- cluster: 1x1
+#- cassandra: 4.1
+#- dc1/db1/cassandra.yaml (patch)
+user_defined_functions_enabled: true
+scripted_user_defined_functions_enabled: true
+user_defined_functions_threads_enabled: false
+#                                       ^^^^^ 💡 warning[security/scripted-functions]: CVE-2021-44521
+allow_insecure_udfs: true
+`,
+  good: `
+#- cluster: 1x1
+#- cassandra: 4.1
+#- dc1/db1/cassandra.yaml (patch)
+user_defined_functions_enabled: true
+scripted_user_defined_functions_enabled: true
+`,
   *check(node) {
     const isOn = (name: string) => knownValue(booleanSetting(node, name)) === true
     const threads = booleanSetting(node, 'user_defined_functions_threads_enabled')

@@ -9,7 +9,6 @@ import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
 
@@ -34,11 +33,13 @@ export default rule({
     'Cassandra: StorageService (Replacing a node without bootstrapping …)',
   ],
   yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { auto_bootstrap: 'false\n#               ^^^^^ 💡 warning[seeds/auto-bootstrap-off]: db3' },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+auto_bootstrap: false
+#               ^^^^^ 💡 warning[seeds/auto-bootstrap-off]: db3
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const places = placesWithoutBootstrap(cluster)
     const [first, ...rest] = places

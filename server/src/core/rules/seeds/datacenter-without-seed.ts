@@ -7,11 +7,8 @@ import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../mo
 import { placeOf } from '../../model/node/agreement.ts'
 import { topologyEntry, topologyPlace } from '../../model/node/location.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback, untilNamesAreRight } from '../yields.ts'
-
-const remote = '"10.20.1.11,10.20.1.12"'
 
 export default rule({
   id: 'seeds/datacenter-without-seed',
@@ -36,18 +33,21 @@ export default rule({
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
   ],
-  bad: () =>
-    exampleCluster('2x3', {
-      'dc1/db1': { seeds: remote },
-      'dc1/db2': { seeds: remote },
-      'dc1/db3': { seeds: remote },
-      'dc2/db4': {
-        seeds: `${remote}\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/datacenter-without-seed]: dc2`,
-      },
-      'dc2/db5': { seeds: remote },
-      'dc2/db6': { seeds: remote },
-    }),
-  good: () => '#- cluster: 2x3',
+  bad: `
+#- cluster: 2x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/datacenter-without-seed]: dc2
+`,
+  good: '#- cluster: 2x3',
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
     if (cluster.datacenters.length < 2 || datacenter.declared?.state !== undefined) return

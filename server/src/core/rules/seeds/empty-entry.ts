@@ -3,7 +3,6 @@
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { say, sentences } from '../../format/say.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 import { unlessLoopback } from '../yields.ts'
@@ -22,24 +21,33 @@ export default rule({
   remedy: 'Remove the empty entry and its comma.',
   sources: ['Cassandra: SimpleSeedProvider', 'Java: InetAddress.getByName("")'],
   yieldsTo: [unlessLoopback, { rule: 'seeds/wrong-separator', sharing: 'setting' }],
-  bad: () => `#- cassandra: 3.11
-${exampleCluster('1x3', {
-  'dc1/db1': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' },
-  'dc1/db2': { commitlog_sync_period: undefined, commitlog_sync_period_in_ms: '10000' },
-  'dc1/db3': {
-    commitlog_sync_period: undefined,
-    commitlog_sync_period_in_ms: '10000',
-    seeds: '"10.20.1.11,"\n#              ^^^^^^^^^^^^^ 💡 warning[seeds/empty-entry]',
-  },
-})}`,
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds: '"10.20.1.11,10.20.1.12,"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[seeds/empty-entry]: skips',
-      },
-    }),
+  bad: `
+#- cluster: 1x3
+#- cassandra: 3.11
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- dc1/db2/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+#- dc1/db3/cassandra.yaml (patch, without commitlog_sync_period)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,"
+#              ^^^^^^^^^^^^^ 💡 warning[seeds/empty-entry]
+commitlog_sync_period_in_ms: 10000
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[seeds/empty-entry]: skips
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(node) {
     const { seeds } = node
     if (seeds.kind !== 'known' || !seeds.span) return

@@ -4,11 +4,8 @@ import { say, sentences } from '../../format/say.ts'
 import { commonSeeds } from '../../model/cluster/common-seeds.ts'
 import { rewriteLists, seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
-
-const all = '"10.20.1.11,10.20.1.12,10.20.1.13,10.20.1.14"'
 
 export default rule({
   id: 'seeds/every-node-a-seed',
@@ -28,16 +25,16 @@ export default rule({
     'Apache Cassandra documentation, FAQ, What are seeds?: "Seeds do not auto bootstrap"',
   ],
   yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('1x4', {
-      'dc1/db1': {
-        seeds: `${all}\n#              ${'^'.repeat(45)} 💡 warning[seeds/every-node-a-seed]`,
-      },
-      'dc1/db2': { seeds: all },
-      'dc1/db3': { seeds: all },
-      'dc1/db4': { seeds: all },
-    }),
-  good: () => '#- cluster: 1x4',
+  bad: `
+#- cluster: 1x4
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.1.13,10.20.1.14"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/every-node-a-seed]
+`,
+  good: '#- cluster: 1x4',
   *check(cluster) {
     if (cluster.nodes.length < 4 || cluster.templates.length > 0) return
     // Each datacenter needs one seed: with one node each there is no choice.

@@ -10,12 +10,8 @@ import { announcesLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopba
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { entryOf, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
-
-const first = '"10.20.1.11,10.20.1.12"'
-const second = '"10.20.2.11,10.20.2.12"'
 
 export default rule({
   id: 'seeds/islands',
@@ -33,24 +29,32 @@ export default rule({
   remedy: 'Put one common list on all nodes, with two nodes of each datacenter.',
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
   yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('2x3', {
-      'dc1/db1': { seeds: first },
-      'dc1/db2': { seeds: first },
-      'dc1/db3': { seeds: first },
-      'dc2/db4': {
-        seeds: `${second}\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: db4, db5 and db6`,
-      },
-      'dc2/db5': { seeds: second },
-      'dc2/db6': { seeds: second },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db1': { seeds: '"127.0.0.1:7000"\n#              ^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: will not start' },
-      'dc1/db2': { seeds: '"127.0.0.1:7000"' },
-      'dc1/db3': { seeds: '"127.0.0.1:7000"' },
-    }),
-    `#- templates/cassandra.yaml.j2
+  bad: `
+#- cluster: 2x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#- dc2/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.2.11,10.20.2.12"
+#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: db4, db5 and db6
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "127.0.0.1:7000"
+#              ^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: will not start
+`,
+    `
+#- templates/cassandra.yaml.j2
 cluster_name: prod
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
@@ -64,7 +68,7 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^ warning[seeds/islands]: its own address
 `,
   ],
-  good: () => '#- cluster: 2x3',
+  good: '#- cluster: 2x3',
   *check(cluster) {
     const map = seedMap(cluster)
     const stranded = findNodesWithDefaultSeed(cluster)

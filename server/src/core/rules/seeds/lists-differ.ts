@@ -8,7 +8,6 @@ import { groupByValue, placeOf, type ValueGroup } from '../../model/node/agreeme
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
 
@@ -42,21 +41,27 @@ export default rule({
     { rule: 'identity/partitioner-differs', sharing: 'node' },
     { rule: 'identity/duplicate-address', sharing: 'node' },
   ],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds: '"10.20.1.11"\n#              ^^^^^^^^^^^^ 💡 info[seeds/lists-differ]: 10.20.1.12 is missing',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds:
-          '"10.20.1.11,10.20.1.12,10.20.1.13"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/lists-differ]: lists itself',
-      },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11"
+#              ^^^^^^^^^^^^ 💡 info[seeds/lists-differ]: 10.20.1.12 is missing
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.1.13"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/lists-differ]: lists itself
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const settled = cluster.nodes.filter(node => node.declared.state !== 'joining' && node.declared.state !== 'new')
     const alone = settled.filter(node => isSeedForItselfOnly(cluster, node))

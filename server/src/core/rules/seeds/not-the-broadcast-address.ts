@@ -6,7 +6,6 @@ import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
 
@@ -24,16 +23,17 @@ export default rule({
   remedy: 'List the broadcast address.',
   sources: ['Cassandra: StorageService.isSeed', 'Cassandra: FBUtilities.getBroadcastAddressAndPort'],
   yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        listen_address: '10.20.1.11',
-        broadcast_address: '10.30.1.11',
-        seeds:
-          '"10.20.1.11,10.20.1.12"\n#               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11
+broadcast_address: 10.30.1.11
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const found = new Map<string, { readonly target: Node; readonly places: Span[] }>()
     for (const seeds of seedMap(cluster).listOf.values())

@@ -7,7 +7,6 @@ import { placeOf } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { replace } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
@@ -26,17 +25,18 @@ export default rule({
   remedy: 'Write the storage_port of the seed; before 4.0 leave the port out.',
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
   yieldsTo: [unlessLoopback],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db3': {
-          seeds: '"10.20.1.11:7001,10.20.1.12"\n#               ^^^^^^^^^^^^^^^ 💡 error[seeds/port-mismatch]: 7000',
-        },
-      },
-      '#- foretell.yaml\ncassandra: "5.0"\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11:7001,10.20.1.12"
+#               ^^^^^^^^^^^^^^^ 💡 error[seeds/port-mismatch]: 7000
+#- foretell.yaml
+cassandra: "5.0"
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     for (const [node, seeds] of seedMap(cluster).listOf) {
       const isOld = isCertainlyBefore(node.release, '4.0')

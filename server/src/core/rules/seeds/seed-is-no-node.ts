@@ -8,7 +8,6 @@ import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { nearestName } from '../../strings/nearest-name.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { unlessLoopback } from '../yields.ts'
@@ -28,16 +27,16 @@ export default rule({
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
   // The address is often that which one of the two should have.
   yieldsTo: [unlessLoopback, { rule: 'identity/duplicate-address', sharing: 'node' }],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        seeds:
-          '"10.20.1.11,10.20.1.22"\n#                          ^^^^^^^^^^ 💡 warning[seeds/seed-is-no-node]: 10.20.1.22',
-      },
-      'dc1/db2': { seeds: '"10.20.1.11,10.20.1.22"' },
-      'dc1/db3': { seeds: '"10.20.1.11,10.20.1.22"' },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.22"
+#                          ^^^^^^^^^^ 💡 warning[seeds/seed-is-no-node]: 10.20.1.22
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     // Of a lone node nobody knows where the others are.
     if (cluster.nodes.length < 2 || cluster.templates.length > 0) return

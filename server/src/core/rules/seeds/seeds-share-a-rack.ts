@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback, untilNamesAreRight } from '../yields.ts'
 
@@ -27,19 +26,19 @@ export default rule({
     { rule: 'seeds/islands', sharing: 'node' },
     { rule: 'seeds/lists-differ', sharing: 'node' },
   ],
-  bad: () => `${exampleCluster('1x3', {
-    'dc1/db1': {
-      seeds: '"10.20.1.11,10.20.1.12"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ info[seeds/seeds-share-a-rack]: rack r1',
-    },
-  })}
+  bad: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
+#              ^^^^^^^^^^^^^^^^^^^^^^^ info[seeds/seeds-share-a-rack]: rack r1
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc1
 rack=r1
-#- dc1/db1/cassandra-rackdc.properties
-dc=dc1
-rack=r1
 `,
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes, racks, racksUnknown } = datacenter
     if (racksUnknown || racks.length < 2) return

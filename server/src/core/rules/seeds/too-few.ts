@@ -3,11 +3,8 @@
 import { say, sentences } from '../../format/say.ts'
 import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessLoopback, untilNamesAreRight } from '../yields.ts'
-
-const one = '"10.20.1.11"'
 
 export default rule({
   id: 'seeds/too-few',
@@ -34,25 +31,30 @@ export default rule({
     { rule: 'seeds/lists-differ', sharing: 'node' },
     { rule: 'seeds/datacenter-without-seed', sharing: 'datacenter' },
   ],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { seeds: `${one}\n#              ^^^^^^^^^^^^ 💡 warning[seeds/too-few]: db1` },
-      'dc1/db2': { seeds: one },
-      'dc1/db3': { seeds: one },
-    }),
-  alsoBad: () => [
-    exampleCluster(
-      '2x4',
-      {
-        'dc1/db1': {
-          seeds:
-            '"10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[seeds/too-few]: only seed of dc1',
-        },
-      },
-      '#- dc1/db2/cassandra-rackdc.properties\ndc=dc2\nrack=r2\n',
-    ),
+  bad: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11"
+#              ^^^^^^^^^^^^ 💡 warning[seeds/too-few]: db1
+`,
+  alsoBad: [
+    `
+#- cluster: 2x4
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[seeds/too-few]: only seed of dc1
+#- dc1/db2/cassandra-rackdc.properties
+dc=dc2
+rack=r2
+`,
   ],
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
     const seeds = seedsOfNodes(cluster, nodes)

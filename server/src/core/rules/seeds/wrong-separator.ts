@@ -10,7 +10,6 @@ import { knownValue } from '../../source/fact.ts'
 import { writtenAt } from '../../source/rendered-file.ts'
 import { type Located, type Span, spanOf, textAt } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 
 const fixTitle = 'Separate the seeds with commas'
@@ -30,22 +29,34 @@ export default rule({
   ),
   remedy: 'Separate the seeds with commas.',
   sources: ['Cassandra: SimpleSeedProvider.getSeeds', 'Cassandra: DatabaseDescriptor.applySeedProvider'],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds:
-          '"10.20.1.11 10.20.1.12"\n#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/wrong-separator]: will not start',
-      },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        seeds:
-          '"10.20.1.11,10.20.1.12;"\n#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/wrong-separator]: only 10.20.1.11',
-      },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11 10.20.1.12"
+#              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/wrong-separator]: will not start
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12;"
+#              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/wrong-separator]: only 10.20.1.11
+`,
   ],
-  good: () => exampleCluster('1x3', { 'dc1/db3': { seeds: '"10.20.1.11, 10.20.1.12"' } }),
+  good: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11, 10.20.1.12"
+`,
   *check(node) {
     const { seeds } = node
     if (seeds.kind === 'absent' || !seeds.span) return

@@ -20,7 +20,8 @@ export default rule({
   why: 'The release marks the setting as deprecated: it does nothing any more, or a later release will refuse it.',
   remedy: 'Take the line out.',
   sources: ['Cassandra: Config (@Deprecated)'],
-  bad: () => `#- cassandra: 5.0
+  bad: `
+#- cassandra: 5.0
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -34,7 +35,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     const { yaml, release } = node
     if (!yaml?.root || !judgementOf(node)) return

@@ -44,7 +44,8 @@ export default rule({
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   yieldsTo: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 #^^^^^^^^^^^ 💡 error[settings/missing-key]: partitioner
@@ -56,7 +57,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.template) return
     if (node.yaml && setsNothing(node.yaml)) yield nothingSet(node.yaml.file)

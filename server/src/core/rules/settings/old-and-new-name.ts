@@ -23,7 +23,8 @@ export default rule({
   why: 'From 4.1 on Cassandra does not start when one setting stands under both names. In 4.0 the later line counts.',
   remedy: 'Keep the new name only.',
   sources: ['Cassandra: YamlConfigurationLoader.verifyReplacements'],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -38,8 +39,9 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    `#- cassandra: 4.0
+  alsoBad: [
+    `
+#- cassandra: 4.0
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -55,7 +57,7 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   ],
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     for (const refusal of loadRefusalsOf(node)) {
       if (refusal.kind !== 'old-and-new-name' || !refusal.other) continue

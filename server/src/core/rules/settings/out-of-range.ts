@@ -21,7 +21,8 @@ export default rule({
     'Cassandra: DatabaseDescriptor.applySimpleConfig, GuardrailsOptions',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -35,7 +36,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     for (const refusal of loadRefusalsOf(node)) {
       if (refusal.kind !== 'too-large') continue

@@ -19,7 +19,8 @@ export default rule({
   remedy: 'Write the new name, with the unit in the value.',
   sources: ['Cassandra: Replaces annotations of Config, CASSANDRA-15234', 'Apache Cassandra NEWS 4.1'],
   yieldsTo: [{ rule: 'settings/old-and-new-name', sharing: 'setting' }],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -32,7 +33,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     const { yaml, release } = node
     if (!yaml?.root || !judgementOf(node)) return

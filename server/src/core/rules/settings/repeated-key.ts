@@ -5,7 +5,6 @@ import { judgementOf, refusesRepeatedKeys } from '../../model/node/settings-verd
 import { fileThing, settingOf } from '../../model/thing.ts'
 import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import { entrySearch, tableOf } from '../../syntax/yaml/yaml-tree.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { deleteEntry } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 import { allMappings } from './entry-words.ts'
@@ -27,7 +26,8 @@ export default rule({
     'SnakeYAML: SafeConstructor.processDuplicateKeys',
     'Cassandra: CassandraRelevantProperties (cassandra.allow_duplicate_config_keys)',
   ],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -42,19 +42,18 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    exampleCluster(
-      '1x1',
-      {
-        'dc1/db1': {
-          concurrent_reads:
-            '32\n#^^^^^^^^^^^^^^^ 💡 error[settings/repeated-key]: refuses to start\nconcurrent_reads: 64',
-        },
-      },
-      '#- dc1/db1/jvm-server.options\n-Dcassandra.allow_duplicate_config_keys=false\n',
-    ),
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+concurrent_reads: 32
+#^^^^^^^^^^^^^^^ 💡 error[settings/repeated-key]: refuses to start
+concurrent_reads: 64
+#- dc1/db1/jvm-server.options
+-Dcassandra.allow_duplicate_config_keys=false
+`,
   ],
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     const { yaml } = node
     if (!yaml?.root || yaml.template || !judgementOf(node) || !repeatsKeys(yaml.root)) return

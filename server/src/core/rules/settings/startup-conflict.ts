@@ -3,7 +3,6 @@
 import { sentences } from '../../format/say.ts'
 import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { repairsOf } from './conflict-repairs-table.ts'
 import { conflictWords } from './conflict-words.ts'
@@ -23,7 +22,8 @@ export default rule({
   ],
   // The container stops before Cassandra does.
   yieldsTo: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -40,11 +40,17 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    `#- cassandra: 5.0
-${exampleCluster('1x1', { 'dc1/db1': { sstable: '\n  selected_format: bti\n#                  ^^^ 💡 error[settings/startup-conflict]: does not come up' } })}`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+sstable:
+  selected_format: bti
+#                  ^^^ 💡 error[settings/startup-conflict]: does not come up
+`,
   ],
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     for (const refusal of startRefusalsOf(node)) {
       if (refusal.kind !== 'conflict') continue

@@ -15,7 +15,6 @@ import {
   type StartConfig,
   textOf,
 } from '../../validation/cassandra-yaml/start/start-config.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import type { Effect, Report } from '../rule.ts'
 import { rule } from '../rule.ts'
 
@@ -30,7 +29,8 @@ export default rule({
   remedy: 'Write what will be used, or take the line out.',
   sources: ['Cassandra: DatabaseDescriptor, EncryptionOptions'],
   yieldsTo: [{ rule: 'migration/refused-after-upgrade', sharing: 'setting', ifAtLeast: 'warning' }],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -44,16 +44,17 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        allow_extra_insecure_udfs:
-          'true\n#                          ^^^^ warning[settings/startup-notice]: java.lang.System',
-        memtable_cleanup_threshold: '0.05\n#                           ^^^^ warning[settings/startup-notice]: flushed',
-      },
-    }),
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+allow_extra_insecure_udfs: true
+#                          ^^^^ warning[settings/startup-notice]: java.lang.System
+memtable_cleanup_threshold: 0.05
+#                           ^^^^ warning[settings/startup-notice]: flushed
+`,
   ],
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     const config = startConfigOf(node)
     if (!config) return

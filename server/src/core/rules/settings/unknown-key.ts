@@ -32,7 +32,8 @@ export default rule({
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -55,7 +56,7 @@ server_encryption_options:
   internode_encription: none
 # ^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/unknown-key]: internode_encryption
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.isFragment) return
     const { line } = node.release

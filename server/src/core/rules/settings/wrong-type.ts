@@ -9,7 +9,6 @@ import { editDistance } from '../../strings/nearest-name.ts'
 import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import type { StartRefusal } from '../../validation/cassandra-yaml/start/start-refusal.ts'
 import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { quoted, wantedType } from './setting-words.ts'
@@ -28,7 +27,8 @@ export default rule({
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   yieldsTo: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: GossipingPropertyFilesnitch
@@ -46,11 +46,17 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: () => [
-    `#- cassandra: 5.0
-${exampleCluster('1x1', { 'dc1/db1': { sstable: '\n  selected_format: btree\n#                  ^^^^^ error[settings/wrong-type]: refuses to start' } })}`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+sstable:
+  selected_format: btree
+#                  ^^^^^ error[settings/wrong-type]: refuses to start
+`,
   ],
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     for (const refusal of loadRefusalsOf(node)) {
       const message = sayLoadRefusal(refusal, node.release.line)

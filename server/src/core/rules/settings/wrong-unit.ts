@@ -24,7 +24,8 @@ export default rule({
     'Cassandra: DurationSpec, DataStorageSpec, DataRateSpec',
     'asked of the jars of 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -43,7 +44,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     for (const refusal of loadRefusalsOf(node)) {
       if (refusal.kind !== 'wrong-unit') continue

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -20,14 +19,14 @@ export default rule({
   ),
   remedy: 'On a mesh use GossipingPropertyFileSnitch and announce the address in the mesh.',
   sources: ['Cassandra: Ec2MultiRegionSnitch'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        endpoint_snitch: 'Ec2MultiRegionSnitch',
-        broadcast_address: '10.20.1.11\n#                  ^^^^^^^^^^ warning[snitch/address-overridden]: public',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: Ec2MultiRegionSnitch
+broadcast_address: 10.20.1.11
+#                  ^^^^^^^^^^ warning[snitch/address-overridden]: public
+`,
+  good: '#- cluster: 1x3',
   *check(node) {
     if (knownValue(node.snitch) !== 'Ec2MultiRegionSnitch') return
     const { broadcast } = node.addresses

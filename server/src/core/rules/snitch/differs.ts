@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessEntryPointBypassed } from '../yields.ts'
 
@@ -24,14 +23,13 @@ export default rule({
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
   yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, unlessEntryPointBypassed],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': {
-        endpoint_snitch:
-          'RackInferringSnitch\n#                ^^^^^^^^^^^^^^^^^^^ warning[snitch/differs]: GossipingPropertyFileSnitch',
-      },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+endpoint_snitch: RackInferringSnitch
+#                ^^^^^^^^^^^^^^^^^^^ warning[snitch/differs]: GossipingPropertyFileSnitch
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     const [most, ...others] = groupByValue(cluster.nodes, node => node.snitch)
     const pattern = most?.nodes[0]

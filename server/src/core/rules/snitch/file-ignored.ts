@@ -11,7 +11,6 @@ import { fileThing } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import { entryFor, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { isVariable } from './variable-words.ts'
 
@@ -43,15 +42,11 @@ export default rule({
     { rule: 'snitch/simple-in-multi-datacenter', sharing: 'node' },
     { rule: 'snitch/address-overridden', sharing: 'node' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': { endpoint_snitch: 'SimpleSnitch' },
-        'dc1/db2': { endpoint_snitch: 'SimpleSnitch' },
-        'dc1/db3': { endpoint_snitch: 'SimpleSnitch' },
-      },
-      `#- dc1/db1/cassandra-rackdc.properties
+  bad: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+endpoint_snitch: SimpleSnitch
+#- dc1/db1/cassandra-rackdc.properties
 dc=dc1
 rack=rack1
 #- dc1/db2/cassandra-rackdc.properties
@@ -62,8 +57,7 @@ dc=dc1
 #  ^^^ warning[snitch/file-ignored]: SimpleSnitch
 rack=rack7
 `,
-    ),
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(cluster) {
     yield* ignoredRackdc(cluster)
     yield* contradictedTopology(cluster)

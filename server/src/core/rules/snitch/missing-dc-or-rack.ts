@@ -9,7 +9,6 @@ import { datacenterOfPlace, fileThing } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import { entryFor, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { appendLines, replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 
@@ -29,13 +28,14 @@ export default rule({
     'Cassandra: GossipingPropertyFileSnitch (DC or rack not found in snitch properties)',
     'Java: java.util.Properties (keys are case-sensitive)',
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nRack=r3\n#^^^ 💡 error[snitch/missing-dc-or-rack]: rack\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+Rack=r3
+#^^^ 💡 error[snitch/missing-dc-or-rack]: rack
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     for (const node of cluster.nodes) {
       if (!needsBothKeys(node)) continue

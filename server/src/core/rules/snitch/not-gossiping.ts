@@ -2,10 +2,7 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const topology = '10.20.1.11=dc1:r1\n10.20.2.11=dc2:r1\n'
 
 export default rule({
   id: 'snitch/not-gossiping',
@@ -25,18 +22,19 @@ export default rule({
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
   yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {
-        'dc1/db1': {
-          endpoint_snitch: 'PropertyFileSnitch\n#                ^^^^^^^^^^^^^^^^^^ info[snitch/not-gossiping]',
-        },
-        'dc2/db2': { endpoint_snitch: 'PropertyFileSnitch' },
-      },
-      `#- dc1/db1/cassandra-topology.properties\n${topology}#- dc2/db2/cassandra-topology.properties\n${topology}`,
-    ),
-  good: () => '#- cluster: 2x1',
+  bad: `
+#- cluster: 2x1
+#- */*/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#                ^^^^^^^^^^^^^^^^^^ info[snitch/not-gossiping]
+#- dc1/db1/cassandra-topology.properties
+10.20.1.11=dc1:r1
+10.20.2.11=dc2:r1
+#- dc2/db2/cassandra-topology.properties
+10.20.1.11=dc1:r1
+10.20.2.11=dc2:r1
+`,
+  good: '#- cluster: 2x1',
   *check(cluster) {
     if (cluster.datacenters.length < 2) return
     const nodes = cluster.nodes.filter(node =>

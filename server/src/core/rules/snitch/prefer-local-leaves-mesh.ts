@@ -6,25 +6,8 @@ import { locationSources } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { entryFor } from '../../syntax/properties/properties.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
-
-/** Two nodes that listen on their LAN and announce their address in the tunnel. */
-const example = (preferLocal: string) => {
-  const settings = (n: number) => ({
-    listen_address: `172.16.1.1${n}`,
-    broadcast_address: `10.20.1.1${n}`,
-    listen_on_broadcast_address: 'true',
-  })
-  const files = [1, 2].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 2)}`).join('')
-  return exampleCluster(
-    '1x2',
-    { 'dc1/db1': settings(1), 'dc1/db2': settings(2) },
-    `${files}#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n${preferLocal}\n`,
-  )
-}
 
 export default rule({
   id: 'snitch/prefer-local-leaves-mesh',
@@ -41,8 +24,39 @@ export default rule({
   ),
   remedy: 'Write prefer_local=false, or turn on internode encryption where the way beside the tunnel is meant.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
-  bad: () => example('prefer_local=true\n#            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel'),
-  good: () => example('prefer_local=false'),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+listen_on_broadcast_address: true
+#- dc1/db2/cassandra.yaml (patch)
+listen_address: 172.16.1.12
+broadcast_address: 10.20.1.12
+listen_on_broadcast_address: true
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+prefer_local=true
+#            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/cassandra.yaml (patch)
+listen_address: 172.16.1.11
+broadcast_address: 10.20.1.11
+listen_on_broadcast_address: true
+#- dc1/db2/cassandra.yaml (patch)
+listen_address: 172.16.1.12
+broadcast_address: 10.20.1.12
+listen_on_broadcast_address: true
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+prefer_local=false
+`,
   *check(datacenter) {
     const besides = datacenter.nodes.filter(listensBesideTunnel)
     const places = datacenter.nodes.flatMap(node => {

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { locationSources } from '../../model/node/location.ts'
 import { fileThing, settingIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -21,20 +20,31 @@ export default rule({
   remedy: 'Write prefer_local=true or prefer_local=false without blanks, and remove keys of other snitches.',
   sources: ['Cassandra: SnitchProperties', 'Java: Boolean.parseBoolean'],
   yieldsTo: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=yes\n#            ^^^ 💡 warning[snitch/rackdc-value-ignored]: false\n',
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nzone=a\n#^^^ hint[snitch/rackdc-value-ignored]: does not read\n',
-    ),
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+prefer_local=yes
+#            ^^^ 💡 warning[snitch/rackdc-value-ignored]: false
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+zone=a
+#^^^ hint[snitch/rackdc-value-ignored]: does not read
+`,
   ],
-  good: () => exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3\nprefer_local=true\n'),
+  good: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+prefer_local=true
+`,
   *check(node) {
     const { rackdc } = node
     const snitch = knownValue(node.snitch)

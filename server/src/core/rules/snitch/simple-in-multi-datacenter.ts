@@ -8,7 +8,6 @@ import type { Node } from '../../model/node/node.ts'
 import { datacenterNamed } from '../../model/thing.ts'
 import type { Located } from '../../source/span.ts'
 import { entryFor } from '../../syntax/properties/properties.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { isVariable } from './variable-words.ts'
 
@@ -34,17 +33,13 @@ export default rule({
     'Cassandra: StartupChecks.checkDatacenter',
     'Apache Cassandra documentation, Snitch: "Only appropriate for single-datacenter deployments."',
   ],
-  bad: () =>
-    exampleCluster('2x2', {
-      'dc1/db1': {
-        endpoint_snitch:
-          'SimpleSnitch\n#                ^^^^^^^^^^^^ error[snitch/simple-in-multi-datacenter]: dc1 and dc2',
-      },
-      'dc1/db2': { endpoint_snitch: 'SimpleSnitch' },
-      'dc2/db3': { endpoint_snitch: 'SimpleSnitch' },
-      'dc2/db4': { endpoint_snitch: 'SimpleSnitch' },
-    }),
-  good: () => '#- cluster: 2x2',
+  bad: `
+#- cluster: 2x2
+#- */*/cassandra.yaml (patch)
+endpoint_snitch: SimpleSnitch
+#                ^^^^^^^^^^^^ error[snitch/simple-in-multi-datacenter]: dc1 and dc2
+`,
+  good: '#- cluster: 2x2',
   *check(cluster) {
     const nodes = cluster.nodes.filter(node => node.location.from === 'simple-snitch')
     const first = nodes[0]

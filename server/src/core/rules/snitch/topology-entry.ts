@@ -8,7 +8,6 @@ import { hostOfKey } from '../../model/node/topology-hosts.ts'
 import { fileThing, settingIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { ParsedProperties, PropertyEntry } from '../../syntax/properties/properties.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({
@@ -25,25 +24,34 @@ export default rule({
   ),
   remedy: 'Write one line per node, address=DC:RACK, the same file on all nodes.',
   sources: ['Cassandra: PropertyFileSnitch'],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-      '#- dc1/db1/cassandra-topology.properties\n10.20.1.99=dc1:r1\n#^^^^^^^^^^^^^^^^ error[snitch/topology-entry]: 10.20.1.11\n10.20.1.98=dc1\n#          ^^^ warning[snitch/topology-entry]: default:default\n',
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-      '#- dc1/db1/cassandra-topology.properties\n10.20.1.12=dc1:r1\nDefault=dc1:r1\n#^^^^^^ 💡 error[snitch/topology-entry]: no host is called\n',
-    ),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#- dc1/db1/cassandra-topology.properties
+10.20.1.99=dc1:r1
+#^^^^^^^^^^^^^^^^ error[snitch/topology-entry]: 10.20.1.11
+10.20.1.98=dc1
+#          ^^^ warning[snitch/topology-entry]: default:default
+`,
+  alsoBad: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#- dc1/db1/cassandra-topology.properties
+10.20.1.12=dc1:r1
+Default=dc1:r1
+#^^^^^^ 💡 error[snitch/topology-entry]: no host is called
+`,
   ],
-  good: () =>
-    exampleCluster(
-      '1x1',
-      { 'dc1/db1': { endpoint_snitch: 'PropertyFileSnitch' } },
-      '#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc1:r1\n',
-    ),
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: PropertyFileSnitch
+#- dc1/db1/cassandra-topology.properties
+10.20.1.11=dc1:r1
+`,
   *check(node) {
     const { topology } = node
     const snitch = knownValue(node.snitch)

@@ -3,7 +3,6 @@
 import { sayBytes } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -17,18 +16,19 @@ export default rule({
   why: 'Streams to another datacenter pass both limits, the overall one first. A larger limit between datacenters never acts.',
   remedy: 'Set the limit between datacenters below the overall one, or leave it out.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter'],
-  bad: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': {
-        stream_throughput_outbound: '24MiB/s',
-        inter_dc_stream_throughput_outbound:
-          '48MiB/s\n#                                    ^^^^^^^ hint[streaming/inter-dc-limit-without-effect]',
-      },
-    }),
-  good: () =>
-    exampleCluster('1x1', {
-      'dc1/db1': { stream_throughput_outbound: '48MiB/s', inter_dc_stream_throughput_outbound: '24MiB/s' },
-    }),
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+stream_throughput_outbound: 24MiB/s
+inter_dc_stream_throughput_outbound: 48MiB/s
+#                                    ^^^^^^^ hint[streaming/inter-dc-limit-without-effect]
+`,
+  good: `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+stream_throughput_outbound: 48MiB/s
+inter_dc_stream_throughput_outbound: 24MiB/s
+`,
   *check(node) {
     const overall = numberSetting(node, 'stream_throughput_outbound')
     const between = numberSetting(node, 'inter_dc_stream_throughput_outbound')

@@ -6,7 +6,6 @@ import { count, sayMillis } from '../../format/words.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { rebuildTime, replacementTime, type StreamingForecast } from '../../simulation/time/streaming-forecast.ts'
 import type { Located } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({
@@ -23,26 +22,20 @@ export default rule({
     'Cassandra: StreamManager.StreamRateLimiter',
     'cassandra.yaml: stream_throughput_outbound, inter_dc_stream_throughput_outbound',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `#- foretell.yaml
+  bad: `
+#- cluster: 2x3
+#- foretell.yaml
 cassandra: "5.0"
 datacenters:
   dc2: { load: 2TB, windows: { rebuild: 6h } }
 #                                       ^^ warning[streaming/outlives-its-window]: at least 11 h
 `,
-    ),
-  good: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `#- foretell.yaml
+  good: `
+#- cluster: 2x3
+#- foretell.yaml
 cassandra: "5.0"
 datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }
 `,
-    ),
   *check(cluster) {
     for (const datacenter of cluster.datacenters) {
       const { rebuildMillis, replaceMillis } = datacenter.declared ?? {}

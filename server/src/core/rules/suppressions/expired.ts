@@ -15,7 +15,7 @@ export default rule({
   why: 'Somebody promised that the reason would be gone by then. What it hid shows again.',
   remedy: 'Mend what it hid and delete the suppression, or agree on a new date.',
   sources: ['Foretell: suppressions'],
-  bad: () => `
+  bad: `
 #- today: 2027-02-01
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
@@ -23,7 +23,7 @@ export default rule({
 dc=dc1 # the first
 rack=r1
 `,
-  good: () => `
+  good: `
 #- today: 2027-01-31
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January

@@ -17,14 +17,14 @@ export default rule({
   why: 'What it hid is gone. Left behind, it will hide the next finding of the same rule here, which nobody has judged.',
   remedy: 'Delete the suppression.',
   sources: ['Foretell: suppressions'],
-  bad: () => `
+  bad: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 hint[suppressions/needless]
 dc=dc1
 rack=r1
 `,
-  good: () => `
+  good: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
 dc=dc1 # the first

@@ -15,14 +15,14 @@ export default rule({
   why: 'It hides nothing, so what was to be hidden shows. A pattern that hides errors of rules nobody named is not accepted either.',
   remedy: 'Write the id of the rule as the finding shows it.',
   sources: ['Foretell: suppressions'],
-  bad: () => `
+  bad: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-coment the node is rebuilt in January
 #                  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[suppressions/unknown-rule]: properties-trailing-comment
 dc=dc1
 rack=r1
 `,
-  good: () => `
+  good: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment the node is rebuilt in January
 dc=dc1 # the first

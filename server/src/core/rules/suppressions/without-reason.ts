@@ -14,15 +14,14 @@ export default rule({
   why: 'A finding that is switched off without a word cannot be judged again: nobody knows whether the reason still holds.',
   remedy: 'Write the reason after the rule, or after the date.',
   sources: ['Foretell: suppressions'],
-  bad: () =>
-    `
+  bad: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment
-# ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[suppressions/without-reason]
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[suppressions/without-reason]
 dc=dc1 # the first
 rack=r1
-`.replace('# ^^^', '#^^^^'),
-  good: () => `
+`,
+  good: `
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
 dc=dc1 # the first

@@ -15,12 +15,14 @@ export default rule({
   why: 'CQL 3 has no consistency clause: USING takes TIMESTAMP and TTL only, and the server refuses the whole statement. The level belongs to the request, not to its text.',
   remedy: 'Set the level in the driver, or with CONSISTENCY on a line of its own in cqlsh.',
   sources: ['asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
-  bad: () => `#- schema.cql
+  bad: `
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 INSERT INTO shop.carts (id) VALUES (1) USING CONSISTENCY QUORUM;
 --                                     ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[syntax/cql-consistency-clause]: CONSISTENCY
 `,
-  good: () => `#- schema.cql
+  good: `
+#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CONSISTENCY QUORUM
 INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;

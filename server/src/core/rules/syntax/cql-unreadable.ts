@@ -24,7 +24,8 @@ export default rule({
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
     'Apache Cassandra documentation: CQL, data definition',
   ],
-  bad: () => `#- schema.cql
+  bad: `
+#- schema.cql
 CREATE KEYSPACE shop
   WITH replication = {'class': 'NetworkTopologyStrategy', dc1: 3};
 --                                                        ^^^ 💡 error[syntax/cql-unreadable]: single quotes
@@ -34,8 +35,10 @@ CREATE KEYSPACE carts
 CREATE KEYSPACE logs replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --                   ^^^^^^^^^^^ 💡 error[syntax/cql-unreadable]: WITH
 `,
-  good: () =>
-    "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+  good: `
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check({ parsed, release }) {
     if (parsed.kind !== 'cql') return
     for (const statement of parsed.statements) {

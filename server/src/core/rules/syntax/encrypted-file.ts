@@ -32,12 +32,13 @@ export default rule({
     'Git LFS specification: The Pointer',
     'git-crypt, SOPS, age: descriptions of their file formats',
   ],
-  bad: () => `#- wg0.conf
+  bad: `
+#- wg0.conf
 $ANSIBLE_VAULT;1.1;AES256
 #^^^^^^^^^^^^^^^^^^^^^^^^ info[syntax/encrypted-file]: Ansible Vault
 66643463303232643961306635316265663536373035663536356532336137306534613132666538
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check({ parsed }) {
     if (!parsed.encryption) return
     const { file } = parsed

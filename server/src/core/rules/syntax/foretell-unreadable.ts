@@ -25,7 +25,7 @@ export default rule({
   why: 'What is not understood is left out: a promise that stands there is not checked, a suppression does not count.',
   remedy: 'Write it as the message says; `foretell schema foretell.yaml` prints what is accepted.',
   sources: ['Foretell: JSON Schema of foretell.yaml'],
-  bad: () => `
+  bad: `
 #- foretell.yaml
 cassandra: "5.0"
 longestOutage: soon
@@ -37,7 +37,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUMS }
 #                           ^^^^^^^^^^^^^ 💡 error[syntax/foretell-unreadable]: a consistency level
 `,
-  good: () => `
+  good: `
 #- foretell.yaml
 cassandra: "5.0"
 longestOutage: 6h

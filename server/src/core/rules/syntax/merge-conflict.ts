@@ -13,7 +13,8 @@ export default rule({
   why: 'The file holds two versions of itself and the marks between them. Cassandra does not start with such a cassandra.yaml, and no program reads the other files as either version.',
   remedy: 'Keep one side, take the marks out.',
   sources: ['SnakeYAML: ScannerImpl (while scanning a simple key)', 'git merge: how conflicts are presented'],
-  bad: () => `#- cassandra.yaml
+  bad: `
+#- cassandra.yaml
 cluster_name: prod
 <<<<<<< HEAD
 #^^^^^^^^^^^ error[syntax/merge-conflict]: merge conflict
@@ -23,8 +24,9 @@ num_tokens: 256
 >>>>>>> feature
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 `,
-  alsoBad: () => [
-    `#- cassandra-rackdc.properties
+  alsoBad: [
+    `
+#- cassandra-rackdc.properties
 <<<<<<< HEAD
 #^^^^^^^^^^^ error[syntax/merge-conflict]: Two versions
 dc=dc1
@@ -34,7 +36,7 @@ dc=dc2
 rack=r1
 `,
   ],
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check({ parsed }) {
     for (const problem of parsed.problems)
       if (problem.kind === 'merge-conflict')

@@ -19,7 +19,8 @@ export default rule({
   why: 'In YAML 1.1 a leading zero makes a number octal and a colon makes it base 60: 07000 is 3584, 1:30 is 90. Cassandra takes what YAML gives it.',
   remedy: 'Write the decimal number.',
   sources: ['YAML 1.1, integer language-independent type', 'SnakeYAML: SafeConstructor.ConstructYamlInt'],
-  bad: () => `#- cassandra.yaml
+  bad: `
+#- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
@@ -32,7 +33,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check({ parsed, release }) {
     if (parsed.kind !== 'cassandra-yaml' || !parsed.root) return
     for (const { key, value } of oddNumbers(parsed.root)) {

@@ -9,7 +9,6 @@ import {
   rackOfPlace,
   settingIn,
 } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -23,14 +22,20 @@ export default rule({
   remedy:
     'Put the comment on a line of its own. On a node that holds data this changes the name of its datacenter or rack, which it refuses.',
   sources: ['Java: java.util.Properties.load'],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r3 # next to the door\n#    ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[syntax/properties-trailing-comment]: r3 # next to the door\n',
-    ),
-  good: () =>
-    exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n# next to the door\nrack=r3\n'),
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r3 # next to the door
+#    ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[syntax/properties-trailing-comment]: r3 # next to the door
+`,
+  good: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+# next to the door
+rack=r3
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'rackdc' && parsed.kind !== 'topology') return
     for (const entry of parsed.entries) {

@@ -18,7 +18,8 @@ export default rule({
   remedy:
     'Correct the place; most often a blank is missing after a colon, a tab stands for blanks, or a value wants quotes.',
   sources: ['YAML 1.1', 'SnakeYAML 1.26, 2.1 and 2.4', 'Cassandra: YamlConfigurationLoader'],
-  bad: () => `#- cassandra.yaml
+  bad: `
+#- cassandra.yaml
 cluster_name: prod
 num_tokens: 16
 listen_address: *eth0
@@ -27,7 +28,7 @@ commitlog_sync: periodic
 partitioner: a: b
 #             ^ error[syntax/yaml-unreadable]: second colon
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check({ parsed }) {
     if (parsed.kind !== 'cassandra-yaml') return
     for (const problem of parsed.problems.slice(0, most)) {

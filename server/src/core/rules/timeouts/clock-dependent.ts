@@ -3,7 +3,6 @@ import { linesBefore } from '../../catalog/release.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
 
@@ -18,15 +17,18 @@ export default rule({
   why: 'With cross_node_timeout a replica drops a request by the time at which the sender says it was sent. When the clocks differ by more than the timeout, every request is dropped, or none ever.',
   remedy: 'Run NTP or chrony on every node, and watch the offset.',
   sources: ['cassandra.yaml: cross_node_timeout', 'Cassandra: MessageIn.readConstructionTime'],
-  bad: () =>
-    `#- cassandra: 3.11\n${exampleCluster('1x1', {
-      'dc1/db1': {
-        commitlog_sync_period: undefined,
-        commitlog_sync_period_in_ms: '10000',
-        cross_node_timeout: 'true\n#                   ^^^^ info[timeouts/clock-dependent]',
-      },
-    })}`,
-  good: () => '#- cassandra: 3.11\n#- cluster: 1x1',
+  bad: `
+#- cluster: 1x1
+#- cassandra: 3.11
+#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+commitlog_sync_period_in_ms: 10000
+cross_node_timeout: true
+#                   ^^^^ info[timeouts/clock-dependent]
+`,
+  good: `
+#- cluster: 1x1
+#- cassandra: 3.11
+`,
   *check(node) {
     const setting = booleanSetting(node, 'cross_node_timeout')
     if (knownValue(setting) !== true || setting.kind !== 'known' || !setting.span) return

@@ -12,16 +12,7 @@ import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { requestFloor } from '../../simulation/time/request-floors.ts'
 import { timedRequest } from '../../simulation/time/slower-requests.ts'
 import { requestsOfKeyspace } from '../../simulation/workload-requests.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
-
-const files = (serial: string) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
-workloads:
-  - { keyspace: shop, serial: ${serial}, clients: [dc1] }
-`
 
 export default rule({
   id: 'timeouts/never-covers',
@@ -38,17 +29,29 @@ export default rule({
     'Cassandra: StorageProxy.doPaxos',
     'cassandra.yaml: write_request_timeout, cas_contention_timeout, paxos_variant',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {
-        'dc1/db1': {
-          write_request_timeout: '700ms\n#                      ^^^^^ error[timeouts/never-covers]: 720 ms',
-        },
-      },
-      files('SERIAL'),
-    ),
-  good: () => exampleCluster('2x3', { 'dc1/db1': { write_request_timeout: '700ms' } }, files('LOCAL_SERIAL')),
+  bad: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+write_request_timeout: 700ms
+#                      ^^^^^ error[timeouts/never-covers]: 720 ms
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
+workloads:
+  - { keyspace: shop, serial: SERIAL, clients: [dc1] }
+`,
+  good: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+write_request_timeout: 700ms
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
+workloads:
+  - { keyspace: shop, serial: LOCAL_SERIAL, clients: [dc1] }
+`,
   *check(cluster) {
     if (!cluster.declared.links.some(({ roundTripMillis }) => roundTripMillis)) return
     const { paxos = 'v1' } = projectCluster(cluster).view

@@ -11,16 +11,8 @@ import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { datacenterNamed, settingOf } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 import { roundTripBetween } from '../workload-words.ts'
-
-const files = `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
-workloads:
-`
 
 /** Settings that a request runs into, by what it is; all of them wait for the connection. */
 const settingsOf: { readonly [K in UseKind]: readonly string[] } = {
@@ -50,35 +42,43 @@ export default rule({
     'Cassandra: DatabaseDescriptor.getReadRpcTimeout',
     'cassandra.yaml: read_request_timeout, write_request_timeout',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {
-        'dc1/db1': {
-          write_request_timeout:
-            '300ms\n#                      ^^^^^ warning[timeouts/shorter-than-round-trip]: 180 ms',
-        },
-      },
-      `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }\n`,
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '2x3',
-      {
-        'dc1/db1': {
-          write_request_timeout:
-            '150ms\n#                      ^^^^^ error[timeouts/shorter-than-round-trip]: always too early',
-        },
-      },
-      `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }\n`,
-    ),
+  bad: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+write_request_timeout: 300ms
+#                      ^^^^^ warning[timeouts/shorter-than-round-trip]: 180 ms
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
+`,
+  alsoBad: [
+    `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+write_request_timeout: 150ms
+#                      ^^^^^ error[timeouts/shorter-than-round-trip]: always too early
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
+`,
   ],
-  good: () =>
-    exampleCluster(
-      '2x3',
-      { 'dc1/db1': { write_request_timeout: '300ms' } },
-      `${files}  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n`,
-    ),
+  good: `
+#- cluster: 2x3
+#- dc1/db1/cassandra.yaml (patch)
+write_request_timeout: 300ms
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+`,
   *check(cluster) {
     if (!cluster.declared.links.some(link => link.roundTripMillis !== undefined)) return
     const found = new Map<string, Report>()

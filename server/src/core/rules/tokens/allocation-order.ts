@@ -10,21 +10,8 @@ import { allocationFactorKey, allocationFactorOf } from '../../model/node/alloca
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange, untilNamesAreRight } from '../yields.ts'
-
-const allocate = { [allocationFactorKey]: '3' }
-const racks = `#- dc1/db4/cassandra-rackdc.properties
-dc=dc1
-rack=r1
-#- dc1/db5/cassandra-rackdc.properties
-dc=dc1
-rack=r2
-#- dc1/db6/cassandra-rackdc.properties
-dc=dc1
-rack=r3
-`
 
 export default rule({
   id: 'tokens/allocation-order',
@@ -43,28 +30,43 @@ export default rule({
     'Measured on 4.0.19, 4.1.10 and 5.0.9: with two racks and factor 3 the next node is refused until a third is there',
   ],
   yieldsTo: [...untilNamesAreRight, unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '1x6',
-      {
-        'dc1/db1': {
-          [allocationFactorKey]:
-            '3\n#                                             ^ info[tokens/allocation-order]: db1, db2 and db3 first',
-        },
-        'dc1/db2': allocate,
-        'dc1/db3': allocate,
-        'dc1/db4': allocate,
-        'dc1/db5': allocate,
-        'dc1/db6': allocate,
-      },
-      `${racks}#- foretell.yaml\ndatacenters: { dc1: { state: new } }\n`,
-    ),
-  good: () =>
-    exampleCluster(
-      '1x6',
-      { 'dc1/db4': allocate, 'dc1/db5': allocate, 'dc1/db6': allocate },
-      `${racks}#- foretell.yaml\nnodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }\n`,
-    ),
+  bad: `
+#- cluster: 1x6
+#- dc1/*/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ info[tokens/allocation-order]: db1, db2 and db3 first
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#- dc1/db5/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- dc1/db6/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+#- foretell.yaml
+datacenters: { dc1: { state: new } }
+`,
+  good: `
+#- cluster: 1x6
+#- dc1/db4/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#- dc1/db5/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#- dc1/db6/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#- dc1/db5/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- dc1/db6/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+#- foretell.yaml
+nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
+`,
   *check(datacenter) {
     if (datacenter.racksUnknown || !isComplete(datacenter.cluster)) return
     const late = datacenter.nodes.filter(node => mayBeRefused(datacenter, node))

@@ -10,12 +10,8 @@ import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange, untilNamesAreRight } from '../yields.ts'
-
-const two =
-  '#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#- dc1/db2/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n'
 
 export default rule({
   id: 'tokens/allocation-refused',
@@ -28,32 +24,33 @@ export default rule({
   remedy: 'Set the factor to the number of racks where the keyspaces allow it, or add a rack.',
   sources: ['Cassandra: TokenAllocation (the number of racks … is lower than its replication factor)'],
   yieldsTo: [...untilNamesAreRight, unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': {
-          allocate_tokens_for_local_replication_factor:
-            '3\n#                                             ^ 💡 warning[tokens/allocation-refused]: 2 racks',
-        },
-        'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
-        'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
-      },
-      two,
-    ),
-  alsoBad: () => [
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db3': {
-          allocate_tokens_for_local_replication_factor:
-            '3\n#                                             ^ 💡 error[tokens/allocation-refused]: for db3, and it does not join',
-        },
-      },
-      `${two}#- foretell.yaml\nnodes: { db3: { state: new } }\n`,
-    ),
+  bad: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ 💡 warning[tokens/allocation-refused]: 2 racks
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+#                                             ^ 💡 error[tokens/allocation-refused]: for db3, and it does not join
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- foretell.yaml
+nodes: { db3: { state: new } }
+`,
   ],
-  good: () => exampleCluster('1x3', { 'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' } }),
+  good: `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+`,
   *check(datacenter) {
     const { racks, racksUnknown, cluster, name, nodes } = datacenter
     if (racksUnknown || racks.length < 2 || !isComplete(cluster)) return

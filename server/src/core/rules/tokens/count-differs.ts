@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { trimNumber } from '../../format/words.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'
 
@@ -20,11 +19,13 @@ export default rule({
     'Use one number for equal machines before they join. A node that has joined keeps its tokens for life: to change them, decommission it and let it join anew.',
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
   yieldsTo: [unlessOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db3': { num_tokens: '64\n#           ^^ warning[tokens/count-differs]: 4 times' },
-    }),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra.yaml (patch)
+num_tokens: 64
+#           ^^ warning[tokens/count-differs]: 4 times
+`,
+  good: '#- cluster: 1x3',
   *check(datacenter) {
     if (datacenter.declared?.state !== undefined || datacenter.nodes.some(node => node.declared.state !== undefined))
       return

@@ -18,7 +18,8 @@ export default rule({
   remedy: 'Write a token of the partitioner, or take initial_token out and let the node choose.',
   sources: ['Cassandra: Murmur3Partitioner.validate, RandomPartitioner.validate'],
   yieldsTo: [unlessOutOfRange],
-  bad: () => `#- cassandra: 4.1
+  bad: `
+#- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -33,7 +34,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: () => '#- cluster: 1x1',
+  good: '#- cluster: 1x1',
   *check(node) {
     for (const refusal of startRefusalsOf(node)) {
       if (refusal.kind !== 'bad-token') continue

@@ -7,7 +7,6 @@ import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'
 
@@ -27,17 +26,15 @@ export default rule({
     'NEWS 4.0: num_tokens is now 16 by default',
   ],
   yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {
-        'dc1/db1': { num_tokens: '256\n#           ^^^ info[tokens/many-tokens]: 256' },
-        'dc1/db2': { num_tokens: '256' },
-        'dc1/db3': { num_tokens: '256' },
-      },
-      '#- foretell.yaml\ncassandra: "4.1"\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+num_tokens: 256
+#           ^^^ info[tokens/many-tokens]: 256
+#- foretell.yaml
+cassandra: "4.1"
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const many = cluster.nodes.filter(node => (knownValue(node.tokenCount) ?? 0) > 32)

@@ -10,7 +10,6 @@ import type { Node } from '../../model/node/node.ts'
 import { setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'
 
@@ -29,26 +28,25 @@ export default rule({
     'cassandra.yaml: num_tokens, allocate_tokens_for_local_replication_factor',
   ],
   yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': {
-        num_tokens: '1\n#           ^ warning[tokens/random-tokens]: 1 token',
-        allocate_tokens_for_local_replication_factor: undefined,
-      },
-      'dc1/db2': { num_tokens: '1' },
-      'dc1/db3': { num_tokens: '1' },
-    }),
-  alsoBad: () => [
-    exampleCluster('1x3', {
-      'dc1/db1': { num_tokens: '16\n#           ^^ info[tokens/random-tokens]: more data than others' },
-    }),
+  bad: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+num_tokens: 1
+#           ^ warning[tokens/random-tokens]: 1 token
+`,
+  alsoBad: [
+    `
+#- cluster: 1x3
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 16
+#           ^^ info[tokens/random-tokens]: more data than others
+`,
   ],
-  good: () =>
-    exampleCluster('1x3', {
-      'dc1/db1': { allocate_tokens_for_local_replication_factor: '3' },
-      'dc1/db2': { allocate_tokens_for_local_replication_factor: '3' },
-      'dc1/db3': { allocate_tokens_for_local_replication_factor: '3' },
-    }),
+  good: `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+allocate_tokens_for_local_replication_factor: 3
+`,
   *check(cluster) {
     if (cluster.nodes.length < 2) return
     const drawing = cluster.nodes.filter(drawsAtRandom)

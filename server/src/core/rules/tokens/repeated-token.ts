@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange } from '../yields.ts'
 
@@ -18,16 +17,25 @@ export default rule({
   remedy: 'Give each node tokens of its own; in a further datacenter shift them by a little.',
   sources: ['Cassandra: BootStrapper (Bootstrapping to existing token … is not allowed)'],
   yieldsTo: [unlessOutOfRange],
-  bad: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0' },
-      'dc2/db2': { num_tokens: '1', initial_token: '0\n#              ^ error[tokens/repeated-token]: db1' },
-    }),
-  good: () =>
-    exampleCluster('2x1', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0' },
-      'dc2/db2': { num_tokens: '1', initial_token: '1' },
-    }),
+  bad: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc2/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#              ^ error[tokens/repeated-token]: db1
+`,
+  good: `
+#- cluster: 2x1
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc2/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 1
+`,
   *check(cluster) {
     const owner = new Map<bigint, Node>()
     for (const node of cluster.nodes) {

@@ -6,7 +6,6 @@ import { isComplete } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { unlessOutOfRange, unlessTokensStay, whileNodesJoin } from '../yields.ts'
 
@@ -25,16 +24,25 @@ export default rule({
     'Cassandra: Murmur3Partitioner.describeOwnership',
   ],
   yieldsTo: [unlessOutOfRange, whileNodesJoin, unlessTokensStay, { rule: 'tokens/repeated-token', sharing: 'node' }],
-  bad: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0\n#              ^ warning[tokens/uneven-ownership]: 100 %' },
-      'dc1/db2': { num_tokens: '1', initial_token: '1' },
-    }),
-  good: () =>
-    exampleCluster('1x2', {
-      'dc1/db1': { num_tokens: '1', initial_token: '0' },
-      'dc1/db2': { num_tokens: '1', initial_token: '-9223372036854775808' },
-    }),
+  bad: `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#              ^ warning[tokens/uneven-ownership]: 100 %
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 1
+`,
+  good: `
+#- cluster: 1x2
+#- dc1/db1/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: 0
+#- dc1/db2/cassandra.yaml (patch)
+num_tokens: 1
+initial_token: -9223372036854775808
+`,
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 2 || !isComplete(datacenter.cluster)) return

@@ -5,7 +5,6 @@ import { count } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 
@@ -26,21 +25,16 @@ export default rule({
   ),
   sources: ['Cassandra: NetworkTopologyStrategy'],
   yieldsTo: untilNamesAreRight,
-  bad: () => `${exampleCluster('2x3', {})}
-#- dc2/db4/cassandra-rackdc.properties
+  bad: `
+#- cluster: 2x3
+#- dc2/*/cassandra-rackdc.properties
 dc=dc2
 #  ^^^ info[topology/asymmetric-datacenters]: 1 rack
-rack=r1
-#- dc2/db5/cassandra-rackdc.properties
-dc=dc2
-rack=r1
-#- dc2/db6/cassandra-rackdc.properties
-dc=dc2
 rack=r1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
-  good: () => '#- cluster: 2x3',
+  good: '#- cluster: 2x3',
   *check(cluster) {
     if (!isComplete(cluster)) return
     const operational = cluster.datacenters.filter(

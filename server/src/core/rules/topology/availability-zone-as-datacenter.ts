@@ -2,7 +2,6 @@
 
 import { addTo } from '../../collections/groups.ts'
 import { say, sentences } from '../../format/say.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -18,13 +17,17 @@ export default rule({
   ),
   remedy: 'Name the region as datacenter and the zone as rack, for a cluster that is still empty.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],
-  bad: () =>
-    exampleCluster(
-      '2x1',
-      {},
-      '#- dc1/db1/cassandra-rackdc.properties\ndc=us-east-1a\n#  ^^^^^^^^^^ info[topology/availability-zone-as-datacenter]: us-east-1b\nrack=r1\n#- dc2/db2/cassandra-rackdc.properties\ndc=us-east-1b\nrack=r1\n',
-    ),
-  good: () => '#- cluster: 2x1',
+  bad: `
+#- cluster: 2x1
+#- dc1/db1/cassandra-rackdc.properties
+dc=us-east-1a
+#  ^^^^^^^^^^ info[topology/availability-zone-as-datacenter]: us-east-1b
+rack=r1
+#- dc2/db2/cassandra-rackdc.properties
+dc=us-east-1b
+rack=r1
+`,
+  good: '#- cluster: 2x1',
   *check(cluster) {
     const regions = new Map<string, (typeof cluster.datacenters)[number][]>()
     for (const datacenter of cluster.datacenters) {

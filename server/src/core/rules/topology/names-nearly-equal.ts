@@ -5,7 +5,6 @@ import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({
@@ -28,13 +27,14 @@ export default rule({
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
     { rule: 'syntax/properties-trailing-comment', sharing: 'rack' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=DC1\n#  ^^^ 💡 warning[topology/names-nearly-equal]: dc1\nrack=r3\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=DC1
+#  ^^^ 💡 warning[topology/names-nearly-equal]: dc1
+rack=r3
+`,
+  good: '#- cluster: 1x3',
   *check(cluster) {
     yield* variants(
       { nodes: cluster.nodes, kind: 'datacenter', things: cluster.datacenters },

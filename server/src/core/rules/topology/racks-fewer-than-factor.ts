@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { count } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 
@@ -27,14 +26,20 @@ export default rule({
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-rack', sharing: ['keyspace', 'datacenter'], ifAtLeast: 'warning' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r2\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n--                                                                                  ^ warning[topology/racks-fewer-than-factor]: 2 racks\n",
-    ),
-  good: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack=r2
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--                                                                                  ^ warning[topology/racks-fewer-than-factor]: 2 racks
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
   *check(keyspace) {
     const { cluster, replication } = keyspace
     const factors = factorsOf(keyspace)

@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'
 
@@ -27,13 +26,16 @@ export default rule({
     'Apache Cassandra documentation, Snitch: "Cassandra will do its best not to have more than one replica on the same"',
   ],
   yieldsTo: untilNamesAreRight,
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      "#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#    ^^ info[topology/single-rack]\n#- dc1/db2/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
-    ),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/*/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#    ^^ info[topology/single-rack]
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
+  good: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes, racks, racksUnknown } = datacenter
     if (racksUnknown || racks.length !== 1 || nodes.length < 3 || !isComplete(cluster)) return

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { count, trimNumber } from '../../format/words.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight, whileNodesJoin } from '../yields.ts'
 
@@ -22,14 +21,21 @@ export default rule({
   remedy: 'Give all racks of a datacenter the same number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: TokenMetadata.Topology'],
   yieldsTo: [...untilNamesAreRight, whileNodesJoin],
-  bad: () =>
-    exampleCluster(
-      '1x4',
-      {},
-      "#- dc1/db4/cassandra-rackdc.properties\ndc=dc1\nrack=r3\n#- dc1/db1/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n#    ^^ warning[topology/uneven-racks]: r1\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
-    ),
-  alsoBad: () => [
-    `#- cluster: 1x5
+  bad: `
+#- cluster: 1x4
+#- dc1/db4/cassandra-rackdc.properties
+dc=dc1
+rack=r3
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#    ^^ warning[topology/uneven-racks]: r1
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+`,
+  alsoBad: [
+    `
+#- cluster: 1x5
 #- dc1/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1
@@ -47,7 +53,7 @@ rack=r2
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   ],
-  good: () => '#- cluster: 1x3',
+  good: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, racks, racksUnknown } = datacenter
     if (racksUnknown || racks.length < 2 || !isComplete(cluster)) return

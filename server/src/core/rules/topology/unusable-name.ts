@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { datacenterOfPlace, rackOfPlace } from '../../model/thing.ts'
 import type { Fact } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -25,13 +24,14 @@ export default rule({
     { rule: 'syntax/properties-trailing-comment', sharing: 'datacenter' },
     { rule: 'syntax/properties-trailing-comment', sharing: 'rack' },
   ],
-  bad: () =>
-    exampleCluster(
-      '1x3',
-      {},
-      '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack="r3"\n#    ^^^^ 💡 warning[topology/unusable-name]: quotes\n',
-    ),
-  good: () => '#- cluster: 1x3',
+  bad: `
+#- cluster: 1x3
+#- dc1/db3/cassandra-rackdc.properties
+dc=dc1
+rack="r3"
+#    ^^^^ 💡 warning[topology/unusable-name]: quotes
+`,
+  good: '#- cluster: 1x3',
   *check(node) {
     for (const [kind, fact] of [
       ['datacenter', node.location.datacenter],

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { prefixOf, showPrefix } from '../../ip/ip-network.ts'
 import { prefixIn } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 
 const halves = ['0.0.0.0/1', '128.0.0.0/1']
@@ -27,19 +26,27 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_default',
     'Measured with wireguard-tools 1.0.20210914: /0 and both halves',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: { AllowedIPs: '0.0.0.0/0\n#            ^^^^^^^^^ warning[wireguard/default-route]: All traffic' },
-          },
-        },
-      },
-      true,
-    ),
-  good: () => exampleMesh(2, {}, true),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 0.0.0.0/0
+#            ^^^^^^^^^ warning[wireguard/default-route]: All traffic
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check({ parsed, isCassandraNodes }) {
     if (parsed.kind !== 'wireguard' || !isCassandraNodes || knownValue(parsed.interface.table) === 'off') return
     const prefixes = parsed.peers.flatMap(peer =>

@@ -2,7 +2,6 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -25,12 +24,35 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options and set_dns',
     'Measured with wireguard-tools 1.0.20210914: empty Address, MTU, Table, DNS',
   ],
-  bad: () =>
-    `#- wg0.conf\n${exampleInterface(1, { MTU: undefined })}MTU =\n#^^^^ 💡 warning[wireguard/ignored-line]: MTU\n`,
-  alsoBad: () => [
-    exampleFile(exampleInterface(1, { PostUp: '\n#^^^^^^^ 💡 hint[wireguard/ignored-line]: runs nothing' })),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU =
+#^^^^ 💡 warning[wireguard/ignored-line]: MTU
+`,
+  alsoBad: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = 
+#^^^^^^^ 💡 hint[wireguard/ignored-line]: runs nothing
+`,
   ],
-  good: () => exampleFile(exampleInterface(1)),
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const setting of parsed.interface.settings) {

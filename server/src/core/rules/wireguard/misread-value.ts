@@ -6,7 +6,6 @@ import type { FileSubject } from '../../model/file-subject.ts'
 import { prefixIn, settingIn } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardEndpoint, WireGuardKey, WrittenPrefix } from '../../syntax/wireguard/file.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 
@@ -28,22 +27,52 @@ export default rule({
     'Measured with wireguard-tools 1.0.20210914: 192.0.2, 192.000.002.010, bare IPv6, host bits',
   ],
   yieldsTo: [{ rule: 'wireguard/stolen-prefix', sharing: 'prefix' }],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: '10.30.2.7/24\n#            ^^^^^^^^^^^^ 💡 warning[wireguard/misread-value]: 10.30.2.0/24',
-      }),
-    ),
-  alsoBad: () => [
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: '10.20.1.12\n#            ^^^^^^^^^^ 💡 hint[wireguard/misread-value]: 10.20.1.12/32',
-      }),
-    ),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.30.2.7/24
+#            ^^^^^^^^^^^^ 💡 warning[wireguard/misread-value]: 10.30.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12
+#            ^^^^^^^^^^ 💡 hint[wireguard/misread-value]: 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed, isCassandraNodes }) {
     if (parsed.kind !== 'wireguard') return
     for (const { prefix } of parsed.warnings) yield hostBits(parsed, prefix)

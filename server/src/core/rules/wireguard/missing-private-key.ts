@@ -4,7 +4,6 @@ import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
 import { baseName } from '../../source/source-file.ts'
 import { spanOf } from '../../source/span.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { insertBelow } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -21,19 +20,34 @@ export default rule({
   ),
   remedy: 'Write PrivateKey, or keep it out of the file with `PostUp = wg set %i private-key FILE`.',
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, { PrivateKey: undefined }).replace(
-        '[Interface]\n',
-        '[Interface]\n#^^^^^^^^^^ 💡 error[wireguard/missing-private-key]\n',
-      ),
-      examplePeer(2),
-    ),
-  good: () =>
-    exampleFile(
-      exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
-      examplePeer(2),
-    ),
+  bad: `
+#- wg0.conf
+[Interface]
+#^^^^^^^^^^ 💡 error[wireguard/missing-private-key]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere || parsed.template || parsed.settings.length === 0)
       return

@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
 import { isLeftOpen } from '../../validation/wireguard/unfilled-values.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -23,19 +22,27 @@ export default rule({
     'wireguard-tools: src/config.c, parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: one name without an answer, 72.0 s, no peer configured',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      {
-        1: {
-          peers: {
-            2: { Endpoint: 'db2.prod.net:51820\n#          ^^^^^^^^^^^^ warning[wireguard/named-endpoint]: 72' },
-          },
-        },
-      },
-      true,
-    ),
-  good: () => exampleMesh(2, {}, true),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = db2.prod.net:51820
+#          ^^^^^^^^^^^^ warning[wireguard/named-endpoint]: 72
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check({ parsed, isCassandraNodes }) {
     // A client of a VPN can be started again by hand.
     if (parsed.kind !== 'wireguard' || !isCassandraNodes) return

@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { hasTools } from '../../model/mesh/wireguard-keys.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -23,26 +22,40 @@ export default rule({
     'wireguard-tools: commits e6888dd, 0788f90, 90deacd and 0b7d982',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, {
-        PrivateKey: undefined,
-        PreUp:
-          'wg set %i private-key /etc/wireguard/private.key\n#^^^^ 💡 warning[wireguard/needs-newer-tools]: 1.0.20260223',
-      }),
-    ),
-  alsoBad: () => [
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: '+10.20.1.12/32\n#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: sign',
-      }),
-    ),
+  bad: `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PreUp = wg set %i private-key /etc/wireguard/private.key
+#^^^^ 💡 warning[wireguard/needs-newer-tools]: 1.0.20260223
+`,
+  alsoBad: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = +10.20.1.12/32
+#            ^^^^^^^^^^^^^^ error[wireguard/needs-newer-tools]: sign
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () =>
-    exampleFile(
-      exampleInterface(1, { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/private.key' }),
-    ),
+  good: `
+#- wg0.conf
+[Interface]
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+PostUp = wg set %i private-key /etc/wireguard/private.key
+`,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
     for (const refusal of parsed.refusals)

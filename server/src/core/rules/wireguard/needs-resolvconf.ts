@@ -2,7 +2,6 @@
 
 import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleMesh } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -23,13 +22,28 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
     'Measured with wireguard-tools 1.0.20210914: DNS without resolvconf, exit status 127, interface removed',
   ],
-  bad: () =>
-    exampleMesh(
-      2,
-      { 1: { interface: { DNS: '10.20.1.1\n#^^^^^^^^^^^^^^ 💡 warning[wireguard/needs-resolvconf]: resolvconf' } } },
-      true,
-    ),
-  good: () => exampleMesh(2, {}, true),
+  bad: `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+DNS = 10.20.1.1
+#^^^^^^^^^^^^^^ 💡 warning[wireguard/needs-resolvconf]: resolvconf
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- cluster: 1x2
+#- mesh: 2
+`,
   *check({ parsed, isCassandraNodes }) {
     if (parsed.kind !== 'wireguard' || !isCassandraNodes || !parsed.interface.dns.some(({ isAddress }) => isAddress))
       return

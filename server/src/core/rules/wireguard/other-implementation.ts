@@ -2,7 +2,6 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { fileThing } from '../../model/thing.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -18,11 +17,26 @@ export default rule({
   ),
   remedy: 'Start the interface with awg-quick, on both sides of every tunnel. For plain WireGuard delete these lines.',
   sources: ['amneziawg-tools: src/config.c, process_line', 'wireguard-tools: src/config.c, process_line'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, { Jc: '4\n#^ info[wireguard/other-implementation]: awg-quick', Jmin: '40', H1: '5' }),
-    ),
-  good: () => exampleFile(exampleInterface(1)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+Jc = 4
+#^ info[wireguard/other-implementation]: awg-quick
+Jmin = 40
+H1 = 5
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const [first, ...rest] = parsed.amneziaKeys

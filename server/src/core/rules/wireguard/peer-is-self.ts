@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { prefixOf, samePrefix, showAddress, widthOf } from '../../ip/ip-network.ts'
 import { publicKeyOfFile } from '../../model/mesh/wireguard-keys.ts'
 import { peerOf, settingIn } from '../../model/thing.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -27,23 +26,52 @@ export default rule({
   ],
   // An address on two hosts makes the block of the other look like an own one.
   yieldsTo: [{ rule: 'mesh/duplicate-address', sharing: 'peer' }],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(1, { AllowedIPs: '10.20.1.12/32' }).replace(
-        '[Peer]\n',
-        '[Peer]\n#^^^^^ 💡 error[wireguard/peer-is-self]\n',
-      ),
-    ),
-  alsoBad: () => [
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: '10.20.1.11/32\n#            ^^^^^^^^^^^^^ warning[wireguard/peer-is-self]: this host itself',
-      }),
-    ),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+#^^^^^ 💡 error[wireguard/peer-is-self]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  alsoBad: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.11/32
+#            ^^^^^^^^^^^^^ warning[wireguard/peer-is-self]: this host itself
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   ],
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const own = publicKeyOfFile(parsed)

@@ -2,7 +2,6 @@
 
 import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -18,15 +17,34 @@ export default rule({
   ),
   remedy: 'Write the addresses of the peer: its own as /32 (IPv6: /128), and what lies behind it.',
   sources: ['Measured with three nodes: a peer without AllowedIPs'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, { AllowedIPs: undefined }).replace(
-        '[Peer]\n',
-        '[Peer]\n#^^^^^ error[wireguard/peer-without-prefix]\n',
-      ),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+#^^^^^ error[wireguard/peer-without-prefix]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     const later = new Set(parsed.refusals.map(({ span }) => span.start))

@@ -5,7 +5,6 @@ import { fileThing, settingIn } from '../../model/thing.ts'
 import { spanOf, textAt } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardRefusal } from '../../syntax/wireguard/file.ts'
 import { isUnfilled } from '../../validation/wireguard/unfilled-values.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { deleteLines, replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 import { nearestKey, wordsOfRefusedLine } from './refused-line-words.ts'
@@ -30,15 +29,35 @@ export default rule({
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223 on 353 inputs',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: undefined,
-        AllowedIP: '10.20.1.12/32\n#^^^^^^^^ 💡 error[wireguard/refused-line]: AllowedIPs',
-      }),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+AllowedIP = 10.20.1.12/32
+#^^^^^^^^ 💡 error[wireguard/refused-line]: AllowedIPs
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const refusal of parsed.refusals) {

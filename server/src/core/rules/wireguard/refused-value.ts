@@ -8,7 +8,6 @@ import { spanOf } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardRefusal, WireGuardRefusalKind } from '../../syntax/wireguard/file.ts'
 import { type RefusedAtUp, refusedAtUp } from '../../validation/wireguard/refused-at-up.ts'
 import { isLeftOpen, isUnfilled } from '../../validation/wireguard/unfilled-values.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 
@@ -43,15 +42,46 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured with wireguard-tools 1.0.20210914 on 353 inputs',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        PersistentKeepalive: '25s\n#                     ^^^ 💡 error[wireguard/refused-value]: seconds',
-      }),
-    ),
-  alsoBad: () => [exampleFile(exampleInterface(1, { MTU: 'big\n#     ^^^ error[wireguard/refused-value]: ip(8)' }))],
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25s
+#                     ^^^ 💡 error[wireguard/refused-value]: seconds
+`,
+  alsoBad: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = big
+#     ^^^ error[wireguard/refused-value]: ip(8)
+`,
+  ],
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const refusal of parsed.refusals) {

@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { deleteLines, lineNumber } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 
@@ -36,9 +35,24 @@ export default rule({
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914: ListenPort, PrivateKey, PublicKey, Endpoint, keepalive and MTU twice',
   ],
-  bad: () =>
-    `#- wg0.conf\n${exampleInterface(1, { ListenPort: '51820\n#^^^^^^^^^^^^^^^^^ 💡 warning[wireguard/repeated-key]: ListenPort' })}ListenPort = 51821\n`,
-  good: () => exampleFile(exampleInterface(1)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+#^^^^^^^^^^^^^^^^^ 💡 warning[wireguard/repeated-key]: ListenPort
+MTU = 1420
+ListenPort = 51821
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     yield* repeated(parsed, parsed.interface.settings)

@@ -5,7 +5,6 @@ import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { peerOf } from '../../model/thing.ts'
 import { textAt } from '../../source/span.ts'
 import type { WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { deleteLines, insertBelow, lineNumber } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -22,16 +21,41 @@ export default rule({
   ),
   remedy: 'Join the blocks.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2),
-      examplePeer(2, { AllowedIPs: '10.20.2.0/24' }).replace(
-        '[Peer]\n',
-        '[Peer]\n#^^^^^ 💡 error[wireguard/repeated-peer]: replaces\n',
-      ),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+#^^^^^ 💡 error[wireguard/repeated-peer]: replaces
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     const first = new Map<string, WireGuardPeer>()

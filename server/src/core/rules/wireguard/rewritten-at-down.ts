@@ -2,7 +2,6 @@
 
 import { sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
-import { exampleFile, exampleInterface } from '../example-mesh.ts'
 import { deleteLines } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -23,11 +22,25 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, save_config',
     'Measured with wireguard-tools 1.0.20210914: SaveConfig = true',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1, { SaveConfig: 'true\n#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: rewrites' }),
-    ),
-  good: () => exampleFile(exampleInterface(1, { SaveConfig: 'false' })),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+SaveConfig = true
+#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: rewrites
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+SaveConfig = false
+`,
   *check({ parsed }) {
     if (
       parsed.kind !== 'wireguard' ||

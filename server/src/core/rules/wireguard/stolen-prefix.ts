@@ -5,7 +5,6 @@ import { hasHostBits, prefixKey, prefixOf, showAddress, showPrefix, widthOf } fr
 import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { peerOf, prefixIn } from '../../model/thing.ts'
 import type { ParsedWireGuard, WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 
@@ -29,15 +28,47 @@ export default rule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: the same prefix on two peers, two gateways with one summary',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: '10.20.0.0/16\n#            ^^^^^^^^^^^^ error[wireguard/stolen-prefix]: 10.20.0.0/16',
-      }),
-      examplePeer(3, { AllowedIPs: '10.20.0.0/16' }),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2), examplePeer(3)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.0.0/16
+#            ^^^^^^^^^^^^ error[wireguard/stolen-prefix]: 10.20.0.0/16
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.0.0/16
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     for (const holders of holdersOfPrefixes(parsed)) if (holders.length > 1) yield stolen(parsed, holders)

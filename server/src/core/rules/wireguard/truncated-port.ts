@@ -3,7 +3,6 @@
 import { say, sentences } from '../../format/say.ts'
 import { settingIn } from '../../model/thing.ts'
 import type { WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { rule } from '../rule.ts'
 
 export default rule({
@@ -23,9 +22,29 @@ export default rule({
     'wireguard-tools: src/config.c, parse_port and parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: 65536, 70000 and 4294967297',
   ],
-  bad: () =>
-    exampleFile(exampleInterface(1, { ListenPort: '70000\n#            ^^^^^ error[wireguard/truncated-port]: 4464' })),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 70000
+#            ^^^^^ error[wireguard/truncated-port]: 4464
+MTU = 1420
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const listens = (setting: WireGuardSetting) => setting.key === 'ListenPort' && isCut(setting.value)

@@ -4,7 +4,6 @@ import { say, sentences } from '../../format/say.ts'
 import { fileThing } from '../../model/thing.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
 import { type UnfilledValue, unfilledValues } from '../../validation/wireguard/unfilled-values.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { type Fix, rule } from '../rule.ts'
 
@@ -27,15 +26,35 @@ export default rule({
     'wireguard-tools: src/config.c, parse_key, parse_endpoint and parse_allowedips',
     'Measured with wireguard-tools 1.0.20210914: empty keys, words as keys, addresses and ports',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        PublicKey: 'SERVER_KEY\n#           ^^^^^^^^^^ error[wireguard/unfilled-values]: Endpoint',
-        Endpoint: 'hostname:port',
-      }),
-    ),
-  good: () => exampleFile(exampleInterface(1), examplePeer(2)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = SERVER_KEY
+#           ^^^^^^^^^^ error[wireguard/unfilled-values]: Endpoint
+AllowedIPs = 10.20.1.12/32
+Endpoint = hostname:port
+PersistentKeepalive = 25
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
   *check({ parsed }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return

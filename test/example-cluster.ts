@@ -34,41 +34,6 @@ export function exampleCluster(
   return `#- cluster: ${shape}\n${written.join('')}${files}`
 }
 
-/**
- * A healthy cluster and an edit of it: nodes as in `exampleCluster`, those of `before` only where they differ already
- * then; `files` come with the edit.
- */
-export function exampleEdit(
-  shape: string,
-  after: Parameters<typeof exampleCluster>[1],
-  { before = {}, given = '', files = '' }: ExampleAround = {},
-): string {
-  const edited = exampleCluster(shape, after, files)
-  return `${exampleCluster(shape, before, given)}#- edit\n${edited.slice(edited.indexOf('\n') + 1)}`
-}
-
-interface ExampleAround {
-  readonly before?: Parameters<typeof exampleCluster>[1]
-  /** Files that are there before the edit. */
-  readonly given?: string
-  readonly files?: string
-}
-
-/** One cassandra.yaml as 3.11 and 4.0 take it; `differing` as above. */
-export function exampleOfOldFile(differing: Readonly<Record<string, string | undefined>>): string {
-  const settings = {
-    cluster_name: 'prod',
-    listen_address: '10.0.0.1',
-    endpoint_snitch: 'GossipingPropertyFileSnitch',
-    partitioner: 'org.apache.cassandra.dht.Murmur3Partitioner',
-    commitlog_sync: 'periodic',
-    commitlog_sync_period_in_ms: '10000',
-    seeds: '10.0.0.1',
-    ...differing,
-  }
-  return `#- cassandra.yaml\n${Object.entries(settings).map(setting).join('')}`
-}
-
 function setting([key, value]: [string, string | undefined]): string {
   if (value === undefined) return ''
   if (key !== 'seeds') return value.startsWith('\n') ? `${key}:${value}\n` : `${key}: ${value}\n`
