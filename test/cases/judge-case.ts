@@ -3,18 +3,19 @@
  * the known solution, `case.json` what must and must not be said. The command line judges it on the real disk, in this
  * process.
  */
+
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { loadWorkspace } from '../../server/src/cli/load-workspace.ts'
-import { run } from '../../server/src/cli/main.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
 import { lineStarts } from '../../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { hostIn, type Surroundings } from '../../server/src/entry/node-host.ts'
+import { hostIn } from '../../server/src/entry/node-host.ts'
 import { type Question, wrongAnswers } from './questions.ts'
+import { runCli, silent } from './run-cli.ts'
 
 export interface Case {
   /** The truth, in words. */
@@ -49,30 +50,6 @@ interface Edit extends Place {
   readonly newText: string
 }
 
-const silent: Surroundings = {
-  write: () => undefined,
-  complain: () => undefined,
-  terminal: { colours: false, columns: 80 },
-  standardInput: async () => '',
-  startLanguageServer: async () => undefined,
-  startToolServer: async () => undefined,
-}
-
-export async function tool(folder: string, words: readonly string[]) {
-  let output = ''
-  let complaint = ''
-  const host = hostIn(folder, {
-    ...silent,
-    write: text => {
-      output += text
-    },
-    complain: text => {
-      complaint += text
-    },
-  })
-  return { status: await run(words, host), output, complaint }
-}
-
 /** What is not as it should be, a line each. */
 export async function shortcomings(folder: string, expected: Case): Promise<readonly string[]> {
   const scratch = mkdtempSync(join(tmpdir(), 'foretell-case-'))
@@ -93,7 +70,7 @@ export async function shortcomings(folder: string, expected: Case): Promise<read
 }
 
 async function check(folder: string, args: readonly string[]): Promise<readonly Found[]> {
-  const { status, output, complaint } = await tool(folder, ['check', '--format', 'json', ...args, '.'])
+  const { status, output, complaint } = await runCli(folder, ['check', '--format', 'json', ...args, '.'])
   if (output === '') throw new Error(`check exits ${status}: ${complaint}`)
   return JSON.parse(output).findings
 }
@@ -136,7 +113,7 @@ async function wrongFixes(found: readonly Found[], args: readonly string[], fold
       const brought = rulesBrought(tryFix(edits))
       if (brought) wrong.push(`"${title}" of ${rule} brings ${brought}`)
     }
-  await tool(folder, ['check', '--fix', ...args, '.'])
+  await runCli(folder, ['check', '--fix', ...args, '.'])
   const brought = rulesBrought(await check(folder, args))
   return [...new Set([...wrong, ...(brought ? [`--fix brings ${brought}`] : [])])]
 }

@@ -1,5 +1,5 @@
 /** What a case asks of `simulate` and `resilience` beside `check`, and how their JSON is held against it. */
-import { tool } from './judge-case.ts'
+import { runCli } from './run-cli.ts'
 
 export interface Question {
   readonly argv: readonly string[]
@@ -32,7 +32,7 @@ interface Answer {
 export async function wrongAnswers(folder: string, questions: readonly Question[]): Promise<string[]> {
   const wrong: string[] = []
   for (const question of questions) {
-    const { status, output, complaint } = await tool(folder, [...question.argv, '--format', 'json'])
+    const { status, output, complaint } = await runCli(folder, [...question.argv, '--format', 'json'])
     const asked = question.argv.join(' ')
     if (status !== 0) wrong.push(`${asked} exits ${status}: ${complaint.trim()}`)
     else {

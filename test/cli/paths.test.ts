@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
-import { tool } from '../cases/judge-case.ts'
+import { runCli } from '../cases/run-cli.ts'
 import { healthyCluster } from '../fixture.ts'
 
 interface Shown {
@@ -19,7 +19,7 @@ interface Shown {
 }
 
 async function findingsOf(folder: string, ...words: readonly string[]): Promise<readonly Shown[]> {
-  return JSON.parse((await tool(folder, ['check', '--format', 'json', ...words])).output).findings
+  return JSON.parse((await runCli(folder, ['check', '--format', 'json', ...words])).output).findings
 }
 
 const samples = join(import.meta.dirname, '../../samples')
@@ -72,27 +72,27 @@ describe('the workspace of a path', () => {
 
   test('is the nearest folder above it with a foretell.yaml', async () => {
     files({ ...cluster, 'foretell.yaml': 'cassandra: "5.0"\n' })
-    const { output } = await tool(join(root, dirname(first)), ['check'])
+    const { output } = await runCli(join(root, dirname(first)), ['check'])
     expect(output).toMatch(/judged with 7 files, 3 nodes, 1 cluster/)
   })
   test('is else the working directory, and outside of it the path itself', async () => {
     files(cluster)
-    expect((await tool(root, ['check', first])).output).toMatch(/in 1 file, judged with 6 files, 3 nodes/)
+    expect((await runCli(root, ['check', first])).output).toMatch(/in 1 file, judged with 6 files, 3 nodes/)
     const elsewhere = join(root, 'elsewhere')
     mkdirSync(elsewhere)
     const [datacenter] = first.split('/')
-    expect((await tool(elsewhere, ['check', `../${datacenter}`])).output).toMatch(/in 6 files, 3 nodes/)
+    expect((await runCli(elsewhere, ['check', `../${datacenter}`])).output).toMatch(/in 6 files, 3 nodes/)
   })
   test('without anything to judge is status 2, unless that is allowed', async () => {
     files({ 'README.md': 'nothing' })
-    const refused = await tool(root, ['check', '--format', 'json'])
+    const refused = await runCli(root, ['check', '--format', 'json'])
     expect(refused).toMatchObject({ status: 2, complaint: expect.stringContaining('nothing to judge here') })
     expect(JSON.parse(refused.output).findings).toEqual([])
-    expect(await tool(root, ['check', '--allow-empty'])).toMatchObject({ status: 0, complaint: '' })
+    expect(await runCli(root, ['check', '--allow-empty'])).toMatchObject({ status: 0, complaint: '' })
   })
   test('what cannot be opened hides nothing of the rest', async () => {
     files({ 'foretell.yaml': 'longestOutage: soon\n' })
-    const answer = await tool(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])
+    const answer = await runCli(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])
     expect(answer).toMatchObject({ status: 2, complaint: 'foretell: nowhere: no such file or folder\n' })
     expect(answer.output).toContain('foretell.yaml:1:16: error')
   })
@@ -100,20 +100,20 @@ describe('the workspace of a path', () => {
     const own = 'a precious file'
     files({ 'own.txt': own, 'work/foretell.yaml': 'baseline: ../own.txt\n' })
     const work = join(root, 'work')
-    expect((await tool(work, ['check'])).output).toContain('a path below the folder of this file')
-    expect((await tool(work, ['check', '--update-baseline'])).status).toBe(2)
+    expect((await runCli(work, ['check'])).output).toContain('a path below the folder of this file')
+    expect((await runCli(work, ['check', '--update-baseline'])).status).toBe(2)
     writeFileSync(join(work, 'foretell.yaml'), 'baseline: known.json\n')
     symlinkSync(join(root, 'own.txt'), join(work, 'known.json'))
-    expect((await tool(work, ['check'])).output).toContain('a symbolic link leads there')
-    expect((await tool(work, ['check', '--update-baseline'])).status).toBe(2)
+    expect((await runCli(work, ['check'])).output).toContain('a symbolic link leads there')
+    expect((await runCli(work, ['check', '--update-baseline'])).status).toBe(2)
     expect(readFileSync(join(root, 'own.txt'), 'utf8')).toBe(own)
   })
   test('--fix writes only into what is named, and through a link into the file itself', async () => {
     const needless = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
     files({ 'a/cassandra-rackdc.properties': needless, 'b/cassandra-rackdc.properties': needless })
     symlinkSync(join(root, 'a/cassandra-rackdc.properties'), join(root, 'link.properties'))
-    await tool(root, ['check', '--fix', 'a'])
-    const { output } = await tool(root, ['check', '--format', 'concise', '--ignore', 'identity'])
+    await runCli(root, ['check', '--fix', 'a'])
+    const { output } = await runCli(root, ['check', '--format', 'concise', '--ignore', 'identity'])
     expect(output).toMatch(/^b\/cassandra-rackdc\.properties:1:1: .*needless/)
     expect(readdirSync(join(root, 'a'))).toEqual(['cassandra-rackdc.properties'])
   })
