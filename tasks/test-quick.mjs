@@ -10,8 +10,7 @@ import { root } from './load-sources.mjs'
 
 /** Folders and files of test/: 15 seconds of one core together, most of it for loading the sources once. */
 const suites = [
-  'house.test.ts',
-  'function-limits.test.ts',
+  'architecture.test.ts',
   'generated.test.ts',
   'samples.test.ts',
   'catalog',
