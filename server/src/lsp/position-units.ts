@@ -79,7 +79,9 @@ function uriIn({ uri }: Record<string, unknown>): string | undefined {
   return typeof uri === 'string' ? uri : undefined
 }
 
-/** Open documents as the client counts in them. `units` is asked with every change: it is not known before the first. */
+/**
+ * Open documents as the client counts in them. `units` is asked with every change: it is not known before the first.
+ */
 export function documentsIn(units: () => ColumnUnits) {
   return {
     create: TextDocument.create,

@@ -11,8 +11,8 @@ export function stopOnTheWay(from: ReleaseLine, target: ReleaseLine): ReleaseLin
 }
 
 /**
- * The `storage_compatibility_mode` in which nodes of `target` write what those of `from` can read; undefined where there
- * is no such setting, or nothing to be compatible with.
+ * The `storage_compatibility_mode` in which nodes of `target` write what those of `from` can read; undefined where
+ * there is no such setting, or nothing to be compatible with.
  */
 export function compatibilityMode(from: ReleaseLine, target: ReleaseLine): string | undefined {
   if (isBefore(target, '5.0') || !isBefore(from, target)) return undefined

@@ -164,9 +164,7 @@ export class PrefixTable<T> {
 
 /** The fewest prefixes that hold exactly the same addresses. */
 export function summarise(prefixes: readonly IpPrefix[]): IpPrefix[] {
-  const sorted = [...prefixes].sort(
-    (a, b) => a.family - b.family || (a.bits < b.bits ? -1 : a.bits > b.bits ? 1 : a.length - b.length),
-  )
+  const sorted = [...prefixes].sort((a, b) => a.family - b.family || Number(a.bits - b.bits) || a.length - b.length)
   const stack: IpPrefix[] = []
   for (const prefix of sorted) {
     const top = stack[stack.length - 1]

@@ -76,7 +76,9 @@ export function nodesReport(
   return { version: 1, clusters: clusters.map(cluster => shownCluster(cluster, settings)), ...snapshot.leftOut }
 }
 
-/** The report for eyes and programs: every `file` and all of `files` as `shownPath` says, no secret in anything else. */
+/**
+ * The report for eyes and programs: every `file` and all of `files` as `shownPath` says, no secret in anything else.
+ */
 export function withShownPaths(report: NodesReport, shownPath: (path: string) => string): NodesReport {
   return JSON.parse(JSON.stringify(report), (key, value) => {
     if (key === 'file' && typeof value === 'string') return shownPath(value)

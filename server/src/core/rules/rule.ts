@@ -45,9 +45,9 @@ export const severityOf: { readonly [E in Effect]: Severity } = {
 export type Certainty = 'proven' | 'advice'
 
 /**
- * The clusters for which advice is worth giving. `multi-node` advice is about redundancy and is silent on any cluster of
- * one node. `production` advice is about hardening and tuning and is silent on a one-node development cluster. Errors
- * are always reported.
+ * The clusters for which advice is worth giving. `multi-node` advice is about redundancy and is silent on any cluster
+ * of one node. `production` advice is about hardening and tuning and is silent on a one-node development cluster.
+ * Errors are always reported.
  */
 export type Applicability = 'all' | 'multi-node' | 'production'
 

@@ -1,7 +1,7 @@
 /**
  * Placeholders of templates. A value that holds one is unknown, never wrong: `{{…}} {%…%} {#…#} <%…%> ${…} $(…) $NAME
- * @@NAME@@ __NAME__`, a whole value `<words>`, and what SOPS encrypted (`ENC[…]`). Each is at most a thousand characters long, so that hostile text
- * costs linear time.
+ * @@NAME@@ __NAME__`, a whole value `<words>`, and what SOPS encrypted (`ENC[…]`). Each is at most a thousand
+ * characters long, so that hostile text costs linear time.
  */
 
 const names = /\$[A-Za-z_]\w*|@@\w{1,99}@@|(?<![A-Za-z0-9])__[A-Za-z]\w{0,99}?__(?![A-Za-z0-9])/

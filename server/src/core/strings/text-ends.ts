@@ -1,6 +1,6 @@
 /**
- * What texts end with, and what stands before a sign. Loops: `/x+$/` looks at every `x` of a long text anew, which costs
- * its square.
+ * What texts end with, and what stands before a sign. Loops: `/x+$/` looks at every `x` of a long text anew, which
+ * costs its square.
  */
 
 /** The longest ending of characters that fit. */

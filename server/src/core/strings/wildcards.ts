@@ -9,8 +9,8 @@ export function matchesStars(pattern: string, word: string): boolean {
 }
 
 /**
- * As `matchesStars`; `signsFor` answers for every place of the pattern but `*` how many of its signs match a character, 0
- * when they do not.
+ * As `matchesStars`; `signsFor` answers for every place of the pattern but `*` how many of its signs match a character,
+ * 0 when they do not.
  *
  * A star is tried with the fewest characters first; when what follows fails, only the last star takes one more: an
  * earlier one could give nothing that this one cannot.

@@ -1,6 +1,7 @@
 /**
  * Requests as the analysis judges them: what the server tests, and the copies that count for it. The nodes of a joining
- * datacenter are up and take writes, and hold nothing until `nodetool rebuild` has ended: what reads does not count them.
+ * datacenter are up and take writes, and hold nothing until `nodetool rebuild` has ended: what reads does not count
+ * them.
  */
 
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'

@@ -14,8 +14,8 @@ const maxHeaderTokens = 14
 export const maxStatementsPerFile = 200
 
 /**
- * Returns undefined unless the text at `start` sets the replication of a keyspace. A replication map that is incomplete,
- * as when a loop appends the datacenters, becomes a placeholder.
+ * Returns undefined unless the text at `start` sets the replication of a keyspace. A replication map that is
+ * incomplete, as when a loop appends the datacenters, becomes a placeholder.
  */
 export function cutKeyspaceStatement(source: PlacedText, start: number): PlacedText | undefined {
   const text = cut(source, start, Math.min(source.text.length, start + maxStatementLength))

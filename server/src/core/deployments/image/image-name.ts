@@ -24,7 +24,9 @@ export function isScylla(image: string): boolean {
   return /(?:^|\/)scylla(?:db)?(?:[-\w]*)$/i.test(nameWithoutTag(image))
 }
 
-/** The words of an image's name other than `cassandra`, without registry and tag: `nginx` for `acme/nginx-cassandra:1`. */
+/**
+ * The words of an image's name other than `cassandra`, without registry and tag: `nginx` for `acme/nginx-cassandra:1`.
+ */
 export function listExtraWords(image: string): readonly string[] {
   const name = nameWithoutTag(image)
   const lastPart = name.slice(masked(name).lastIndexOf('/') + 1).toLowerCase()

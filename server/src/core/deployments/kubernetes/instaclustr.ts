@@ -1,4 +1,6 @@
-/** Datacenters of Instaclustr's operator, which is no longer developed: names beside the `spec`, racks by the alphabet. */
+/**
+ * Datacenters of Instaclustr's operator, which is no longer developed: names beside the `spec`, racks by the alphabet.
+ */
 
 import { type RenderedFile, renderedText } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'

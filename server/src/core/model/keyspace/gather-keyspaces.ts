@@ -171,7 +171,8 @@ function runKeyspace(
   if (!name || (!isRecord && skipExistingSystemKeyspace(drafts, statement, release))) return
   const earlier = drafts.get(name.text)
   const creates = statement.kind === 'create-keyspace'
-  const before = earlier?.exists ? earlier.replication : creates ? 'none' : undefined
+  const withoutEarlier = creates ? 'none' : undefined
+  const before = earlier?.exists ? earlier.replication : withoutEarlier
   const exists = earlier?.exists && earlier.statements.some(({ applied }) => applied)
   const applied = (isRecord || statementStands(statement, release.line)) && !(creates && exists)
   const property = propertyOf(statement.properties, 'replication')
@@ -266,13 +267,13 @@ function runTable(drafts: Map<string, Draft>, table: CqlStatement, current: stri
 }
 
 function finishTable({ name, statements, options }: TableDraft): Table {
-  const written = options.get('gc_grace_seconds')
-  const gcGraceSeconds: Fact<number> = !written
-    ? known(defaultGcGraceSeconds)
-    : /^\d+$/.test(written.value)
-      ? known(Number(written.value), written.span)
-      : unknown('gc_grace_seconds is no number', written.span)
-  return { name, gcGraceSeconds, options, statements }
+  return { name, gcGraceSeconds: parseGcGrace(options.get('gc_grace_seconds')), options, statements }
+}
+
+function parseGcGrace(option: Located<string> | undefined): Fact<number> {
+  if (!option) return known(defaultGcGraceSeconds)
+  if (!/^\d+$/.test(option.value)) return unknown('gc_grace_seconds is no number', option.span)
+  return known(Number(option.value), option.span)
 }
 
 function finish(draft: Draft, cluster: Cluster | undefined, release: Release): Keyspace {

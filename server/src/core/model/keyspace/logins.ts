@@ -1,6 +1,6 @@
 /**
- * Logins as a workload. With authentication enabled, every login reads its role from `system_auth`, so a cluster is only
- * as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
+ * Logins as a workload. With authentication enabled, every login reads its role from `system_auth`, so a cluster is
+ * only as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
  */
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { memo } from '../../cache/memo.ts'

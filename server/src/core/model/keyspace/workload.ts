@@ -78,8 +78,9 @@ function declaredWorkload(keyspace: Keyspace, declared: DeclaredWorkload): Workl
 
 /** Levels that the server refuses for reads, plain writes or conditional updates, whatever is lost. */
 export function isRefused(kind: UseKind, level: string): boolean {
+  if (kind === 'read') return level === 'ANY'
   const serial = level === 'SERIAL' || level === 'LOCAL_SERIAL'
-  return kind === 'read' ? level === 'ANY' : kind === 'write' ? serial : !serial
+  return kind === 'write' ? serial : !serial
 }
 
 /**

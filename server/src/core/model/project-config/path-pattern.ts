@@ -143,8 +143,9 @@ function namesOfSteps(
  * lies below it.
  */
 export function matchesPattern(path: string, patterns: readonly string[], folder: string): boolean {
-  const relative = folder === '' ? path : path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : undefined
-  if (relative === undefined) return false
+  const prefix = folder === '' ? '' : `${folder}/`
+  if (!path.startsWith(prefix)) return false
+  const relative = path.slice(prefix.length)
   return patterns.some(pattern => {
     const { segments } = parsePathPattern(pattern)
     return (

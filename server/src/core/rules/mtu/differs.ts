@@ -63,7 +63,9 @@ PersistentKeepalive = 25
   },
 })
 
-/** By end, those of its tunnels whose ends differ and whose path is not declared; whoever differs from most is first. */
+/**
+ * By end, those of its tunnels whose ends differ and whose path is not declared; whoever differs from most is first.
+ */
 function unequalPeers(mesh: Mesh): readonly (readonly [MeshEnd, readonly MeshPeer[]])[] {
   const found = new Map<MeshEnd, MeshPeer[]>()
   const note = (peer: MeshPeer) => addTo(found, peer.end, peer)

@@ -57,7 +57,9 @@ function isWithin(
 
 const prefixes = 'qryzafpnum KMGTPEZYRQ'
 
-/** `1GiB`, `100 MB`, `1.5e9B`: whole bytes, as UnifiedCompactionStrategy reads sizes. Undefined when it refuses them. */
+/**
+ * `1GiB`, `100 MB`, `1.5e9B`: whole bytes, as UnifiedCompactionStrategy reads sizes. Undefined when it refuses them.
+ */
 export function bytesOf(text: string): number | undefined {
   const match =
     /^(NaN|[+-]?(?:Infinity|\d+(?:\.\d+)?(?:[eE][+-]?\d+)?))(?:\*2\^([+-]?\d+))?\s*([qryzafpnumKMGTPEZYRQ])?(i)?B$/.exec(
