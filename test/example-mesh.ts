@@ -1,4 +1,4 @@
-/** Examples of WireGuard files without their ballast: made-up keys and the files of a small mesh. */
+/** Builds WireGuard files with made-up keys, for the `#- mesh` directive of fixtures and for tests that vary them. */
 
 /** Key pairs that nobody uses; the private halves spell out that they are examples. */
 export const exampleKeys = [

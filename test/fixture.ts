@@ -101,10 +101,12 @@ function addCluster(contents: Map<string, string>, shape: string): void {
   for (const [path, content] of healthyCluster(datacenters!, nodes!)) contents.set(path, content)
 }
 
-/** A full mesh of up to four hosts. After `#- cluster: 1xN`, the hosts are that cluster's nodes. */
+/** A full mesh of up to four hosts. After `#- cluster`, the hosts are that cluster's nodes. */
 function addMesh(contents: Map<string, string>, hosts: number): void {
-  const folder = contents.has('dc1/db1/cassandra.yaml') ? 'dc1/' : ''
-  for (let host = 1; host <= hosts; host++) contents.set(`${folder}db${host}/wg0.conf`, exampleEnd(host, hosts))
+  for (let host = 1; host <= hosts; host++) {
+    const nodeFile = [...contents.keys()].find(path => matchesGlob(path, `*/db${host}/cassandra.yaml`))
+    contents.set(nodeFile?.replace('cassandra.yaml', 'wg0.conf') ?? `db${host}/wg0.conf`, exampleEnd(host, hosts))
+  }
 }
 
 /** Replaces or patches the files that a section names. With a glob, only the first file gets the marks. */

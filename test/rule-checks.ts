@@ -9,7 +9,9 @@ import { applyEdits } from '../server/src/core/source/text-edit.ts'
 import { nearestName } from '../server/src/core/strings/nearest-name.ts'
 import { describeFinding, judged, matches } from './check.ts'
 import { type Fixture, type Mark, parseFixture } from './fixture.ts'
+import { findHiddenMarks } from './hidden-marks.ts'
 import { unprovenSources } from './rule-sources.ts'
+import { readSource } from './source-files.ts'
 
 type Judged = ReturnType<typeof judged>
 
@@ -24,6 +26,7 @@ export { allRules }
 export const ruleChecks: readonly RuleCheck[] = [
   { name: 'is spelled and documented', problems: misdocumented },
   { name: 'its bad examples are found where they are marked', problems: unfoundInBad },
+  { name: 'its carets are visible in its source file', problems: findHiddenMarksOfRule },
   { name: 'its good example is silent', problems: foundInGood },
   { name: 'its findings say what it declares', problems: undeclared },
   { name: 'each effect that it declares is shown by an example', problems: unshownEffects },
@@ -88,6 +91,13 @@ function unfoundIn(id: string, fixture: Fixture): string[] {
 
 function describeMark({ path, line, column, length, severity, rule, words }: Mark): string {
   return `${path}:${line + 1}:${column + 1} +${length} ${severity}[${rule}]: ${words ?? ''}`
+}
+
+function findHiddenMarksOfRule({ id, bad, alsoBad = [] }: AnyRule): string[] {
+  const source = readSource(`server/src/core/rules/${id}.ts`)
+  return [bad, ...alsoBad]
+    .flatMap(example => findHiddenMarks(example, source))
+    .map(mark => `write this mark on its own line, directly under the literal text it marks: ${mark}`)
 }
 
 function foundInGood({ id, good }: AnyRule): string[] {

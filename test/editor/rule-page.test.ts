@@ -5,7 +5,7 @@ import { rulePage } from '../../server/src/core/help/rule-page.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 
 test('the notation of fixtures is on no page', () => {
-  const internal = /^\s*(?:#- |#\s*\^)|\$0|undefined/m
+  const internal = /^\s*(?:#- |#\s*\^)|\$0|undefined|\(patch/m
   expect(allRules.filter(rule => internal.test(rulePage(rule))).map(({ id }) => id)).toEqual([])
 })
 
@@ -31,4 +31,27 @@ MTU = 9000
 Then changed:
 
 \`dc1/db2\` is removed.`)
+})
+
+test('a patch is shown as an excerpt, and a mesh is described in words', () => {
+  const fixture = `
+#- cluster: 1x2
+#- mesh: 2
+#- dc1/*/cassandra.yaml (patch, without rpc_address)
+rpc_interface: wg0
+#^^^... info[a/b]
+#- edit
+#- dc1/db1/cassandra.yaml (patch, without num_tokens)
+`
+  expect(exampleMarkdown(fixture)).toBe(`A healthy cluster of 2 nodes, connected by a full WireGuard mesh, with:
+
+\`dc1/*/cassandra.yaml\` (excerpt; \`rpc_address\` is not set)
+
+\`\`\`yaml
+rpc_interface: wg0
+\`\`\`
+
+Then changed:
+
+\`num_tokens\` is removed from \`dc1/db1/cassandra.yaml\`.`)
 })

@@ -25,19 +25,9 @@ export default rule({
 #- removed: dc2
 #- edit
 #- cluster: 2x3
-#- dc2/db4/cassandra.yaml (patch)
+#- dc2/*/cassandra.yaml (patch)
 cluster_name: prod
 #^^^^^^^^^^^^^^^^^ 💡 info[change/bootstraps-in-new-datacenter]: nothing to copy
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-#- dc2/db5/cassandra.yaml (patch)
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-#- dc2/db6/cassandra.yaml (patch)
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:

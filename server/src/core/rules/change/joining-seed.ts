@@ -37,6 +37,11 @@ rack=r1
 #- removed: dc1/db4
 #- edit
 #- cluster: 1x4
+#- dc1/db4/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.11,10.20.1.12"
 #- dc1/db4/cassandra-rackdc.properties
 dc=dc1
 rack=r1

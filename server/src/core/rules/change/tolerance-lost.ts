@@ -26,6 +26,7 @@ export default rule({
     { rule: 'consistency/*', sharing: 'keyspace', ifAtLeast: 'warning' },
     { rule: 'change/datacenter-dropped', sharing: 'keyspace' },
   ],
+  // The failure rules are off, and the edit is still reported.
   bad: `
 #- cluster: 1x3
 #- foretell.yaml
@@ -35,7 +36,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- edit
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
---^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/tolerance-lost]: LOCAL_QUORUM
+--^^^^^^^^^^^^^^^^^^... warning[change/tolerance-lost]: LOCAL_QUORUM
 `,
   good: `
 #- cluster: 1x3

@@ -24,8 +24,12 @@ export default rule({
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
 workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }
-#                                                                      ^^^^^^^^^^^^ warning[consistency/local-serial-in-two-datacenters]: dc1 and dc2
+  - keyspace: shop
+    read: LOCAL_QUORUM
+    write: LOCAL_QUORUM
+    serial: LOCAL_SERIAL
+#           ^^^^^^^^^^^^ warning[consistency/local-serial-in-two-datacenters]: dc1 and dc2
+    clients: [dc1, dc2]
 `,
   alsoBad: [
     `
@@ -46,7 +50,12 @@ workloads:
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
 workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1], failover: [dc2] }
+  - keyspace: shop
+    read: LOCAL_QUORUM
+    write: LOCAL_QUORUM
+    serial: LOCAL_SERIAL
+    clients: [dc1]
+    failover: [dc2]
 `,
   *check(keyspace) {
     const { cluster } = keyspace

@@ -37,49 +37,11 @@ export default rule({
   ],
   yieldsTo: unlessWrongThere,
   bad: `
-#- db1/cassandra.yaml
-cluster_name: prod
-num_tokens: 16
-listen_address: 10.20.1.11
-endpoint_snitch: GossipingPropertyFileSnitch
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period: 10s
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-#- db1/cassandra-rackdc.properties
-dc=dc1
-rack=r1
-#- db2/cassandra.yaml
-cluster_name: prod
-num_tokens: 16
-listen_address: 10.20.1.12
-endpoint_snitch: GossipingPropertyFileSnitch
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period: 10s
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-#- db2/cassandra-rackdc.properties
-dc=dc1
-rack=r2
-#- db3/cassandra.yaml
+#- cluster: 1x3
+#- removed: dc1/db3/cassandra-rackdc.properties
+#- dc1/db3/cassandra.yaml (patch)
 cluster_name: prod
 #^^^^^^^^^^^^^^^^^ warning[drift/file-missing]: db3
-num_tokens: 16
-listen_address: 10.20.1.13
-endpoint_snitch: GossipingPropertyFileSnitch
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period: 10s
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
 `,
   good: '#- cluster: 1x3',
   *check(cluster) {

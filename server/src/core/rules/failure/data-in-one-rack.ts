@@ -43,6 +43,9 @@ initial_token: 200, 201
 #- dc1/db4/cassandra.yaml (patch)
 num_tokens: 2
 initial_token: 300, 301
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc1
 rack=r1
@@ -53,8 +56,9 @@ rack=r2
 dc=dc1
 rack=r2
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};
---                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: r1
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'SimpleStrategy', 'replication_factor': 2};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: r1
 `,
   alsoBad: [
     `
@@ -71,7 +75,8 @@ CREATE KEYSPACE shop WITH replication =
   good: `
 #- cluster: 2x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
     const { cluster } = keyspace

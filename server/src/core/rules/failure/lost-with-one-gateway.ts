@@ -10,6 +10,69 @@ import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } fro
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
 import { sayCutOff } from './loss-words.ts'
 
+/** Example files: three nodes that reach each other only through `hub`. */
+const hubAndSpokes = `
+#- dc1/db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- dc1/db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.13/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.4:51820
+PersistentKeepalive = 25
+#- hub/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb4///////////////////A=
+Address = 10.20.1.14/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+Endpoint = 192.0.2.3:51820
+PersistentKeepalive = 25`
+
 export default rule({
   id: 'failure/lost-with-one-gateway',
   scope: 'keyspace',
@@ -29,63 +92,7 @@ export default rule({
   ],
   bad: `
 #- cluster: 1x3
-#- dc1/db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.0/24
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc1/db2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.20.1.12/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.0/24
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc1/db3/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb3///////////////////A=
-Address = 10.20.1.13/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.0/24
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- hub/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb4///////////////////A=
-Address = 10.20.1.14/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
-AllowedIPs = 10.20.1.13/32
-Endpoint = 192.0.2.3:51820
-PersistentKeepalive = 25
+${hubAndSpokes}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 #- foretell.yaml
@@ -96,63 +103,7 @@ workloads:
   alsoBad: [
     `
 #- cluster: 1x3
-#- dc1/db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.0/24
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc1/db2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.20.1.12/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.0/24
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc1/db3/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb3///////////////////A=
-Address = 10.20.1.13/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.0/24
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- hub/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb4///////////////////A=
-Address = 10.20.1.14/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
-AllowedIPs = 10.20.1.13/32
-Endpoint = 192.0.2.3:51820
-PersistentKeepalive = 25
+${hubAndSpokes}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 #- foretell.yaml

@@ -7,6 +7,33 @@ import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } fro
 import { unlessPromised, untilNamesAreRight } from '../yields.ts'
 import { sayCutOff } from './loss-words.ts'
 
+/** Example files: one tunnel that carries all traffic between dc1 and dc2. */
+const twoGateways = `
+#- gw1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25`
+
 export default rule({
   id: 'failure/lost-with-one-tunnel',
   scope: 'keyspace',
@@ -25,28 +52,7 @@ export default rule({
   ],
   bad: `
 #- cluster: 2x3
-#- gw1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.99.0.1/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- gw2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.99.0.2/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
+${twoGateways}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
@@ -55,30 +61,10 @@ workloads:
 #                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: gw1/gw2
 `,
   alsoBad: [
+    // One datacenter on both sides of the tunnel.
     `
 #- cluster: 2x3
-#- gw1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.99.0.1/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- gw2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.99.0.2/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
+${twoGateways}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 6};
 #- foretell.yaml
@@ -98,28 +84,7 @@ rack=r3
   ],
   good: `
 #- cluster: 2x3
-#- gw1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.99.0.1/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- gw2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.99.0.2/24
-ListenPort = 51820
-MTU = 1420
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
+${twoGateways}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml

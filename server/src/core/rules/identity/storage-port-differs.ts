@@ -26,12 +26,9 @@ export default rule({
   bad: `
 #- cluster: 1x3
 #- cassandra: 3.11
-#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+#- dc1/*/cassandra.yaml (patch, without commitlog_sync_period)
 commitlog_sync_period_in_ms: 10000
-#- dc1/db2/cassandra.yaml (patch, without commitlog_sync_period)
-commitlog_sync_period_in_ms: 10000
-#- dc1/db3/cassandra.yaml (patch, without commitlog_sync_period)
-commitlog_sync_period_in_ms: 10000
+#- dc1/db3/cassandra.yaml (patch)
 storage_port: 7010
 #             ^^^^ error[identity/storage-port-differs]: 7000
 `,

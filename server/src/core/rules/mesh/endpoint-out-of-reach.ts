@@ -28,6 +28,7 @@ export default rule({
   yieldsTo: untilPeersMeet,
   bad: `
 #- cluster: 2x2
+#- mesh: 4
 #- dc1/db1/wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -53,177 +54,10 @@ AllowedIPs = 10.20.1.14/32
 Endpoint = 192.168.208.5:51820
 #          ^^^^^^^^^^^^^ 💡 warning[mesh/endpoint-out-of-reach]: 192.0.2.4
 PersistentKeepalive = 25
-#- dc1/db2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.20.1.12/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
-AllowedIPs = 10.20.1.13/32
-Endpoint = 192.0.2.3:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.14/32
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc2/db3/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb3///////////////////A=
-Address = 10.20.1.13/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.14/32
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc2/db4/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb4///////////////////A=
-Address = 10.20.1.14/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
-AllowedIPs = 10.20.1.13/32
-Endpoint = 192.0.2.3:51820
-PersistentKeepalive = 25
 `,
   good: `
 #- cluster: 2x2
-#- dc1/db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
-AllowedIPs = 10.20.1.13/32
-Endpoint = 192.0.2.3:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.14/32
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc1/db2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.20.1.12/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
-AllowedIPs = 10.20.1.13/32
-Endpoint = 192.0.2.3:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.14/32
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc2/db3/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb3///////////////////A=
-Address = 10.20.1.13/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.20.1.14/32
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-#- dc2/db4/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb4///////////////////A=
-Address = 10.20.1.14/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-
-[Peer]
-PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
-AllowedIPs = 10.20.1.13/32
-Endpoint = 192.0.2.3:51820
-PersistentKeepalive = 25
+#- mesh: 4
 `,
   *check(mesh) {
     for (const end of mesh.ends)

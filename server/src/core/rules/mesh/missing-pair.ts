@@ -28,6 +28,7 @@ export default rule({
     'Cassandra: OutboundConnections, one set of connections to every peer',
   ],
   yieldsTo: [...untilPeersMeet, { rule: 'reach/missing-path', sharing: 'tunnel' }],
+  // The mesh has addresses of its own, which Cassandra does not use.
   bad: `
 #- cluster: 1x3
 #- dc1/db1/wg0.conf

@@ -33,7 +33,8 @@ export default rule({
   yieldsTo: [unlessLoopback],
   bad: `
 #- cluster: 2x1
-#- dc1/db1/cassandra.yaml (patch)
+#- mesh: 2
+#- */*/cassandra.yaml (patch)
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
@@ -41,40 +42,13 @@ seed_provider:
 #- dc2/db2/cassandra.yaml (patch)
 listen_address: 10.20.1.12
 rpc_address: 10.20.1.12
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
 broadcast_address: 192.0.2.2
 #                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2
-#- dc1/db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- dc2/db2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.20.1.12/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
 `,
   good: `
 #- cluster: 2x1
-#- dc1/db1/cassandra.yaml (patch)
+#- mesh: 2
+#- */*/cassandra.yaml (patch)
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
@@ -82,34 +56,6 @@ seed_provider:
 #- dc2/db2/cassandra.yaml (patch)
 listen_address: 10.20.1.12
 rpc_address: 10.20.1.12
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-#- dc1/db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- dc2/db2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.20.1.12/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.20.1.11/32
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
 `,
   *check(cluster) {
     const { mesh } = cluster

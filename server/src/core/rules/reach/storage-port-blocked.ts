@@ -31,7 +31,7 @@ Address = 10.20.1.11/24
 ListenPort = 51820
 MTU = 1420
 PostUp = iptables -A INPUT -i %i -p tcp --dport 9042 -j ACCEPT; iptables -A INPUT -i %i -j DROP
-#        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[reach/storage-port-blocked]: 7000
+#        ^^^^^^^^^^^^^^^^^... 💡 error[reach/storage-port-blocked]: 7000
 
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=

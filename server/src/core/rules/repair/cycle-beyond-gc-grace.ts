@@ -30,8 +30,9 @@ export default rule({
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 691200;
---                                                                   ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d
+CREATE TABLE shop.cart (id uuid PRIMARY KEY)
+  WITH gc_grace_seconds = 691200;
+--                        ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d
 #- foretell.yaml
 cassandra: "5.0"
 datacenters: { dc1: { load: 2TB } }
@@ -41,7 +42,8 @@ repair: { interval: 7d, throughput: 10MB/s }
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 691200;
+CREATE TABLE shop.cart (id uuid PRIMARY KEY)
+  WITH gc_grace_seconds = 691200;
 #- foretell.yaml
 cassandra: "5.0"
 datacenters: { dc1: { load: 2TB } }

@@ -20,12 +20,14 @@ export default rule({
   ],
   bad: `
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = false;
---                                                                                                          ^^^^^ 💡 warning[replication/durable-writes-off]: shop
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}
+  AND durable_writes = false;
+--                     ^^^^^ 💡 warning[replication/durable-writes-off]: shop
 `,
   good: `
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}
+  AND durable_writes = true;
 `,
   *check(keyspace) {
     const { durableWrites, name } = keyspace

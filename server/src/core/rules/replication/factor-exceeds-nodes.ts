@@ -26,13 +26,15 @@ export default rule({
   bad: `
 #- cluster: 2x2
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};
---                                                                                            ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};
+--                                                        ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes
 `,
   good: `
 #- cluster: 2x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
     const known = knownDatacenters(keyspace.cluster)

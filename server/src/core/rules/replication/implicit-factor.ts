@@ -26,8 +26,9 @@ export default rule({
 #- cluster: 2x3
 #- cassandra: 4.1
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': 3};
---                                                                           ^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/implicit-factor]: dc1 and dc2
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'replication_factor': 3};
+--                                       ^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/implicit-factor]: dc1 and dc2
 `,
   alsoBad: [
     `
@@ -43,7 +44,8 @@ CREATE KEYSPACE shop WITH replication =
 #- cluster: 2x3
 #- cassandra: 4.1
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
     const { name, replication, release } = keyspace

@@ -23,8 +23,9 @@ export default rule({
   bad: `
 #- cluster: 2x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
---                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/simple-strategy]: dc1 and dc2
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'SimpleStrategy', 'replication_factor': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/simple-strategy]: dc1 and dc2
 `,
   alsoBad: [
     `
@@ -38,7 +39,8 @@ CREATE KEYSPACE shop WITH replication =
   good: `
 #- cluster: 2x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
     const { cluster, replication, name, isSystem } = keyspace

@@ -23,13 +23,15 @@ export default rule({
   bad: `
 #- cluster: 1x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};
---                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: RF 1
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 1};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: RF 1
 `,
   good: `
 #- cluster: 1x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   *check(keyspace) {
     const { replication, isSystem, name, release } = keyspace

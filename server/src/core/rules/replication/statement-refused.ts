@@ -29,14 +29,18 @@ export default rule({
   ],
   bad: `
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategi', 'dc1': 3};
---                                                ^^^^^^^^^^^^^^^^^^^^^^^^^ error[replication/statement-refused]: NetworkTopologyStrategi
-CREATE KEYSPACE logs WITH replication = {'Class': 'NetworkTopologyStrategy', 'dc1': 3};
---                                      ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[replication/statement-refused]: no 'class'
-CREATE KEYSPACE carts WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 'three'};
---                                                                                   ^^^^^^^ error[replication/statement-refused]: three
-CREATE KEYSPACE users WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3, 'dc1': 3};
---                                                                                            ^^^^^ error[replication/statement-refused]: dc1
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategi', 'dc1': 3};
+--            ^^^^^^^^^^^^^^^^^^^^^^^^^ error[replication/statement-refused]: NetworkTopologyStrategi
+CREATE KEYSPACE logs WITH replication =
+    {'Class': 'NetworkTopologyStrategy', 'dc1': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[replication/statement-refused]: no 'class'
+CREATE KEYSPACE carts WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 'three'};
+--                                              ^^^^^^^ error[replication/statement-refused]: three
+CREATE KEYSPACE users WITH replication =
+    {'class': 'SimpleStrategy', 'replication_factor': 3, 'dc1': 3};
+--                                                       ^^^^^ error[replication/statement-refused]: dc1
 `,
   alsoBad: [
     `

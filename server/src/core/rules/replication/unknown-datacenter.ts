@@ -22,8 +22,9 @@ export default rule({
   bad: `
 #- cluster: 2x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};
---                                                                                     ^^^^^ 💡 error[replication/unknown-datacenter]: DC2
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'DC2': 3};
+--                                                 ^^^^^ 💡 error[replication/unknown-datacenter]: DC2
 `,
   alsoBad: [
     `
@@ -40,7 +41,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   good: `
 #- cluster: 2x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
     const known = knownDatacenters(keyspace.cluster)

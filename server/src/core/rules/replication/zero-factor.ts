@@ -19,8 +19,9 @@ export default rule({
   bad: `
 #- cassandra: 3.11
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 0};
---                                                                                     ^^^^^^^^ 💡 warning[replication/zero-factor]: dc2
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 0};
+--                                                 ^^^^^^^^ 💡 warning[replication/zero-factor]: dc2
 `,
   alsoBad: [
     `
@@ -34,7 +35,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   good: `
 #- cassandra: 3.11
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   *check(keyspace) {
     const { name, replication, release } = keyspace

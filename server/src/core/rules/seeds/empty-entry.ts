@@ -24,17 +24,14 @@ export default rule({
   bad: `
 #- cluster: 1x3
 #- cassandra: 3.11
-#- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
+#- dc1/*/cassandra.yaml (patch, without commitlog_sync_period)
 commitlog_sync_period_in_ms: 10000
-#- dc1/db2/cassandra.yaml (patch, without commitlog_sync_period)
-commitlog_sync_period_in_ms: 10000
-#- dc1/db3/cassandra.yaml (patch, without commitlog_sync_period)
+#- dc1/db3/cassandra.yaml (patch)
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "10.20.1.11,"
 #              ^^^^^^^^^^^^^ 💡 warning[seeds/empty-entry]
-commitlog_sync_period_in_ms: 10000
 `,
   alsoBad: [
     `

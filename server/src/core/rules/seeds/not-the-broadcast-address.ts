@@ -26,12 +26,13 @@ export default rule({
   bad: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
+listen_address: 10.20.1.11
+broadcast_address: 10.30.1.11
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "10.20.1.11,10.20.1.12"
 #               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11
-broadcast_address: 10.30.1.11
 `,
   good: '#- cluster: 1x3',
   *check(cluster) {

@@ -34,6 +34,9 @@ seed_provider:
     parameters:
       - seeds: "10.20.1.11,10.20.1.12"
 #              ^^^^^^^^^^^^^^^^^^^^^^^ info[seeds/seeds-share-a-rack]: rack r1
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
 #- dc1/db2/cassandra-rackdc.properties
 dc=dc1
 rack=r1

@@ -19,7 +19,7 @@ export default rule({
 #- today: 2027-02-01
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
-#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[suppressions/expired]: Expired on 2027-01-31
+#^^^^^^^^^^^^^^^^^... warning[suppressions/expired]: Expired on 2027-01-31
 dc=dc1 # the first
 rack=r1
 `,

@@ -29,6 +29,12 @@ export default rule({
 #- dc1/*/cassandra.yaml (patch)
 allocate_tokens_for_local_replication_factor: 3
 #                                             ^ 💡 warning[tokens/allocation-refused]: 2 racks
+#- dc1/db1/cassandra-rackdc.properties
+dc=dc1
+rack=r1
+#- dc1/db2/cassandra-rackdc.properties
+dc=dc1
+rack=r2
 #- dc1/db3/cassandra-rackdc.properties
 dc=dc1
 rack=r2

@@ -32,13 +32,15 @@ export default rule({
 dc=dc1
 rack=r2
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
---                                                                                  ^ warning[topology/racks-fewer-than-factor]: 2 racks
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+--                                              ^ warning[topology/racks-fewer-than-factor]: 2 racks
 `,
   good: `
 #- cluster: 1x3
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   *check(keyspace) {
     const { cluster, replication } = keyspace
