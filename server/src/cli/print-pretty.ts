@@ -3,6 +3,7 @@
  * once.
  */
 
+import { addTo } from '../core/collections/groups.ts'
 import type { Finding, UnnamedFinding } from '../core/findings/finding.ts'
 import { count } from '../core/format/words.ts'
 import { ruleNamed } from '../core/help/rule-page.ts'
@@ -44,9 +45,7 @@ export function printPretty(report: PrettyReport): string {
   for (const severity of order)
     for (const finding of report.findings.filter(one => one.severity === severity)) {
       const key = `${severity} ${finding.rule}`
-      const there = byRule.get(key)
-      if (there) there.push(finding)
-      else byRule.set(key, [finding])
+      addTo(byRule, key, finding)
     }
   const explained = new Set<string>()
   for (const findings of byRule.values()) {

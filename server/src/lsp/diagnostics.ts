@@ -1,5 +1,7 @@
 /** Findings as the diagnostics of their files. */
+
 import type { Diagnostic } from 'vscode-languageserver'
+import { addTo } from '../core/collections/groups.ts'
 import { type Finding, type FindingHere, placeByPlace } from '../core/findings/finding.ts'
 import { compareByPlace } from '../core/workspace/finding-order.ts'
 import { toDiagnostic, type UriOf } from './to-lsp.ts'
@@ -13,9 +15,7 @@ export function diagnosticsByUri(
   for (const finding of findings.flatMap(placeByPlace)) {
     const uri = uriOf(finding.span.file.path)
     if (uri === undefined) continue
-    const there = byUri.get(uri)
-    if (there) there.push(finding)
-    else byUri.set(uri, [finding])
+    addTo(byUri, uri, finding)
   }
   return new Map([...byUri].map(([uri, there]) => [uri, diagnosticsOf(there, uriOf, docsOf)]))
 }

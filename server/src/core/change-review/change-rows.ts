@@ -2,8 +2,10 @@
  * An edit as a reviewer reads it: one row for each cause, in groups by when a running cluster takes it up, the worst
  * first. What a finding says of a change is its row; changes that nothing is said of are told in numbers.
  */
+
 import { type Change, type TakesEffect, takingEffect } from '../changes/change.ts'
 import type { MovedData } from '../changes/moved-data.ts'
+import { groupBy } from '../collections/groups.ts'
 import type { Finding, PlaceOfFinding } from '../findings/finding.ts'
 import { say, sentences } from '../format/say.ts'
 import { trimNumber } from '../format/words.ts'
@@ -43,8 +45,8 @@ const titles: { readonly [T in TakesEffect]: string } = {
 export function changeGroups({ changes, added }: ChangeReport): readonly ChangeGroup[] {
   const told = new Set<Change>()
   const groups = new Map<TakesEffect | 'state', ChangeRow[]>([...takingEffect, 'state' as const].map(key => [key, []]))
-  const byPlace = groupedBy(changes, ({ at }) => lineOf(at))
-  const byBlock = groupedBy(changes, change => blockOf(change))
+  const byPlace = groupBy(changes, ({ at }) => lineOf(at))
+  const byBlock = groupBy(changes, change => blockOf(change))
   const comingAndGoing = changes.filter(({ kind }) => kind === 'node-added' || kind === 'node-removed')
   for (const finding of added) {
     const meant = [
@@ -58,7 +60,7 @@ export function changeGroups({ changes, added }: ChangeReport): readonly ChangeG
     const text = sentences(finding.message, command !== undefined && `At once with ${command}.`)
     groups.get(group)!.push({ finding, text, at: finding.span })
   }
-  const left = groupedBy(
+  const left = groupBy(
     changes.filter(change => !told.has(change)),
     change => JSON.stringify([change.takesEffect, blockOf(change), change.nodes.map(({ name }) => name)]),
   )
@@ -67,16 +69,6 @@ export function changeGroups({ changes, added }: ChangeReport): readonly ChangeG
   return [...groups].flatMap(([group, rows]) =>
     rows.length === 0 ? [] : [{ kind: group, title: group === 'state' ? 'New findings' : titles[group], rows }],
   )
-}
-
-function groupedBy<T>(things: readonly T[], keyOf: (thing: T) => string): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>()
-  for (const thing of things) {
-    const there = groups.get(keyOf(thing))
-    if (there) there.push(thing)
-    else groups.set(keyOf(thing), [thing])
-  }
-  return groups
 }
 
 const blocks: { readonly [K in Change['kind']]?: string } = {

@@ -4,6 +4,7 @@
  */
 
 import { memo } from '../cache/memo.ts'
+import { groupBy } from '../collections/groups.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
@@ -86,16 +87,6 @@ const partners = memo(
 
 function clusterOfNodes(clusters: readonly Cluster[]): ReadonlyMap<Node, Cluster> {
   return new Map(clusters.flatMap(cluster => cluster.nodes.map(node => [node, cluster] as const)))
-}
-
-function groupBy<T, K>(things: readonly T[], keyOf: (thing: T) => K): ReadonlyMap<K, readonly T[]> {
-  const groups = new Map<K, T[]>()
-  for (const thing of things) {
-    const there = groups.get(keyOf(thing))
-    if (there) there.push(thing)
-    else groups.set(keyOf(thing), [thing])
-  }
-  return groups
 }
 
 function mostCommon<T>(things: readonly T[]): T | undefined {

@@ -1,6 +1,8 @@
 /** Nodes that run another release after an edit, and where that is stated. */
+
 import { compareLines } from '../catalog/release.ts'
 import type { ReleaseLine } from '../catalog/releases/release-lines.ts'
+import { addTo } from '../collections/groups.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { type Span, spanOf } from '../source/span.ts'
@@ -22,7 +24,7 @@ export function releaseChanges({ after: cluster, nodes }: ChangedCluster): reado
     const [was, is] = [pair.before.release, pair.after.release]
     if (!was.stated || !is.stated || was.line === is.line) continue
     const key = `${was.line} ${is.line}`
-    found.set(key, [...(found.get(key) ?? []), pair])
+    addTo(found, key, pair)
   }
   return [...found.values()].map(pairs => {
     const [{ before, after }] = pairs as [Pair<Node>]

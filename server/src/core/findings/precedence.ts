@@ -3,6 +3,7 @@
  * rule (`yieldsTo`).
  */
 
+import { groupBy } from '../collections/groups.ts'
 import type { Thing } from '../model/thing.ts'
 import { type AnyRule, type Severity, type SharedKind, severities, type Yield } from '../rules/rule.ts'
 import type { UnnamedFinding } from './finding.ts'
@@ -78,13 +79,7 @@ function explainedBy<F extends UnnamedFinding>(
 }
 
 function groupByRule<F extends UnnamedFinding>(findings: readonly F[]): ReadonlyMap<string, readonly F[]> {
-  const groups = new Map<string, F[]>()
-  for (const finding of findings) {
-    const there = groups.get(finding.rule)
-    if (there) there.push(finding)
-    else groups.set(finding.rule, [finding])
-  }
-  return groups
+  return groupBy(findings, finding => finding.rule)
 }
 
 function thingsOf({ about, concerns }: UnnamedFinding, kind: SharedKind, names: ThingNames): readonly Thing[] {

@@ -1,5 +1,6 @@
 /** What a variable of a container, a resource or an inventory comes to in the files that nodes start with. */
 
+import { addTo } from '../../collections/groups.ts'
 import { markdownCode, markdownWords } from '../../format/names-as-data.ts'
 import { list } from '../../format/words.ts'
 import { type Node, pathsOfNode } from '../../model/node/node.ts'
@@ -22,11 +23,8 @@ export function variableHoverAt(snapshot: Snapshot, file: SourceFile, offset: nu
   if (!written) return undefined
   const byLine = new Map<string, Node[]>()
   for (const node of nodes)
-    for (const line of new Set(renderedFilesOf(snapshot, node).flatMap(one => linesFrom(one, written.value)))) {
-      const there = byLine.get(line)
-      if (there) there.push(node)
-      else byLine.set(line, [node])
-    }
+    for (const line of new Set(renderedFilesOf(snapshot, node).flatMap(one => linesFrom(one, written.value))))
+      addTo(byLine, line, node)
   if (byLine.size === 0) return undefined
   const answers = [...byLine].map(([line, having]) => `- ${markdownCode(line)} on ${whoHas(having, nodes)}`)
   const others = answers.length - mostAnswers

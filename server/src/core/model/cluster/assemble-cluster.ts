@@ -1,5 +1,6 @@
 /** A cluster from its nodes: name, datacenters, racks, keyspaces, and whether it may have nodes elsewhere. */
 
+import { addTo } from '../../collections/groups.ts'
 import { holds, type IpPrefix, isLoopback, readAddress, widthOf } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { nameWithoutKeys } from '../../source/hidden-secret.ts'
@@ -119,9 +120,7 @@ function datacentersOf(cluster: Cluster): Datacenter[] {
   for (const node of cluster.nodes) {
     const name = knownValue(node.location.datacenter)
     if (name === undefined) continue
-    const there = byName.get(name)
-    if (there) there.push(node)
-    else byName.set(name, [node])
+    addTo(byName, name, node)
   }
   return [...byName].map(([name, nodes]) => {
     const first = nodes[0]!.location.datacenter
@@ -146,9 +145,7 @@ function racksOf(datacenter: Datacenter): Rack[] {
   for (const node of datacenter.nodes) {
     const rack = knownValue(node.location.rack)
     if (rack === undefined) continue
-    const there = racks.get(rack)
-    if (there) there.push(node)
-    else racks.set(rack, [node])
+    addTo(racks, rack, node)
   }
   return [...racks].map(([name, members]) => ({ kind: 'rack', datacenter, name, nodes: members }))
 }

@@ -3,7 +3,7 @@
  * peers, by maps.
  */
 
-import { addTo } from '../../collections/groups.ts'
+import { addTo, groupBy } from '../../collections/groups.ts'
 import { type IpPrefix, prefixKey, showAddress } from '../../ip/ip-network.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
 import type { Node } from '../node/node.ts'
@@ -59,7 +59,7 @@ function noteDialledHosts(ends: readonly EndDraft[], peersOf: PeersOfEnds): void
 }
 
 /** Components of "lists", of "is a node of the same cluster" and of "has a copy of the same key". */
-function gatherMeshes(ends: readonly EndDraft[], peersOf: PeersOfEnds): EndDraft[][] {
+function gatherMeshes(ends: readonly EndDraft[], peersOf: PeersOfEnds): (readonly EndDraft[])[] {
   const parts = partition(ends)
   for (const end of ends) for (const { to } of peersOf.get(end)!) if (to) parts.join(end, to)
   joinNodesOfClusters(ends, parts)
@@ -70,12 +70,7 @@ function gatherMeshes(ends: readonly EndDraft[], peersOf: PeersOfEnds): EndDraft
     if (first) parts.join(first, end)
     else copies.set(end.publicKey, end)
   }
-  const groups = new Map<EndDraft, EndDraft[]>()
-  for (const end of ends) {
-    const group = groups.get(parts.root(end))
-    if (group) group.push(end)
-    else groups.set(parts.root(end), [end])
-  }
+  const groups = groupBy(ends, end => parts.root(end))
   return [...groups.values()]
 }
 

@@ -2,6 +2,7 @@
 
 import type { OuterFamily } from '../../analysis/network/tunnel-mtu.ts'
 import { memo } from '../../cache/memo.ts'
+import { addTo, groupBy } from '../../collections/groups.ts'
 import { holds, type IpAddress, type IpPrefix, prefixKey, prefixOf, showAddress, widthOf } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Mesh, MeshEnd, MeshPeer, OwnAddress } from './mesh.ts'
@@ -76,13 +77,7 @@ export function inTunnelNetwork(mesh: Mesh, address: IpAddress): boolean {
 }
 
 const endsByNode: (mesh: Mesh) => ReadonlyMap<unknown, readonly MeshEnd[]> = memo(mesh => {
-  const found = new Map<unknown, MeshEnd[]>()
-  for (const end of mesh.ends) {
-    const there = found.get(end.node)
-    if (there) there.push(end)
-    else found.set(end.node, [end])
-  }
-  return found
+  return groupBy(mesh.ends, end => end.node)
 })
 
 /** Ends of a Cassandra node in a mesh. */
@@ -104,9 +99,7 @@ export const diallersOf: (mesh: Mesh) => ReadonlyMap<MeshEnd, ReadonlyMap<string
       const host = hostOfEndpoint(peer)!
       const hosts = found.get(peer.to) ?? new Map<string, MeshPeer[]>()
       found.set(peer.to, hosts)
-      const there = hosts.get(host)
-      if (there) there.push(peer)
-      else hosts.set(host, [peer])
+      addTo(hosts, host, peer)
     }
   return found
 })

@@ -7,6 +7,7 @@
 
 import { type Chain, type Network, route, tunnelKey } from '../../analysis/network/reachability.ts'
 import { type Routes, routesOfGroups, withoutNodes } from '../../analysis/network/routes.ts'
+import { addTo } from '../../collections/groups.ts'
 import { holds, type IpAddress, type IpPrefix, prefixKey, widthOf } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { sharedEndpoints } from '../cluster/shared-endpoints.ts'
@@ -62,9 +63,7 @@ function classesOfPlaces(places: readonly Place[], { hopsOf, sourcesOf }: Forwar
   const classes = new Map<unknown, number[]>()
   for (const [node, { host, gateway, address }] of places.entries()) {
     const key = host ?? `${gateway?.name} ${address < 0 ? '' : columns.map(column => column[address]).join()}`
-    const there = classes.get(key)
-    if (there) there.push(node)
-    else classes.set(key, [node])
+    addTo(classes, key, node)
   }
   return [...classes.values()]
 }

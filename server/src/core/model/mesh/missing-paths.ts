@@ -4,6 +4,7 @@
  */
 
 import { memo } from '../../cache/memo.ts'
+import { addTo } from '../../collections/groups.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
@@ -35,12 +36,7 @@ export interface MissingPath {
 export const missingPaths: (cluster: Cluster) => readonly MissingPath[] = memo(cluster => {
   const missing = missingPeers(cluster)
   const sendersOf = new Map<MeshMember, MeshMember[]>()
-  for (const [sender, targets] of missing)
-    for (const target of targets) {
-      const senders = sendersOf.get(target)
-      if (senders) senders.push(sender)
-      else sendersOf.set(target, [sender])
-    }
+  for (const [sender, targets] of missing) for (const target of targets) addTo(sendersOf, target, sender)
   const unknown = [...sendersOf].filter(([, senders]) => senders.length > 1)
   const told = new Map(unknown.map(([target, senders]) => [target, new Set(senders)]))
   const ignorant = [...missing].flatMap(([sender, targets]): MissingPath[] => {

@@ -4,6 +4,7 @@
  */
 
 import { memo } from '../../cache/memo.ts'
+import { addTo } from '../../collections/groups.ts'
 import {
   type IpAddress,
   type IpPrefix,
@@ -153,12 +154,7 @@ function onlyOne(peer: PeerDraft, candidates: readonly EndDraft[], tied: KeysByE
 
 function collect<K>(ends: readonly EndDraft[], keysOf: (end: EndDraft) => Iterable<K>): ReadonlyMap<K, EndDraft[]> {
   const found = new Map<K, EndDraft[]>()
-  for (const end of ends)
-    for (const key of keysOf(end)) {
-      const there = found.get(key)
-      if (there) there.push(end)
-      else found.set(key, [end])
-    }
+  for (const end of ends) for (const key of keysOf(end)) addTo(found, key, end)
   return found
 }
 

@@ -129,9 +129,7 @@ function numberedPlaces(gathering: Gathering): ReadonlyMap<string, readonly Pars
   for (const side of unclaimedSides(gathering)) {
     if (side.kind !== 'rackdc' || !/\.\d+$/.test(side.file.path)) continue
     const folder = folderOf(side.file.path)
-    const there = byFolder.get(folder)
-    if (there) there.push(side)
-    else byFolder.set(folder, [side])
+    addTo(byFolder, folder, side)
   }
   return byFolder
 }

@@ -1,5 +1,6 @@
 /** JVM options with which java, or cassandra-env.sh before it, stops. */
 
+import { addTo } from '../../collections/groups.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -84,9 +85,7 @@ function* refusedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Repor
       continue
     }
     const key = `${java} ${flag.file.path}`
-    const there = gone.get(key)
-    if (there) there.push(refused)
-    else gone.set(key, [refused])
+    addTo(gone, key, refused)
   }
   for (const there of gone.values()) {
     const { flag, java } = there[0]!

@@ -1,6 +1,8 @@
 /** Declared requests that go on after a loss, and have farther to go: the near copies are gone. */
+
 import type { Loss } from '../../analysis/network/reachability.ts'
 import type { TimedRequest } from '../../analysis/time/request-time.ts'
+import { addTo } from '../../collections/groups.ts'
 import { say } from '../../format/say.ts'
 import { capitalize, sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -84,7 +86,7 @@ export function slowerRequests(
     const before = beforeMillis > 0 ? ` (before: ${atLeast(beforeMillis).told})` : ''
     const after = atLeast(afterMillis).told
     const text = `of keyspace ${keyspace} at ${request.level} from ${request.client} will take ${after}${before}`
-    told.set(text, [...(told.get(text) ?? []), operationNouns[request.operation]])
+    addTo(told, text, operationNouns[request.operation])
   }
   return {
     numbers: floors.map(floor => floorNumber(cluster, floor)),

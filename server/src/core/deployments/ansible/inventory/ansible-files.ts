@@ -2,7 +2,9 @@
  * Which files of a workspace are Ansible's, by their paths: looked at once, and only where a template of Cassandra's or
  * WireGuard's files lies.
  */
+
 import { memo } from '../../../cache/memo.ts'
+import { addTo } from '../../../collections/groups.ts'
 import { withoutTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, commonFolder, folderOf, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import type { DeploymentSources } from '../../deployment.ts'
@@ -94,8 +96,8 @@ export function gatherAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'>
     const use = useOf(file)
     if (use.kind === 'nothing') continue
     all!.push(file)
-    if (use.kind === 'variables') put(variables, use.of, file)
-    else if (use.kind === 'role') put(roles, use.of, file)
+    if (use.kind === 'variables') addTo(variables, use.of, file)
+    else if (use.kind === 'role') addTo(roles, use.of, file)
     else if (use.kind === 'inventory') inventories!.push(file)
     else if (use.kind === 'playbook') playbooks!.push(file)
   }
@@ -122,12 +124,6 @@ export const homeOf = (path: string): string =>
 function rolePartsIn(folder: string, byPath: ReadonlyMap<string, SourceFile>): SourceFile[] {
   const names = ['defaults', 'vars', 'tasks', 'meta'].map(part => joinPath(folder, `${part}/main.yml`))
   return names.flatMap(name => byPath.get(name) ?? [])
-}
-
-function put<T>(map: Map<string, T[]>, key: string, value: T): void {
-  const there = map.get(key)
-  if (there) there.push(value)
-  else map.set(key, [value])
 }
 
 /** A folder `name/` or a file `name` is taken before `name.yml`; only the first of these counts. */
