@@ -4,8 +4,7 @@
  * source maps: `[watch] build started` and `[watch] build finished` are what .vscode/tasks.json waits for.
  */
 
-import { createHash } from 'node:crypto'
-import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as esbuild from 'esbuild'
 import { bundles } from './bundles.mjs'
@@ -15,7 +14,7 @@ import { lessons } from './samples.mjs'
 
 /** What every bundle is made with. */
 function settingsOf(name) {
-  const { entry, startsQuickly: _, ...options } = bundles[name]
+  const { entry, ...options } = bundles[name]
   return {
     absWorkingDir: root,
     entryPoints: [entry],
@@ -37,41 +36,10 @@ async function build(name) {
     sourcemap: process.argv.includes('--sourcemap'),
     logLevel: 'warning',
   })
-  if (bundles[name].startsQuickly) {
-    await startQuickly(join(root, settings.outfile))
-    chmodSync(join(root, settings.outfile), 0o755)
-  }
+  if (name === 'cli') chmodSync(join(root, settings.outfile), 0o755)
   mkdirSync(join(root, 'dist/meta'), { recursive: true })
   writeFileSync(join(root, `dist/meta/${name}.json`), JSON.stringify(result.metafile))
   return result.metafile.outputs[settings.outfile].bytes
-}
-
-/** Puts the code of a file into a comment behind lines that know how to start it (entry/start-quickly.ts). */
-async function startQuickly(path) {
-  // One byte for each letter: read and compared twice as quickly. Regular expressions have letters that esbuild leaves.
-  const code = readFileSync(path, 'utf8')
-    .replace(/^#!.*\n/, '')
-    .replace(/[^\0-\x7f]/g, letter => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`)
-  const name = `foretell-${createHash('sha256').update(code).digest('hex').slice(0, 16)}`
-  const { outputFiles } = await esbuild.build({
-    absWorkingDir: root,
-    entryPoints: ['server/src/entry/start-quickly.ts'],
-    bundle: true,
-    platform: 'node',
-    format: 'cjs',
-    target: 'node20.19',
-    minify: true,
-    charset: 'ascii',
-    define: { CODE_NAME: JSON.stringify(name) },
-    write: false,
-  })
-  // Minified code has line breaks in template literals alone. As one line it needs no other escapes in a comment.
-  const line = code
-    .replace(/^\/\/# sourceMappingURL.*/m, '')
-    .trimEnd()
-    .replaceAll('\n', '\\n')
-  const comment = `function commentWithCode() {//(function (exports, require, module, __filename, __dirname) {${line}})\n}`
-  writeFileSync(path, `#!/usr/bin/env node\n${outputFiles[0].text}${comment}\n`)
 }
 
 /** Makes bundles again after every change, until the process ends. Many bundles that begin together are one build. */

@@ -21,7 +21,6 @@ export const bundles = {
     ...node,
     banner: { js: '#!/usr/bin/env node' },
     charset: 'ascii',
-    startsQuickly: true,
     plugins: [tablesOnDemand],
   },
   core: {

@@ -23,7 +23,7 @@ const git = (...words) => execFileSync('git', words, { cwd: root, encoding: 'utf
 
 /** The command line of the sources in a folder, as one file. */
 async function buildCli(sources, outfile) {
-  const { entry, startsQuickly: _, ...options } = bundles.cli
+  const { entry, ...options } = bundles.cli
   await esbuild.build({
     ...options,
     absWorkingDir: sources,

@@ -13,8 +13,6 @@ export const rows = {
   completion: ['Completion', 'yaml-language-server'],
   memory: ['Memory with one file', 'yaml-language-server'],
   coldStart: ['Language server on 1,000 nodes, stock files: processor', 'reading them, and `yaml` alone'],
-  check: ['`foretell check` on the sample of six nodes: processor', '`node -e 0`'],
-  checkBare: ['The same, both without `NODE_EXTRA_CA_CERTS`', '`node -e 0`'],
   firstAt5000: ['First pass over 5,000 nodes, stripped files: processor', 'that over 1,000'],
   changeAt5000: ['Change a setting with 5,000 nodes loaded', 'that with 1,000'],
   changeAt10000: ['Change a setting with 10,000 nodes loaded', 'that with 1,000'],

@@ -175,9 +175,9 @@ async function settledMemory(editor) {
 }
 
 /** Milliseconds of the processor that a program takes, from its start to its end. */
-function processorOf(words, times = 1, env = process.env) {
+function processorOf(words, times = 1) {
   const before = processorOfChildren()
-  for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd: root, env, maxBuffer: 2 ** 30 })
+  for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd: root, maxBuffer: 2 ** 30 })
   return (processorOfChildren() - before) / times
 }
 
@@ -233,13 +233,9 @@ async function oneLargeWorkspace(folder) {
 
 const cli = join(root, 'dist/cli.cjs')
 
-function commandLine(env) {
+function smallCheck() {
   const check = [cli, 'check', 'samples/two-datacenters']
-  // The first run of a build writes its compiled code to the cache folder.
-  processorOf(check)
-  return ratioOf(
-    Array.from({ length: 5 * rounds }, () => [processorOf(check, 5, env), processorOf(['-e', '0'], 5, env)]),
-  )
+  return middle(Array.from({ length: rounds }, () => processorOf(check, 5)))
 }
 
 function diffBesideCheck() {
@@ -330,8 +326,7 @@ Node ${process.version} on ${machine}; load ${loadavg()[0].toFixed(1)} at the en
 ${lines.join('\n')}
 
 yaml-language-server is release ${peerRelease}, with a schema of the file's keys. With 1,000 nodes of stock files the server holds ${shown(found.memoryOfMany)} MB.
-\`foretell check\` took ${shown(found.check.own)} ms, from its second run on. Where \`NODE_EXTRA_CA_CERTS\` is set, every start of Node reads certificates, which flatters the
-ratio; on this machine it is ${process.env.NODE_EXTRA_CA_CERTS ? 'set' : 'not set'}.
+\`foretell check\` on the sample of six nodes takes ${shown(found.check)} ms of CPU time.
 
 ## How cost grows
 
@@ -358,8 +353,7 @@ ${hostile.join('\n')}
 export async function printTable() {
   const found = {
     ...(await besidePeer()),
-    check: commandLine(process.env),
-    checkBare: commandLine({ ...process.env, NODE_EXTRA_CA_CERTS: undefined }),
+    check: smallCheck(),
     diff: diffBesideCheck(),
     placement: besideJava(),
   }

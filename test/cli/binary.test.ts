@@ -1,7 +1,7 @@
 /** The built binary on a real disk: exit status, colours, standard input, bad input. `npm run build` makes it. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -36,25 +36,6 @@ test('exit status 0, 1 and 2', () => {
 })
 
 describe.runIf(process.platform === 'linux')('on Linux', () => {
-  test('the compiled code grows with another run, stays with the same, and is made anew when it is broken', () => {
-    const folder = join(root, 'cache/foretell')
-    const run = (word: string) => {
-      expect(foretell(['check', word], { env: { XDG_CACHE_HOME: dirname(folder) } })).toMatchObject({
-        status: 0,
-        stderr: '',
-      })
-      expect(readdirSync(folder)).toHaveLength(1)
-      return statSync(join(folder, readdirSync(folder)[0]!))
-    }
-    write('cache/foretell/foretell-of-last-year', '')
-    utimesSync(join(folder, 'foretell-of-last-year'), 0, 0)
-    const [help, first, second] = [run('--help'), run('good'), run('good')]
-    expect(first.size).toBeGreaterThan(help.size)
-    expect(second.mtimeMs).toBe(first.mtimeMs)
-    writeFileSync(join(folder, readdirSync(folder)[0]!), 'no code '.repeat(10))
-    expect(run('good').size).toBeGreaterThan(help.size)
-  })
-
   test('a slow reader gets all, one that leaves changes no status, and a full disk is status 2', () => {
     write(
       'long/cassandra.yaml',
@@ -85,8 +66,15 @@ test('no colours into a pipe; FORCE_COLOR has them, NO_COLOR wins', () => {
   expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1', NO_COLOR: '1' } }).stdout).not.toContain(colour)
 })
 
-test('lsp --stdio serves until the client leaves', async () => {
-  const server = spawn(process.execPath, [binary, 'lsp', '--stdio'], { cwd: root, stdio: ['pipe', 'pipe', 'inherit'] })
+test.each([
+  ['a usable cache directory', 'cache'],
+  ['a cache directory that cannot be created', 'bad/foretell.yaml/cache'],
+])('lsp --stdio serves until the client leaves, with %s', async (_, cacheDirectory) => {
+  const server = spawn(process.execPath, [binary, 'lsp', '--stdio'], {
+    cwd: root,
+    env: { ...process.env, XDG_CACHE_HOME: join(root, cacheDirectory) },
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
   const send = (content: object) => {
     const text = JSON.stringify({ jsonrpc: '2.0', ...content })
     server.stdin.write(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`)

@@ -5,6 +5,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { run } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
+import { enableCompileCache } from './compile-cache.ts'
 import { askBelow } from './host-below.ts'
 import { hostIn } from './node-host.ts'
 import { errorStream, outputStream, terminalStream, writeOutput } from './standard-streams.ts'
@@ -33,6 +34,7 @@ const output: string[] = []
 function loadServer(file: string): unknown {
   outputStream()
   errorStream()
+  enableCompileCache()
   return createRequire(join(import.meta.dirname, 'cli.cjs'))(file)
 }
 

@@ -18,7 +18,6 @@ import { readBytes, textOfBytes } from './file-text.ts'
 import { framedInput } from './framed-input.ts'
 import { filesAtRevision } from './revision-host.ts'
 import { today } from './today.ts'
-import { giveMemoryBack } from './unused-memory.ts'
 
 const onDisk: Pick<Host, 'listFiles' | 'readFile' | 'readNamed'> = {
   async listFiles(folder, at = folder) {
@@ -97,7 +96,6 @@ serve(connect(), (connection, client) => {
     },
     filesAt,
     keepPage,
-    rest: giveMemoryBack,
     today,
   }
 })

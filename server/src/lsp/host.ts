@@ -33,8 +33,6 @@ export interface Host {
   keepPage?(name: string, text: string): Promise<string | undefined>
   /** Runs once after so many milliseconds; the returned function cancels. */
   after(milliseconds: number, run: () => void): () => void
-  /** Gives memory back that nothing uses any more, where the host can: called after each pass. */
-  rest?(): void
   /** The date where the operator is, `YYYY-MM-DD`: suppressions expire by it. */
   today(): string
 }

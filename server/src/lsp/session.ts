@@ -266,10 +266,8 @@ function publish(session: Session): void {
       session.cancelPass = undefined
       try {
         const slice = slices.next()
-        if (slice.done) {
-          publishAll(session, slice.value)
-          host.rest?.()
-        } else session.cancelPass = host.after(0, next)
+        if (slice.done) publishAll(session, slice.value)
+        else session.cancelPass = host.after(0, next)
       } catch (error) {
         output.failed('judging the workspace', error)
       }
