@@ -10,7 +10,8 @@ import {
   type UnitKind,
 } from '../analysis/cut-sets/smallest-fatal-set.ts'
 import { askedRequest, hasEmptyCopiesAnywhere } from '../analysis/failure/asked-request.ts'
-import { fatalAlone, type SingleLoss } from '../analysis/failure/single-loss.ts'
+import type { SingleLoss } from '../analysis/failure/single-loss.ts'
+import { fatalAlone } from '../analysis/failure/single-loss-search.ts'
 import {
   gatewaysOf,
   type LossUnit,

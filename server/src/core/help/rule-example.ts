@@ -71,7 +71,8 @@ function renderFile({ header, lines }: Section): string {
   const [, path = header, patch, removedKey] = /^(\S+) \((patch)(?:, without (\w+))?\)$/.exec(header) ?? []
   const code = lines.join('\n').trim().replaceAll('```', "'''")
   if (removedKey && code === '') return `\`${removedKey}\` is removed from \`${path}\`.`
-  const note = removedKey ? ` (excerpt; \`${removedKey}\` is not set)` : patch ? ' (excerpt)' : ''
+  const removal = removedKey ? `; \`${removedKey}\` is not set` : ''
+  const note = patch ? ` (excerpt${removal})` : ''
   const language = languages.find(([extension]) => extension.test(path))?.[1] ?? 'text'
   return `\`${path}\`${note}\n\n\`\`\`${language}\n${code}\n\`\`\``
 }

@@ -2,7 +2,6 @@
 
 import { askedRequest } from '../analysis/failure/asked-request.ts'
 import {
-  fatalAlone,
   type LossKind,
   type LossQuestion,
   placedCopies,
@@ -10,6 +9,7 @@ import {
   type SingleLoss,
   shortageAtRest,
 } from '../analysis/failure/single-loss.ts'
+import { fatalAlone } from '../analysis/failure/single-loss-search.ts'
 import { isLocal } from '../analysis/requests/consistency-level.ts'
 import { type Check, checksOf } from '../analysis/requests/request-checks.ts'
 import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'

@@ -1,6 +1,7 @@
 /** The replication of `system_auth`, which decides whether users can log in during an outage. */
 
-import { fatalAlone, type Shortage } from '../../analysis/failure/single-loss.ts'
+import type { Shortage } from '../../analysis/failure/single-loss.ts'
+import { fatalAlone } from '../../analysis/failure/single-loss-search.ts'
 import { type ConsistencyLevel, isLocal } from '../../analysis/requests/consistency-level.ts'
 import { factorIn, type PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'

@@ -35,11 +35,7 @@ rack=r1
 
 /** `shown`: how many findings show again. */
 export function expiredReport(at: Span, until: string, shown: number): Report {
-  const again =
-    shown === 0
-      ? 'and nothing is left to suppress: delete it'
-      : shown === 1
-        ? '1 finding shows again'
-        : `${shown} findings show again`
+  if (shown === 0) return { at, message: `Expired on ${until}; and nothing is left to suppress: delete it.` }
+  const again = shown === 1 ? '1 finding shows again' : `${shown} findings show again`
   return { at, message: `Expired on ${until}; ${again}.` }
 }
