@@ -1,10 +1,12 @@
 /** Calculations on a whole cluster: load after a loss, answers that are stale, clocks that differ, cycles of repair. */
+
 import * as z from 'zod/mini'
 import { clusterShape, type RingNode } from '../analysis/ring/cluster-shape.ts'
 import { ringOf } from '../analysis/ring/token-ring.ts'
 import { dataAfterRemoval, readLoad } from '../analysis/time/load-after-loss.ts'
 import { cycleSeconds, repairMargin, validationRate } from '../analysis/time/repair-cycle.ts'
 import { misorderedWrites, staleReadChance, withinVersions } from '../analysis/time/staleness.ts'
+import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { sayTold } from '../format/told-number.ts'
 import {
   type Answer,
@@ -147,7 +149,7 @@ export const repair = calculation(
     rf: atLeastOne,
     dataBytes: amount,
     intervalS: z.optional(amount),
-    gcGraceS: z._default(amount, 864_000),
+    gcGraceS: z._default(amount, defaultGcGraceSeconds),
     validationBps: z.optional(positive),
     sequential: z._default(truth, false),
     primaryRange: z._default(truth, true),

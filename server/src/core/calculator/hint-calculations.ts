@@ -1,4 +1,5 @@
 /** Calculations on what an outage leaves to be delivered: hints, and logged batches. */
+
 import * as z from 'zod/mini'
 import {
   batchReplayAge,
@@ -8,6 +9,7 @@ import {
   hintBacklog,
   hintBytes,
 } from '../analysis/time/hint-backlog.ts'
+import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { sayTold } from '../format/told-number.ts'
 import {
   amount,
@@ -21,8 +23,6 @@ import {
   word,
 } from './calculation.ts'
 
-const usualGcGrace = 864_000
-
 export const hints = calculation(
   () => ({
     release,
@@ -34,7 +34,7 @@ export const hints = calculation(
     mutationBytes: amount,
     outageS: amount,
     roundTripMs: z._default(amount, 0),
-    gcGraceS: z._default(amount, usualGcGrace),
+    gcGraceS: z._default(amount, defaultGcGraceSeconds),
     diskFreeBytes: z.optional(amount),
     settings: settings(),
   }),
@@ -131,7 +131,7 @@ function backlogSteps(backlog: HintBacklog): readonly Step[] {
 }
 
 export const bytesOfHint = calculation(
-  () => ({ mutationBytes: amount, gcGraceS: z._default(amount, usualGcGrace) }),
+  () => ({ mutationBytes: amount, gcGraceS: z._default(amount, defaultGcGraceSeconds) }),
   ({ mutationBytes, gcGraceS }) => {
     const bytes = hintBytes(mutationBytes, gcGraceS)
     return {

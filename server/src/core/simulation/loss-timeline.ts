@@ -9,10 +9,10 @@ import {
   type TimelineEvent,
   type TimelineSettings,
   timelineOf,
-  usualGcGrace,
   usualHintWindow,
 } from '../analysis/failure/timeline.ts'
 import { type Loss, tunnelEnds } from '../analysis/network/reachability.ts'
+import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { say } from '../format/say.ts'
 import { list } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -119,7 +119,7 @@ export function clockOf(cluster: Cluster, loss: Loss, keyspaces: readonly string
       .flatMap(({ name, tables }) =>
         tables.map(table => ({
           name: `${name}.${table.name.value}`,
-          gcGraceSeconds: knownValue(table.gcGraceSeconds) ?? usualGcGrace,
+          gcGraceSeconds: knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds,
         })),
       ),
   }

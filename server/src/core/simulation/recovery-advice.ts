@@ -4,8 +4,9 @@
  */
 
 import { type LostThings, lostThings } from '../analysis/failure/lost-things.ts'
-import { durationText, usualGcGrace } from '../analysis/failure/timeline.ts'
+import { durationText } from '../analysis/failure/timeline.ts'
 import type { Loss } from '../analysis/network/reachability.ts'
+import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { say, sentences } from '../format/say.ts'
 import { list, sayMillis } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -76,7 +77,7 @@ export function adviseRecovery(
 function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: LossClock): number {
   const graces = tables.map(({ gcGraceSeconds }) => gcGraceSeconds).filter(seconds => seconds > 0)
   const hasUnseenTables = graces.length === 0 || keyspaces.some(each => !each.isSystem && each.tables.length === 0)
-  return Math.min(...graces, hasUnseenTables ? usualGcGrace : Number.POSITIVE_INFINITY)
+  return Math.min(...graces, hasUnseenTables ? defaultGcGraceSeconds : Number.POSITIVE_INFINITY)
 }
 
 /** Seconds until coordinators drop hints for lack of space. Known only if foretell.yaml declares a write rate. */

@@ -1,4 +1,5 @@
 /** What happens when, after a loss: the clock that starts with it. Seconds throughout; the words are others' matter. */
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { convictionSeconds } from './failure-detection.ts'
 
 export type TimelineEvent = 'convicted' | 'hints-stop' | 'hints-expire' | 'tombstones-expire'
@@ -25,7 +26,6 @@ export interface TimelineSettings {
 }
 
 export const usualHintWindow = 3 * 3600
-export const usualGcGrace = 864_000
 
 /**
  * The events of a loss, by time; only those up to `until` when it is given. Tables without any grace lose their hints
@@ -35,7 +35,7 @@ export function timelineOf(settings: TimelineSettings, until = Number.POSITIVE_I
   const { phiConvictThreshold = 8, maxHintWindow = usualHintWindow, hintsEnabled = true, tables = [] } = settings
   const graceless = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds === 0).map(({ name }) => name)
   const graces = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds > 0)
-  const grace = graces.length > 0 ? Math.min(...graces.map(each => each.gcGraceSeconds)) : usualGcGrace
+  const grace = graces.length > 0 ? Math.min(...graces.map(each => each.gcGraceSeconds)) : defaultGcGraceSeconds
   const shortest = graces.filter(({ gcGraceSeconds }) => gcGraceSeconds === grace).map(({ name }) => name)
   const hintLife = Math.min(grace, settings.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
   const ofTables = hintLife === grace ? shortest : []

@@ -1,5 +1,6 @@
 /** Hints are kept for a while only. */
 
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { say, sentences } from '../../format/say.ts'
 import { sayMillis } from '../../format/words.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -7,8 +8,6 @@ import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
-
-const usualGrace = 864_000
 
 export default rule({
   id: 'hints/outlived-by-outage',
@@ -50,7 +49,9 @@ longestOutage: 2h
     }
     if (window === undefined || !shortest) return
     const tables = cluster.keyspaces.filter(keyspace => !keyspace.isSystem).flatMap(keyspace => keyspace.tables)
-    const outlived = tables.filter(table => (knownValue(table.gcGraceSeconds) ?? usualGrace) * 1000 < outage.value)
+    const outlived = tables.filter(
+      table => (knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds) * 1000 < outage.value,
+    )
     const setting = numberSetting(shortest, 'max_hint_window')
     yield {
       at: outage.span,

@@ -1,5 +1,7 @@
 /** The time that a repair takes counts as well: a deletion may just have missed one. */
+
 import { cycleSeconds, repairMargin, validationRate } from '../../analysis/time/repair-cycle.ts'
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { say, sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
 import { sayMillis } from '../../format/words.ts'
@@ -10,8 +12,6 @@ import { numberSetting } from '../../model/node/setting.ts'
 import { tableOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
-
-const usualGrace = 864_000
 
 export default rule({
   id: 'repair/cycle-beyond-gc-grace',
@@ -56,7 +56,7 @@ repair: { interval: 7d, throughput: 100MB/s }
     const cycle = longestCycle(cluster, keyspace)
     if (cycle === undefined) return
     const late = keyspace.tables.flatMap(table => {
-      const grace = knownValue(table.gcGraceSeconds) ?? usualGrace
+      const grace = knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds
       const { verdict, longestSeconds } = repairMargin(interval.value / 1000, grace, cycle)
       return grace > 0 && verdict === 'fails' ? [{ table, grace, longestSeconds }] : []
     })

@@ -1,12 +1,11 @@
 /** Repair must come round before tombstones go. */
 
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { say, sentences } from '../../format/say.ts'
 import { sayMillis } from '../../format/words.ts'
 import { tableOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
-
-const usualGrace = 864_000
 
 export default rule({
   id: 'repair/interval-beyond-gc-grace',
@@ -43,7 +42,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       return grace !== undefined && grace > 0 && grace * 1000 <= interval.value
     })
     if (short.length === 0) {
-      if (interval.value < usualGrace * 1000 || keyspace.tables.length > 0) return
+      if (interval.value < defaultGcGraceSeconds * 1000 || keyspace.tables.length > 0) return
       yield {
         at: keyspace.nameSpan,
         message: sentences(

@@ -1,4 +1,5 @@
 /** The hints that a loss leaves on the coordinators: how many bytes, how long their delivery takes, what would help. */
+
 import type { ClusterView } from '../../analysis/failure/cluster-view.ts'
 import { coordinatorsAfter } from '../../analysis/failure/coordinators-after-loss.ts'
 import { type Loss, lossOf, nothingLost } from '../../analysis/network/reachability.ts'
@@ -14,6 +15,7 @@ import {
   hintBytes,
 } from '../../analysis/time/hint-backlog.ts'
 import { memo } from '../../cache/memo.ts'
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -155,14 +157,12 @@ function targetsOf(
     .map(node =>
       writes.reduce((sum, { perSecond, meanWriteBytes }, at) => {
         const own = (perSecond.get(datacenter) ?? 0) / live
-        return sum + own * shares[at]![node]! * hintBytes(meanWriteBytes, usualGrace)
+        // A hint stores gc_grace_seconds. Another value changes its size by a byte or two at most.
+        return sum + own * shares[at]![node]! * hintBytes(meanWriteBytes, defaultGcGraceSeconds)
       }, 0),
     )
     .filter(bytes => bytes > 0)
 }
-
-/** gc_grace_seconds is part of a hint; another value makes a byte or two less. */
-const usualGrace = 864_000
 
 /**
  * What coordinators that differ have in common at the best: a bound holds for the slowest of them all the same. A text
