@@ -10,7 +10,7 @@ import { parseFixture } from './fixture.ts'
 import { changesPage } from './generated-changes.ts'
 import { filesOfReleases } from './generated-releases.ts'
 import { shippedFilesText } from './generated-shipped-files.ts'
-import { featuresPage } from './lsp/protocol/rows.ts'
+import { featuresPage } from './lsp/protocol/features-page.ts'
 import { sourcesPage } from './sources-page.ts'
 
 /** Path from the root → text. */

@@ -1,56 +1,41 @@
-/** What docs/features.md says of our server, asked of a running one. */
+/** Checks every feature listed in docs/features.md against a running language server. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Conversation, converse } from './conversation.ts'
 import { ableClient, everyFormat } from './protocol/every-format.ts'
-import { rows, showing } from './protocol/rows.ts'
+import { probes, unsupported } from './protocol/features-page.ts'
 
-let it: Conversation
+let server: Conversation
 beforeAll(async () => {
-  it = await converse(everyFormat(), { capabilities: ableClient, settings: () => ({}) })
+  server = await converse(everyFormat(), { capabilities: ableClient, settings: () => ({}) })
 })
 afterAll(async () => {
-  expect(it.errors).toEqual([])
-  await it.end()
+  expect(server.errors).toEqual([])
+  await server.end()
 })
 
-test.each(rows.filter(({ name }) => showing(name)))('$name', async ({ name }) => {
-  expect(await showing(name)!(it)).toBe(true)
+test.each(Object.entries(probes))('%s', async (_, probe) => {
+  expect(await probe(server)).toBe(true)
 })
 
-/** What the server claims when it starts, and the row that speaks of it. */
-const rowOf: Readonly<Record<string, string>> = {
+/** Capability `fooProvider` is covered by the probe `textDocument/foo`, except for these. */
+const probeByCapability: Readonly<Record<string, string>> = {
   positionEncoding: 'positionEncoding utf-8, utf-16, utf-32',
   textDocumentSync: 'textDocument/publishDiagnostics',
-  hoverProvider: 'textDocument/hover',
-  completionProvider: 'textDocument/completion',
-  codeLensProvider: 'textDocument/codeLens',
-  codeActionProvider: 'textDocument/codeAction',
-  documentSymbolProvider: 'textDocument/documentSymbol',
-  documentLinkProvider: 'textDocument/documentLink',
-  declarationProvider: 'textDocument/declaration',
-  definitionProvider: 'textDocument/definition',
-  referencesProvider: 'textDocument/references',
-  documentHighlightProvider: 'textDocument/documentHighlight',
-  linkedEditingRangeProvider: 'textDocument/linkedEditingRange',
-  renameProvider: 'textDocument/rename',
-  inlayHintProvider: 'textDocument/inlayHint',
-  foldingRangeProvider: 'textDocument/foldingRange',
-  selectionRangeProvider: 'textDocument/selectionRange',
   documentFormattingProvider: 'textDocument/formatting',
   documentRangeFormattingProvider: 'textDocument/rangeFormatting, rangesFormatting',
   documentOnTypeFormattingProvider: 'textDocument/onTypeFormatting',
-  signatureHelpProvider: 'textDocument/signatureHelp',
   semanticTokensProvider: 'textDocument/semanticTokens/full',
   workspaceSymbolProvider: 'workspace/symbol',
   workspace: 'workspace/workspaceFolders',
 }
 
-test('the server claims nothing that no row shows', () => {
-  const claimed = Object.keys(it.initialized.capabilities)
-  expect(claimed.filter(name => !showing(rowOf[name] ?? ''))).toEqual([])
+test('every capability that the server announces has a probe', () => {
+  const expectedProbes = Object.keys(server.initialized.capabilities).map(
+    capability => probeByCapability[capability] ?? `textDocument/${capability.replace(/Provider$/, '')}`,
+  )
+  expect(expectedProbes.filter(name => !(name in probes))).toEqual([])
 })
 
-test('each row is there once, and says why where it is not done', () => {
-  expect(new Set(rows.map(({ name }) => name)).size).toBe(46)
-  expect(rows.filter(({ name, without }) => !showing(name) && !without).map(({ name }) => name)).toEqual([])
+test('no feature with a probe is listed as unsupported', () => {
+  expect(Object.keys(unsupported).filter(name => name in probes)).toEqual([])
 })
