@@ -1,26 +1,98 @@
-/** `npm run new-rule group/pattern [scope]`: a rule to be filled in, entered in the list of rules. */
+/**
+ * `npm run new-rule group/name [scope]`: creates a rule and adds it to all-rules.ts. The new rule reports a placeholder
+ * value that no real file has, so its tests pass from the start and can be changed one step at a time.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 const [id = '', scope = 'node'] = process.argv.slice(2)
-const scopes = ['file', 'node', 'datacenter', 'cluster', 'keyspace', 'mesh', 'foretell', 'change']
-if (!/^[a-z]+(?:-[a-z]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id) || !scopes.includes(scope)) {
-  console.error(`npm run new-rule group/pattern [${scopes.join('|')}]`)
+const mark = `warning[${id}]: placeholder`
+const message = "message: 'This is the placeholder value.'"
+
+/** The starting point for scopes whose subject is a node or has nodes. `loop` opens a block that binds `node`. */
+function settingTemplate(parameter, loop, edit = '') {
+  const lines = [
+    "const setting = numberSetting(node, 'concurrent_reads')",
+    "if (setting.kind === 'known' && setting.value === 12345 && setting.span)",
+    `  yield { at: setting.span, ${message}, about: [settingOf(node, 'concurrent_reads')] }`,
+  ]
+  return {
+    imports: [
+      "import { numberSetting } from '../../model/node/setting.ts'",
+      "import { settingOf } from '../../model/thing.ts'",
+    ],
+    bad: `#- cluster: 1x3\n${edit}#- dc1/db1/cassandra.yaml (patch)\nconcurrent_reads: 12345\n#                 ^^^^^ ${mark}`,
+    good: `#- cluster: 1x3\n${edit}#- dc1/db1/cassandra.yaml (patch)\nconcurrent_reads: 32`,
+    parameter,
+    body: loop ? [loop, ...lines.map(line => `  ${line}`), '}'] : lines,
+  }
+}
+
+const replication = "  WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"
+const wireGuardFile = '#- wg0.conf\n[Interface]\nPostUp = wg set %i private-key /etc/wireguard/private.key'
+
+const templates = {
+  file: {
+    bad: `#- cassandra-rackdc.properties\ndc=dc1\nrack=replace_me\n#    ^^^^^^^^^^ ${mark}`,
+    good: '#- cassandra-rackdc.properties\ndc=dc1\nrack=r1',
+    parameter: '{ parsed: { file } }',
+    body: [
+      "const start = file.text.indexOf('replace_me')",
+      `if (start >= 0) yield { at: { file, start, end: start + 10 }, ${message} }`,
+    ],
+  },
+  node: settingTemplate('node'),
+  datacenter: settingTemplate('datacenter', 'for (const node of datacenter.nodes) {'),
+  cluster: settingTemplate('cluster', 'for (const node of cluster.nodes) {'),
+  keyspace: {
+    bad: `#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE replace_me\n--              ^^^^^^^^^^ ${mark}\n${replication}`,
+    good: `#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop\n${replication}`,
+    parameter: 'keyspace',
+    body: [`if (keyspace.name === 'replace_me') yield { at: keyspace.nameSpan, ${message} }`],
+  },
+  mesh: {
+    imports: ["import { hostOf } from '../../model/thing.ts'"],
+    bad: `${wireGuardFile}\nListenPort = 54329\n#            ^^^^^ ${mark}`,
+    good: '#- mesh: 2',
+    parameter: 'mesh',
+    body: [
+      'for (const end of mesh.ends) {',
+      '  const port = end.file.interface.listenPort',
+      "  if (port.kind === 'known' && port.value === 54329 && port.span)",
+      `    yield { at: port.span, ${message}, about: [hostOf(end)] }`,
+      '}',
+    ],
+  },
+  foretell: {
+    bad: `#- foretell.yaml\nlongestOutage: 12345ms\n#              ^^^^^^^ ${mark}`,
+    good: '#- foretell.yaml\nlongestOutage: 2h',
+    parameter: '{ declared }',
+    body: [
+      'const outage = declared.longestOutageMillis',
+      `if (outage?.value === 12345) yield { at: outage.span, ${message} }`,
+    ],
+  },
+  change: settingTemplate('change', 'for (const { after: node } of change.nodes) {', '#- edit\n'),
+}
+
+if (!/^[a-z]+(?:-[a-z]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id) || !Object.hasOwn(templates, scope)) {
+  console.error(`Usage: npm run new-rule group/name [${Object.keys(templates).join('|')}]`)
   process.exit(2)
 }
 const rules = join(root, 'server/src/core/rules')
 const file = join(rules, `${id}.ts`)
 if (existsSync(file)) {
-  console.error(`${id} exists`)
+  console.error(`Rule ${id} already exists.`)
   process.exit(2)
 }
+const { imports: modelImports = [], bad, good, parameter, body } = templates[scope]
 mkdirSync(dirname(file), { recursive: true })
 writeFileSync(
   file,
-  `/** What is wrong, in one sentence, and when. */
-import { rule } from '../rule.ts'
+  `/** TODO: say in one sentence what this rule reports. */
+${[...modelImports, "import { rule } from '../rule.ts'"].join('\n')}
 
 export default rule({
   id: '${id}',
@@ -28,21 +100,19 @@ export default rule({
   effects: ['breaks-later'],
   certainty: 'advice',
   releases: 'all',
-  title: 'reads as: allow …',
-  why: 'Why it matters, with a number and its source.',
-  remedy: 'What to do.',
-  sources: [''],
-  bad: () => \`
-#- db1/cassandra.yaml
-cluster_name: prod
-#             ^^^^ warning[${id}]
+  title: 'TODO: a noun phrase that names the problem',
+  why: 'TODO: explain what goes wrong, and under which conditions.',
+  remedy: 'TODO: say what to change.',
+  // TODO: cite what proves the problem.
+  sources: ['cassandra.yaml: concurrent_reads'],
+  bad: \`
+${bad}
 \`,
-  good: () => \`
-#- db1/cassandra.yaml
-cluster_name: prod
+  good: \`
+${good}
 \`,
-  *check(subject) {
-    void subject
+  *check(${parameter}) {
+${body.map(line => `    ${line}`).join('\n')}
   },
 })
 `,
@@ -65,4 +135,4 @@ writeFileSync(
   listFile,
   `${header}${lines.map(({ text }) => text).join('')}\nexport const allRules: readonly AnyRule[] = [\n${names}]\n`,
 )
-console.log(`${file.slice(root.length + 1)} is made; then: npm run test:rule -- ${id}`)
+console.log(`Created ${file.slice(root.length + 1)}. Test it with: npm run test:rule -- ${id}`)
