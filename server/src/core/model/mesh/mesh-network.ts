@@ -7,6 +7,7 @@
 
 import { type Chain, type Network, route, tunnelKey } from '../../analysis/network/reachability.ts'
 import { type Routes, routesOfGroups, withoutNodes } from '../../analysis/network/routes.ts'
+import { addTo } from '../../collections/groups.ts'
 import { holds, type IpAddress, type IpPrefix, prefixKey, widthOf } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { sharedEndpoints } from '../cluster/shared-endpoints.ts'
@@ -16,21 +17,12 @@ import type { Mesh, MeshHost } from './mesh.ts'
 import { endsOfNode } from './mesh-facts.ts'
 import { type NetworkNote, type Notes, newNotes } from './network-notes.ts'
 import { blockedStoragePort, isRefusedAtUp, unboundAddresses, unheardAddress } from './node-faults.ts'
-import { wayFinder } from './way-finder.ts'
+import { type Place, wayFinder } from './way-finder.ts'
 
 export interface MeshNetwork {
   readonly network: Omit<Network, 'assuming'>
   /** What was taken for granted, and what cuts nodes off for certain. */
   readonly notes: readonly NetworkNote[]
-}
-
-/** A node's place in the network. */
-export interface Place {
-  readonly host: MeshHost | undefined
-  /** The host that routes for a node without WireGuard files. */
-  readonly gateway: MeshHost | undefined
-  /** Number of the address at which others dial it; -1 when not known. */
-  readonly address: number
 }
 
 /** Undefined without WireGuard files: everyone reaches everyone. */
@@ -71,9 +63,7 @@ function classesOfPlaces(places: readonly Place[], { hopsOf, sourcesOf }: Forwar
   const classes = new Map<unknown, number[]>()
   for (const [node, { host, gateway, address }] of places.entries()) {
     const key = host ?? `${gateway?.name} ${address < 0 ? '' : columns.map(column => column[address]).join()}`
-    const there = classes.get(key)
-    if (there) there.push(node)
-    else classes.set(key, [node])
+    addTo(classes, key, node)
   }
   return [...classes.values()]
 }
