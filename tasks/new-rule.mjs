@@ -16,7 +16,11 @@ function settingTemplate(parameter, loop, edit = '') {
   const lines = [
     "const setting = numberSetting(node, 'concurrent_reads')",
     "if (setting.kind === 'known' && setting.value === 12345 && setting.span)",
-    `  yield { at: setting.span, ${message}, about: [settingOf(node, 'concurrent_reads')] }`,
+    '  yield {',
+    '    at: setting.span,',
+    `    ${message},`,
+    "    about: [settingOf(node, 'concurrent_reads')],",
+    '  }',
   ]
   return {
     imports: [
