@@ -1,6 +1,8 @@
 /** The command line on files in memory: what it writes, what it complains about, its exit status. */
+
 import type { Host } from '../../server/src/cli/host.ts'
 import { run } from '../../server/src/cli/main.ts'
+import { err, ok } from '../../server/src/core/control-flow/result.ts'
 import { folderOf, isInFolder } from '../../server/src/core/source/source-file.ts'
 import { isRead } from '../../server/src/core/syntax/file-kind.ts'
 
@@ -54,7 +56,7 @@ export async function runCommand(
     },
     readFile: (_, path) => {
       const text = files.get(path)
-      return text === undefined ? { path, why: 'no such file or folder' } : { path, text }
+      return text === undefined ? err({ path, why: 'no such file or folder' }) : ok({ path, text })
     },
     whyNotTaken: () => undefined,
     workspaceAround: path => {
@@ -74,8 +76,8 @@ export async function runCommand(
         return new Map(inside.map(([one, text]) => [one.slice(folder.length + 1), text]))
       }
       const before = below(base)
-      if (before.size === 0) return { path: base, why: 'no such folder' }
-      return { before: hostOver(before), after: hostOver(path === '.' ? files : below(path)), missing: [] }
+      if (before.size === 0) return err({ path: base, why: 'no such folder' })
+      return ok({ before: hostOver(before), after: hostOver(path === '.' ? files : below(path)), missing: [] })
     },
     pageParts: () => ({ style: '', script: '' }),
     startLanguageServer: async () => undefined,

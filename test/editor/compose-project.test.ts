@@ -33,7 +33,7 @@ test('names are those of datacenters, nodes and keyspaces', () => {
 test('a seed leads to its service, and renames it', () => {
   const seed = text.indexOf('ams1,ams2') + 1
   expect(definitionAt(snapshot, path, seed)?.targets.map(place => place.start)).toEqual([text.indexOf('ams1:')])
-  expect(renameableAt(snapshot, path, seed)).toMatchObject({ name: 'ams1' })
+  expect(renameableAt(snapshot, path, seed)).toMatchObject({ value: { name: 'ams1' } })
 })
 
 test('each service and keyspace has its lenses', () => {

@@ -2,6 +2,7 @@
  * No number that is foretold stands on a face for people without its relation: at least, about or exactly. What a file
  * declares or a setting says is no foretelling, and stands as it is written. And what is not declared is never filled in.
  */
+
 import { describe, expect, test } from 'vitest'
 import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
 import { hoverAt } from '../../server/src/core/editor/hover.ts'
@@ -11,6 +12,7 @@ import { failureReport } from '../../server/src/core/reports/failure-report.ts'
 import { snapshotOf } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { parseFixture } from '../fixture.ts'
+import { unwrap } from '../unwrap.ts'
 
 const workload = (load: string) => `workloads:
   - { keyspace: shop, read: QUORUM, write: QUORUM, serial: SERIAL, clients: [dc1]${load} }
@@ -74,10 +76,10 @@ async function faces(text: string): Promise<ReadonlyMap<string, string>> {
   for (const lose of ['dc:dc2', 'node:db2'])
     for (const forSeconds of [undefined, 7200, 50_000]) {
       const asked = { lose: [lose], ...(forSeconds === undefined ? {} : { forSeconds }) }
-      const { report, pages } = failureReport(snapshot, asked)
+      const { report, pages } = unwrap(failureReport(snapshot, asked))
       found.set(
         `${lose} for ${forSeconds}`,
-        renderMarkdown(buildFailureDocument({ report: report!, pages: pages! }, false)),
+        renderMarkdown(buildFailureDocument({ report: report, pages: pages }, false)),
       )
     }
   found.set('check', (await runCommand(['check', '--format', 'concise'], files)).output)

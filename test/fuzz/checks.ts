@@ -13,7 +13,6 @@ import { hoverAt } from '../../server/src/core/editor/hover.ts'
 import { inlayHintsOf } from '../../server/src/core/editor/inlay-hints.ts'
 import { quickFixesOf, safeFixesOf } from '../../server/src/core/editor/quick-fix.ts'
 import { renameableAt } from '../../server/src/core/editor/rename/rename.ts'
-import { isRefusal } from '../../server/src/core/editor/rename/renaming.ts'
 import { semanticTokensOf } from '../../server/src/core/editor/semantic-tokens.ts'
 import { signatureHelpAt } from '../../server/src/core/editor/signature-help.ts'
 import { writeBaseline } from '../../server/src/core/findings/baseline.ts'
@@ -104,7 +103,7 @@ function answersOn(snapshot: Snapshot, file: SourceFile, offset: number): Readon
     references: () => referencesAt(snapshot, path, offset),
     rename: () => {
       const what = renameableAt(snapshot, path, offset)
-      return what && !isRefusal(what) ? [what.span, what.rename(`${what.name}9`)] : what
+      return what?.ok ? [what.value.span, what.value.rename(`${what.value.name}9`)] : what
     },
     signature: () => signatureHelpAt(snapshot, path, offset),
     actions: () => quickFixesOf(snapshot.findingsOf(path)),

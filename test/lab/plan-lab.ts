@@ -68,8 +68,9 @@ async function unlessRefused(words: RegExp, cql: string, login?: Login): Promise
 }
 
 async function encrypt(cluster: PlannedCluster, observe: Observe): Promise<void> {
-  const plan = ask('internode-encryption', { to: 'all' }, cluster.files)
-  if ('problem' in plan) return console.log(`no plan for TLS: ${plan.problem}`)
+  const result = ask('internode-encryption', { to: 'all' }, cluster.files)
+  if (!result.ok) return console.log(`no plan for TLS: ${result.error}`)
+  const plan = result.value
   const dialling = plan.steps[1]!.after
   const { added } = changeReport(cluster.files.snapshot, dialling.snapshot, undefined)
   const isWarnedOf = added.some(({ rule }) => rule === 'change/encryption-at-once')

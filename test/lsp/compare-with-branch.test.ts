@@ -1,6 +1,7 @@
 /** Compare with Branch: what the edits since a revision do, beside the problems of the files as they are. */
 
 import { afterEach, expect, test } from 'vitest'
+import { err, ok } from '../../server/src/core/control-flow/result.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
 import {
   type CompareAnswer,
@@ -21,8 +22,8 @@ const rackdc = 'dc1/db13/cassandra-rackdc.properties'
 const before = twoDatacenters()
 const filesAt = async (folder: string, revision: string) =>
   revision === 'main'
-    ? Object.entries(before).map(([path, text]) => ({ uri: `${folder}/${path}`, text }))
-    : 'no such folder or revision'
+    ? ok(Object.entries(before).map(([path, text]) => ({ uri: `${folder}/${path}`, text })))
+    : err('no such folder or revision')
 
 test('an edit that is still being typed is compared, too', async () => {
   it = await converse(before, { host: { filesAt } })

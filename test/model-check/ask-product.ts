@@ -22,21 +22,21 @@ const lossWord = ({ unit, name }: Lost) => `${unit === 'datacenter' ? 'dc' : uni
 
 /** The outcomes of `foretell simulate`; a text: why it refuses to answer. */
 export function simulated(snapshot: Snapshot, losses: readonly Lost[], operation: Operation) {
-  const { report, problem } = failureReport(snapshot, { lose: losses.map(lossWord), operation })
-  return report?.clusters[0]?.outcomes ?? problem ?? 'no cluster is described'
+  const result = failureReport(snapshot, { lose: losses.map(lossWord), operation })
+  return result.ok ? (result.value.report.clusters[0]?.outcomes ?? 'no cluster is described') : result.error
 }
 
 /** The cluster's part of `foretell resilience`. */
 export function resilient(snapshot: Snapshot, operation?: Operation) {
-  const { report, problem } = resilienceReport(snapshot, operation === undefined ? {} : { operation })
-  return report?.clusters[0] ?? problem ?? 'no cluster is described'
+  const result = resilienceReport(snapshot, operation === undefined ? {} : { operation })
+  return result.ok ? (result.value.report.clusters[0] ?? 'no cluster is described') : result.error
 }
 
 /** The table of a keyspace's hover. */
 export function hovered(snapshot: Snapshot, keyspace: string) {
   const found = snapshot.keyspaces.find(each => each.name === keyspace)
   const survival = found && keyspaceSurvival(found)
-  return survival && 'levels' in survival ? survival.levels : (survival?.why ?? 'no such keyspace')
+  return survival?.ok ? survival.value.levels : (survival?.error ?? 'no such keyspace')
 }
 
 export type PromiseVerdict = 'kept' | 'failed' | 'undecidable'

@@ -30,6 +30,7 @@ test('a factor is written into the command that holds the schema, and the statem
 
 test('what only the image has cannot be written', () => {
   expect(ask('internode-encryption', { to: 'all' }, compose)).toEqual({
-    problem: expect.stringContaining('cassandra.yaml is made from compose.yaml'),
+    ok: false,
+    error: expect.stringContaining('cassandra.yaml is made from compose.yaml'),
   })
 })

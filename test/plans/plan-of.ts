@@ -1,4 +1,5 @@
 /** Plans for the sample of two datacenters, as tests ask for them. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
@@ -6,6 +7,7 @@ import type { PlanRequest, Situation } from '../../server/src/core/plans/procedu
 import { type Plan, planOf } from '../../server/src/core/plans/write-plan.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
+import { unwrap } from '../unwrap.ts'
 
 export function filesOfSample(sample: string): readonly SourceFile[] {
   const root = join(import.meta.dirname, '../../samples', sample)
@@ -41,7 +43,5 @@ export function ask(name: string, request: Partial<PlanRequest>, start: Situatio
 
 /** A plan, or an error with the reason why there is none. */
 export function planFor(name: string, request: Partial<PlanRequest>, start: Situation): Plan {
-  const answer = ask(name, request, start)
-  if ('problem' in answer) throw new Error(answer.problem)
-  return answer
+  return unwrap(ask(name, request, start))
 }

@@ -39,16 +39,16 @@ describe.each(procedureCases)(
     test.skipIf(isRound)('who plans again after a step finds it done, and the next ones as they were', () => {
       for (const [at, step] of plan.steps.entries()) {
         const again = ask(name, request, step.after)
-        if ('problem' in again) {
+        if (!again.ok) {
           expect(
             plan.steps.slice(at + 1).flatMap(({ files }) => files),
-            again.problem,
+            again.error,
           ).toEqual([])
           continue
         }
         const writes = (steps: typeof plan.steps) =>
           steps.filter(({ files }) => files.length > 0).map(each => [each.do, each.files.map(({ path }) => path)])
-        expect(writes(again.steps), `after: ${step.do}`).toEqual(writes(plan.steps.slice(at + 1)))
+        expect(writes(again.value.steps), `after: ${step.do}`).toEqual(writes(plan.steps.slice(at + 1)))
       }
     })
 

@@ -2,10 +2,12 @@
  * What `foretell diff` says of an edit that is a step of a procedure, and of one that leaves a step out: every
  * procedure, each of its steps skipped in turn.
  */
+
 import { describe, expect, test } from 'vitest'
 import { changeReport } from '../../server/src/core/change-review/change-report.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
 import type { Situation } from '../../server/src/core/plans/procedure.ts'
+import { unwrap } from '../unwrap.ts'
 import { planFor, twoDatacenters } from './plan-of.ts'
 import { procedureCases } from './procedure-cases.ts'
 
@@ -32,8 +34,7 @@ describe.each(procedureCases.filter(({ isRound }) => !isRound))('$name $request.
 
   test('a step that is left out is caught', () => {
     const kind = allProcedures.find(one => one.name === name)!
-    const procedure = kind.plan({ hosts: [], ...request }, start)
-    if (!('steps' in procedure)) throw new Error(procedure.problem)
+    const procedure = unwrap(kind.plan({ hosts: [], ...request }, start))
     for (const [place, skipped] of written.slice(0, -1).entries()) {
       const before = situations[skipped]!
       const next = written[place + 1]!

@@ -1,9 +1,11 @@
 /** What foretell.yaml declares as joining or new holds nothing yet, and every face knows it. */
+
 import { describe, expect, test } from 'vitest'
 import { failureReport } from '../../server/src/core/reports/failure-report.ts'
 import { resilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { findingsOf, snapshotOf } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
+import { unwrap } from '../unwrap.ts'
 
 const joining = `
 #- cluster: 2x3
@@ -19,11 +21,13 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 
 const verdicts = (text: string, lose: readonly string[], operation: string) =>
   new Map(
-    failureReport(snapshotOf(parseFixture(text)), {
-      lose,
-      operation,
-      keyspace: 'shop',
-    }).report!.clusters[0]!.outcomes.map(({ level, clientDatacenter, verdict, because }) => [
+    unwrap(
+      failureReport(snapshotOf(parseFixture(text)), {
+        lose,
+        operation,
+        keyspace: 'shop',
+      }),
+    ).report.clusters[0]!.outcomes.map(({ level, clientDatacenter, verdict, because }) => [
       `${level} from ${clientDatacenter}`,
       { verdict, because },
     ]),
@@ -90,10 +94,11 @@ test('a new node of a datacenter with data is neither counted nor asked', () => 
     .replace('dc2: { state: joining }', '')
     .replace('datacenters:', 'nodes: { db3: { state: new } }\ndatacenters:')
   const snapshot = snapshotOf(parseFixture(text))
-  const [row] = resilienceReport(snapshot, { level: 'LOCAL_QUORUM', operation: 'read', clientDatacenter: 'dc1' })
-    .report!.clusters[0]!.rows
+  const [row] = unwrap(
+    resilienceReport(snapshot, { level: 'LOCAL_QUORUM', operation: 'read', clientDatacenter: 'dc1' }),
+  ).report.clusters[0]!.rows
   expect(row!.smallestFatal.nodes).toMatchObject({ size: 1 })
-  const { outcomes } = failureReport(snapshot, { lose: [], level: 'LOCAL_QUORUM', operation: 'read' }).report!
+  const { outcomes } = unwrap(failureReport(snapshot, { lose: [], level: 'LOCAL_QUORUM', operation: 'read' })).report
     .clusters[0]!
   expect(outcomes[0]!.assuming).toContain('db3 is new and has no data yet.')
 })

@@ -2,6 +2,7 @@
  * The table over a keyspace agrees with the simulator: what it says survives, survives every such loss; what it says
  * fails, fails for some.
  */
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { keyspaceMarkdown, survivalInOneLine } from '../../server/src/core/reports/keyspace-hover.ts'
@@ -14,6 +15,7 @@ import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { gateways } from '../model-check/random-mesh.ts'
 import { filesOf } from '../model-check/written-files.ts'
+import { unwrap } from '../unwrap.ts'
 
 interface Shape {
   /** Racks of each datacenter, as numbers of nodes. */
@@ -64,8 +66,7 @@ test('the table agrees with the simulator', () => {
     fc.property(shapes, shape => {
       const snapshot = workspaceOf(shape)
       const keyspace = snapshot.keyspaces[0]!
-      const survival = keyspaceSurvival(keyspace)
-      if ('why' in survival) throw new Error(survival.why)
+      const survival = unwrap(keyspaceSurvival(keyspace))
       const things = losableThingsOf(snapshot)
       const racksOf = (name: string) =>
         snapshot.clusters[0]!.datacenters.find(datacenter => datacenter.name === name)?.racks ?? []

@@ -2,6 +2,7 @@
  * Hover, lens, the panel, `simulate`, `resilience` and promises are asked the same question of the same workspace,
  * and give the same answer: over tunnels, too.
  */
+
 import { expect, test } from 'vitest'
 import { withoutPause } from '../../server/src/core/control-flow/in-slices.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
@@ -14,6 +15,7 @@ import { simulate } from '../../server/src/lsp/simulate-answer.ts'
 import { findingsOf, snapshotOf } from '../check.ts'
 import { exampleMesh, exampleKeys as keys } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
+import { unwrap } from '../unwrap.ts'
 
 const schema = (factors: string) =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
@@ -43,7 +45,7 @@ function answers(text: string, foretell: string, level: string, unit: Unit): Rec
   const snapshot = snapshotOf(parseFixture(whole))
   const request = { operation: 'read', level, keyspace: 'shop', clientDatacenter: 'dc1' }
   const survives = (lose: string) =>
-    failureReport(snapshot, { ...request, lose: [lose] }).report!.clusters[0]!.outcomes.every(
+    unwrap(failureReport(snapshot, { ...request, lose: [lose] })).report.clusters[0]!.outcomes.every(
       ({ verdict }) => verdict === 'survives',
     )
   const shownOnPanel = (lose: string) => {
@@ -53,11 +55,10 @@ function answers(text: string, foretell: string, level: string, unit: Unit): Rec
   }
   const lens = survivalInOneLine(snapshot.keyspaces.find(({ name }) => name === 'shop')!)
   const losable = losableThingsOf(snapshot).filter(({ kind }) => kind === unit)
-  const [row] = resilienceReport(snapshot, request).report!.clusters[0]!.rows
+  const [row] = unwrap(resilienceReport(snapshot, request)).report.clusters[0]!.rows
   const { size, basis, atLeast } = row!.smallestFatal[`${unit}s`]
   const keyspace = snapshot.keyspaces.find(({ name }) => name === 'shop')!
-  const survival = keyspaceSurvival(keyspace)
-  if ('why' in survival) throw new Error(survival.why)
+  const survival = unwrap(keyspaceSurvival(keyspace))
   const shown = survival.levels.find(each => each.level === level && (each.clientDatacenter ?? 'dc1') === 'dc1')!
   return {
     simulate: losable.every(({ id }) => survives(id)),
@@ -98,9 +99,11 @@ test('the lens of a mesh with a hole promises no node', () => {
 
 test('a tunnel that carries nothing between nodes may go', () => {
   const aside = exampleMesh(2, {}, true).replaceAll(/(Address|AllowedIPs) = 10\.20\.1\.1/g, '$1 = 10.99.0.1')
-  const { report, pages } = failureReport(snapshotOf(parseFixture(aside + schema("'dc1': 2"))), {
-    lose: ['tunnel:db1/db2'],
-  })
-  expect(report!.clusters[0]!.lost.tunnels).toEqual(['db1/db2'])
-  expect(pages![0]!.lines[0]!.says).toContain('No traffic between nodes uses tunnel db1/db2')
+  const { report, pages } = unwrap(
+    failureReport(snapshotOf(parseFixture(aside + schema("'dc1': 2"))), {
+      lose: ['tunnel:db1/db2'],
+    }),
+  )
+  expect(report.clusters[0]!.lost.tunnels).toEqual(['db1/db2'])
+  expect(pages[0]!.lines[0]!.says).toContain('No traffic between nodes uses tunnel db1/db2')
 })

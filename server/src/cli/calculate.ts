@@ -1,16 +1,16 @@
 /** `foretell calculate`: the arithmetic on typed-in numbers; no workspace is read. */
+
 import { calculate as answerOf } from '../core/calculator/calculate.ts'
 import { jsonForPrograms } from '../core/format/names-as-data.ts'
 import { parseArguments } from './arguments.ts'
-import { type Host, isUnopened } from './host.ts'
+import type { Host } from './host.ts'
 import { harmless, labelled, layoutFor } from './paint.ts'
-import { UsageError } from './usage.ts'
+import { requireOk, UsageError } from './usage.ts'
 
 export async function calculate(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('calculate', argv)
   const { format } = values
-  const calculated = answerOf(positionals[0]!, await textOf(values.input, host))
-  if (typeof calculated === 'string') throw new UsageError(calculated)
+  const calculated = requireOk(answerOf(positionals[0]!, await textOf(values.input, host)))
   const { answers, steps, assuming } = calculated
   if (format === 'json') {
     host.write(`${jsonForPrograms(answers)}\n`)
@@ -31,6 +31,6 @@ export async function calculate(argv: readonly string[], host: Host): Promise<nu
 async function textOf(input: string, host: Host): Promise<string> {
   if (input === '-') return host.standardInput()
   const file = host.readFile('.', input)
-  if (isUnopened(file)) throw new UsageError(`${input}: ${file.why}`)
-  return file.text
+  if (!file.ok) throw new UsageError(`${input}: ${file.error.why}`)
+  return file.value.text
 }

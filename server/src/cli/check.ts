@@ -16,7 +16,7 @@ import { configurationPaths, type Snapshot } from '../core/workspace/snapshot.ts
 import { type CheckRequest, isNamed, isSerious, readRequest } from './check-request.ts'
 import { defaultBaseline } from './command-table.ts'
 import { applySafeFixes, type Repair } from './fix-files.ts'
-import { type Host, isUnopened } from './host.ts'
+import type { Host } from './host.ts'
 import { clustersNamed, type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
 import { printDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
@@ -129,7 +129,7 @@ function updateBaseline(
   const refused = request.baseline === undefined ? whyNoBaseline(path, workspace, host) : undefined
   if (refused !== undefined) throw new UsageError(`nothing is written, ${path}: ${refused}`)
   const before = host.readFile(root, path)
-  const unknown = isUnopened(before) ? findings : applyBaseline(findings, before).shown
+  const unknown = before.ok ? applyBaseline(findings, before.value).shown : findings
   const kept = findings.filter(finding => isWanted(finding) || !unknown.includes(finding))
   const failed = host.writeFile(root, path, writeBaseline(kept))
   if (failed) throw new UsageError(`${path}: ${failed.why}`)
@@ -173,10 +173,10 @@ function declaredBaseline({ snapshot }: LoadedWorkspace): string | undefined {
 
 function openBaseline(path: string, host: Host): SourceFile {
   const read = host.readFile('', path)
-  if (isUnopened(read)) throw new UsageError(`--baseline ${path}: ${read.why}; --update-baseline writes it`)
-  const problem = baselineProblem(read.text)
+  if (!read.ok) throw new UsageError(`--baseline ${path}: ${read.error.why}; --update-baseline writes it`)
+  const problem = baselineProblem(read.value.text)
   if (problem) throw new UsageError(`--baseline ${path} ${problem}`)
-  return read
+  return read.value
 }
 
 /** In the order of the paths that are shown. */

@@ -6,7 +6,7 @@ import { isUnnoticed, verdictOf } from '../core/change-review/change-rows.ts'
 import { jsonForPrograms, textWithoutCommands } from '../core/format/names-as-data.ts'
 import { type CommandOptions, parseArguments } from './arguments.ts'
 import { isSerious } from './check-request.ts'
-import { type Host, isUnopened } from './host.ts'
+import type { Host } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { harmless, layoutFor } from './paint.ts'
 import { printChanges } from './print-changes.ts'
@@ -36,8 +36,9 @@ export function comparedWith(
   { cassandra, config }: { readonly cassandra?: string | undefined; readonly config?: string | undefined },
   host: Host,
 ) {
-  const hosts = host.compare(base, folder ?? '.')
-  if (isUnopened(hosts)) throw new UsageError(`--base ${hosts.path}: ${hosts.why}`)
+  const compared = host.compare(base, folder ?? '.')
+  if (!compared.ok) throw new UsageError(`--base ${compared.error.path}: ${compared.error.why}`)
+  const hosts = compared.value
   const request = { paths: ['.'], cassandra, config }
   const before = loadWorkspace(request, hosts.before)
   const after = loadWorkspace({ ...request, since: before }, hosts.after)

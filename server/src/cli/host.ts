@@ -2,6 +2,7 @@
  * What the command line asks of the machine it runs on: text in, text out, files. The entry brings Node's; tests bring
  * their own.
  */
+import type { Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 
 /** A path that could not be opened, and why, in words. */
@@ -40,7 +41,7 @@ export interface Host {
    */
   readPaths(root: string, paths: readonly string[], exclude: (path: string) => boolean): FilesRead
   /** One file, whatever its name; `path` is relative to `root`. */
-  readFile(root: string, path: string): SourceFile | Unopened
+  readFile(root: string, path: string): Result<SourceFile, Unopened>
   /**
    * Why a path that foretell.yaml names is neither read nor written; undefined when it may be: it lies in `folder`
    * (relative to `root`), no link leads there, and what is there is a plain file.
@@ -66,7 +67,7 @@ export interface Host {
    * What `--base` is compared with what: a folder, or a revision that git knows, and `path` as it is now. Both hosts
    * see their side as the working directory.
    */
-  compare(base: string, path: string): ComparedHosts | Unopened
+  compare(base: string, path: string): Result<ComparedHosts, Unopened>
   /** Serves over standard input and output; resolves when the client is gone. */
   startLanguageServer(): Promise<void>
   /** Of the what-if page, as the build leaves them beside the command line. Throws where they are missing. */
@@ -80,8 +81,4 @@ export interface ComparedHosts {
   readonly after: Host
   /** Files of a revision whose text is not at hand: nothing can be said of them, nor of what they are now. */
   readonly missing: readonly Unopened[]
-}
-
-export function isUnopened<T extends object>(read: T | Unopened): read is Unopened {
-  return 'why' in read
 }

@@ -1,7 +1,7 @@
 /** `foretell init [PATH]`: a foretell.yaml from what was recognised, to be completed by hand. */
 import { initialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
 import { parseArguments } from './arguments.ts'
-import { type Host, isUnopened } from './host.ts'
+import type { Host } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { UsageError } from './usage.ts'
 
@@ -14,7 +14,7 @@ export async function init(argv: readonly string[], host: Host): Promise<number>
     return 0
   }
   const folder = positionals[0] ?? ''
-  if (!isUnopened(host.readFile(folder, 'foretell.yaml'))) throw new UsageError('there is a foretell.yaml already')
+  if (host.readFile(folder, 'foretell.yaml').ok) throw new UsageError('there is a foretell.yaml already')
   const failed = host.writeFile(folder, 'foretell.yaml', text)
   if (failed) throw new UsageError(`${failed.path}: ${failed.why}`)
   host.write(`foretell.yaml is written: ${snapshot.nodes.length} nodes, ${snapshot.keyspaces.length} keyspaces.\n`)

@@ -1,5 +1,7 @@
 /** Files, options and foretell.yaml → a snapshot: what every command that reads a workspace begins with. */
+
 import type { Release } from '../core/catalog/release.ts'
+import { err } from '../core/control-flow/result.ts'
 import { jsonForPrograms } from '../core/format/names-as-data.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { Declared } from '../core/model/project-config/declared.ts'
@@ -9,7 +11,7 @@ import { failedDeployments } from '../core/workspace/failed-rule.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { type Change, createWorkspace, type Workspace, type WorkspaceOptions } from '../core/workspace/workspace.ts'
 import { parseCassandraOption } from './arguments.ts'
-import { type FilesRead, type Host, isUnopened, type Unopened } from './host.ts'
+import type { FilesRead, Host, Unopened } from './host.ts'
 import { UsageError, unknownName } from './usage.ts'
 
 export interface WorkspaceRequest {
@@ -122,7 +124,7 @@ function configOf(request: WorkspaceRequest, paths: readonly string[], host: Hos
   const root = above && /^\.\.(?:\/\.\.)*$/.test(above.root) ? above.root : ''
   const path = above && host.pathFrom(root, above.root === '' ? above.name : `${above.root}/${above.name}`)
   const read = path === undefined ? undefined : host.readFile(root, path)
-  const found = read && !isUnopened(read) ? read : undefined
+  const found = read?.ok ? read.value : undefined
   const counting = stated ?? found
   return { root, stated, found, declared: counting && declaredBy(counting), base: found ? folderOf(found.path) : '' }
 }
@@ -186,15 +188,15 @@ function namedFilesOf(
   const wanted = declaredBy(one).files.filter(({ use }) => use !== 'baseline' || !withoutBaseline)
   return wanted.map(({ path }) => {
     const refused = host.whyNotTaken(root, folderOf(one.path), path)
-    const read = refused === undefined ? host.readFile(root, path) : { path, why: refused }
-    return isUnopened(read) ? { path, text: '', unread: read.why } : read
+    const read = refused === undefined ? host.readFile(root, path) : err({ path, why: refused })
+    return read.ok ? read.value : { path, text: '', unread: read.error.why }
   })
 }
 
 function openConfig(path: string, host: Host): SourceFile {
   const read = host.readFile('', path)
-  if (isUnopened(read)) throw new UsageError(`--config ${path}: ${read.why}`)
-  return read
+  if (!read.ok) throw new UsageError(`--config ${path}: ${read.error.why}`)
+  return read.value
 }
 
 /** JSON of a report in which `file` is a path of the workspace: shown relative to the working directory. */

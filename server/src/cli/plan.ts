@@ -1,4 +1,5 @@
 /** `foretell plan`: a procedure for this very cluster, each step simulated. */
+
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { planMarkdown } from '../core/plans/plan-markdown.ts'
 import { planPage } from '../core/plans/plan-page.ts'
@@ -10,7 +11,7 @@ import type { Host } from './host.ts'
 import { clustersNamed, jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
 import { layoutFor } from './paint.ts'
 import { printPlan } from './print-plan.ts'
-import { UsageError, unknownName } from './usage.ts'
+import { requireOk, UsageError, unknownName } from './usage.ts'
 
 export async function plan(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('plan', argv)
@@ -29,12 +30,10 @@ export async function plan(argv: readonly string[], host: Host): Promise<number>
     throw new UsageError(
       `there are several clusters: --cluster ${[cluster, ...others].map(each => each.name).join(' or ')}`,
     )
-  const request = planRequestOf(values)
-  if (typeof request === 'string') throw new UsageError(request)
-  const answer = planOf(kind, request, { snapshot, cluster })
-  if ('problem' in answer) throw new UsageError(answer.problem)
-  if (format === 'json') host.write(`${jsonWithShownPaths(planReport(answer), path => host.shownPath(root, path))}\n`)
-  else if (format === 'markdown') host.write(planMarkdown(planPage(answer)))
-  else host.write(printPlan(planPage(answer), layoutFor(host.terminal)))
+  const request = requireOk(planRequestOf(values))
+  const plan = requireOk(planOf(kind, request, { snapshot, cluster }))
+  if (format === 'json') host.write(`${jsonWithShownPaths(planReport(plan), path => host.shownPath(root, path))}\n`)
+  else if (format === 'markdown') host.write(planMarkdown(planPage(plan)))
+  else host.write(printPlan(planPage(plan), layoutFor(host.terminal)))
   return incomplete ? 2 : 0
 }

@@ -11,7 +11,7 @@ import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
 import { type Layout, labelled, type Paint, paintFor } from './paint.ts'
-import { UsageError } from './usage.ts'
+import { requireOk, UsageError } from './usage.ts'
 
 export async function replicas(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('replicas', argv)
@@ -24,12 +24,12 @@ export async function replicas(argv: readonly string[], host: Host): Promise<num
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const { report, problem } = replicaReport(snapshot, {
+  const result = replicaReport(snapshot, {
     ...(values.keyspace === undefined ? {} : { keyspace: values.keyspace }),
     ...(values.cluster === undefined ? {} : { cluster: values.cluster }),
     ...(keys.length === 0 ? {} : { key: keys.map((value, i) => ({ value, type: types[i]! })) }),
   })
-  if (problem !== undefined) throw new UsageError(problem)
+  const report = requireOk(result)
   host.write(
     format === 'json' ? `${jsonWithShownPaths(report, path => host.shownPath(root, path))}\n` : pretty(report, host),
   )

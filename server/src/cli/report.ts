@@ -21,7 +21,7 @@ import type { Host } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { changesAsJson } from './print-changes-json.ts'
 import { type CheckReport, checkReport } from './print-json.ts'
-import { UsageError } from './usage.ts'
+import { requireOk, UsageError } from './usage.ts'
 
 /** Things of one cluster that the page can be asked about. */
 const mostThings = 60
@@ -49,7 +49,7 @@ export async function report(argv: readonly string[], host: Host): Promise<numbe
     data: {
       check,
       promises,
-      resilience: resilienceReport(snapshot, {}).report,
+      resilience: requireOk(resilienceReport(snapshot, {})).report,
       diff: compared && changesAsJson(compared.report, compared),
     },
   })

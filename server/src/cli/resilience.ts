@@ -1,4 +1,5 @@
 /** `foretell resilience`: the failures that each keyspace tolerates, and the nodes that can be restarted together. */
+
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
 import { resilienceReport } from '../core/reports/resilience-report.ts'
@@ -7,7 +8,7 @@ import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
 import { layoutFor } from './paint.ts'
 import { printDocument } from './print-document.ts'
-import { UsageError } from './usage.ts'
+import { requireOk } from './usage.ts'
 
 export async function resilience(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('resilience', argv)
@@ -16,8 +17,7 @@ export async function resilience(argv: readonly string[], host: Host): Promise<n
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const { report, pages, problem } = resilienceReport(snapshot, toScenarioRequest(values))
-  if (problem !== undefined) throw new UsageError(problem)
+  const { report, pages } = requireOk(resilienceReport(snapshot, toScenarioRequest(values)))
   if (format === 'json') host.write(`${jsonWithShownPaths(report, path => host.shownPath(root, path))}\n`)
   else {
     const document = buildResilienceDocument(pages, values.verbose)

@@ -15,7 +15,7 @@ import type { Host } from './host.ts'
 import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
 import { layoutFor } from './paint.ts'
 import { printDocument } from './print-document.ts'
-import { UsageError } from './usage.ts'
+import { requireOk } from './usage.ts'
 
 export async function simulate(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('simulate', argv)
@@ -33,8 +33,7 @@ export async function simulate(argv: readonly string[], host: Host): Promise<num
     { paths, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const answer = failureReport(snapshot, { ...toScenarioRequest(values), lose, forSeconds })
-  if (answer.problem !== undefined) throw new UsageError(answer.problem)
+  const answer = requireOk(failureReport(snapshot, { ...toScenarioRequest(values), lose, forSeconds }))
   if (format === 'json') host.write(`${jsonWithShownPaths(answer.report, path => host.shownPath(root, path))}\n`)
   else {
     const document = buildFailureDocument(answer, values.verbose)

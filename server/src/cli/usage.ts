@@ -1,8 +1,15 @@
 /** Usage errors: mistakes in the command line that the user can correct. */
+import type { Result } from '../core/control-flow/result.ts'
 import { unknownNameText } from '../core/help/unknown-name.ts'
 
 /** The message goes to standard error, and the exit status is 2. */
 export class UsageError extends Error {}
+
+/** Returns the value of a result, or throws its error as a usage error. */
+export function requireOk<T>(result: Result<T>): T {
+  if (!result.ok) throw new UsageError(result.error)
+  return result.value
+}
 
 /** An error that suggests the closest known name, or else lists the known names. */
 export function unknownName(kind: string, name: string, known: Iterable<string>): UsageError {

@@ -2,9 +2,11 @@
  * Files from the disk: what may matter by name, without the folders that git ignores, and without ignored files whose
  * name any program may use. Symbolic links met on the way are not followed.
  */
+
 import { lstatSync, readdirSync, type Stats, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import type { FilesRead, Unopened } from '../cli/host.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { type SourceFile, whyNotThere } from '../core/source/source-file.ts'
 import { compareTexts } from '../core/strings/text-order.ts'
 import { isIdle, isNameOfConfiguration, isRead, isSchemaCandidate } from '../core/syntax/file-kind.ts'
@@ -37,9 +39,9 @@ export function readPaths(
   const take = (absolute: string, path: string) => {
     if (files.has(path)) return
     const read = readText(absolute, path)
-    if ('why' in read) (read.isTooBig ? unreadable : unopened).push(read)
+    if (!read.ok) (read.error.isTooBig ? unreadable : unopened).push(read.error)
     // Held only as long as it takes to see that it declares nothing: folders have many thousands of such files.
-    else if (named.has(path) || !isIdle(read)) files.set(path, read)
+    else if (named.has(path) || !isIdle(read.value)) files.set(path, read.value)
   }
 
   for (const wanted of paths) {
@@ -163,11 +165,11 @@ function isNameless(name: string, path: string): boolean {
 }
 
 /** A file's text; `path` is what it is called. */
-export function readText(absolute: string, path: string): SourceFile | Unopened {
+export function readText(absolute: string, path: string): Result<SourceFile, Unopened> {
   try {
-    return { path, ...textOfBytes(readBytes(absolute), absolute) }
+    return ok({ path, ...textOfBytes(readBytes(absolute), absolute) })
   } catch (error) {
-    return { path, why: reasonOf(error), isTooBig: (error as { code?: string } | null)?.code === 'EFBIG' }
+    return err({ path, why: reasonOf(error), isTooBig: (error as { code?: string } | null)?.code === 'EFBIG' })
   }
 }
 
@@ -223,7 +225,7 @@ function entriesOf(folder: string) {
 function ignoreFileOf(folder: string): IgnoreFile | undefined {
   const path = pathIn(folder, '.gitignore')
   const read = isPlainFile(path) ? readText(path, '') : undefined
-  return read === undefined || 'why' in read ? undefined : parseIgnoreFile(slashes(folder), read.text)
+  return read?.ok ? parseIgnoreFile(slashes(folder), read.value.text) : undefined
 }
 
 /** The .gitignore files between the root of the repository and a folder in it, outermost first. */

@@ -2,8 +2,11 @@
  * Files of a Git revision that an operator names, from the repository's objects: the working tree is not touched, and
  * nothing runs that a repository could bring: no hook, no filter, no textconv, no fetch.
  */
+
 import { spawnSync } from 'node:child_process'
 import { dirname } from 'node:path'
+import type { Unopened } from '../cli/host.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { biggestFile, textOfBytes } from './file-text.ts'
 
@@ -13,23 +16,22 @@ export interface GitRevision {
   /** Objects of plain files, by path from the root with `/`. Links and submodules are left out. */
   readonly objects: ReadonlyMap<string, string>
   /** Texts of files, in the order asked for; a reason where there is none. */
-  readonly read: (paths: readonly string[]) => readonly (SourceFile | { readonly path: string; readonly why: string })[]
+  readonly read: (paths: readonly string[]) => readonly Result<SourceFile, Unopened>[]
 }
 
-/** A text says why there is no such revision. */
-export function gitRevision(folder: string, name: string): GitRevision | string {
+export function gitRevision(folder: string, name: string): Result<GitRevision> {
   const root = git(folder, ['rev-parse', '--show-toplevel'])
-  if (root === 'no git') return 'no such folder, and git cannot be started to look for a revision'
-  if (!root) return 'no such folder, and no Git repository is here'
+  if (root === 'no git') return err('no such folder, and git cannot be started to look for a revision')
+  if (!root) return err('no such folder, and no Git repository is here')
   const commit = name.startsWith('-')
     ? undefined
     : git(folder, ['rev-parse', '--verify', '--quiet', `${name}^{commit}`])
   if (!commit || commit === 'no git')
-    return 'no such folder or revision; a shallow clone has its own commits only: fetch the other ones first'
+    return err('no such folder or revision; a shallow clone has its own commits only: fetch the other ones first')
   const tree = git(folder, ['ls-tree', '-r', '-z', '--full-tree', lineOf(commit)])
-  if (!tree || tree === 'no git') return 'its files cannot be listed'
+  if (!tree || tree === 'no git') return err('its files cannot be listed')
   const objects = objectsIn(tree.toString('utf8'))
-  return { root: lineOf(root), objects, read: paths => readObjects(folder, objects, paths) }
+  return ok({ root: lineOf(root), objects, read: paths => readObjects(folder, objects, paths) })
 }
 
 const lineOf = (output: Buffer) => output.toString('utf8').trim()
@@ -56,7 +58,7 @@ function readObjects(
   const texts = ids.length === 0 ? new Map() : bytesById(git(folder, ['cat-file', '--batch'], ids.join('\n')))
   return paths.map(path => {
     const bytes = texts.get(objects.get(path) ?? '')
-    return bytes ? { path, ...textOfBytes(bytes, path) } : { path, why: 'its text is not in this clone' }
+    return bytes ? ok({ path, ...textOfBytes(bytes, path) }) : err({ path, why: 'its text is not in this clone' })
   })
 }
 

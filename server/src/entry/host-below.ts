@@ -1,7 +1,9 @@
 /** The command line's host for whom a folder was given and nothing else: it reads below that, and writes nowhere. */
+
 import { resolve } from 'node:path'
 import type { Host, Unopened } from '../cli/host.ts'
 import { run } from '../cli/main.ts'
+import { err } from '../core/control-flow/result.ts'
 import { whyOutside } from './disk-files.ts'
 import { hostIn } from './node-host.ts'
 
@@ -42,7 +44,10 @@ function hostBelow(root: string, streams: Pick<Host, 'write' | 'complain'>): Hos
       const read = host.readPaths(from, inside, exclude)
       return { ...read, unopened: [...refused, ...read.unopened] }
     },
-    readFile: (from, path) => refusal(from, path) ?? host.readFile(from, path),
+    readFile: (from, path) => {
+      const outside = refusal(from, path)
+      return outside ? err(outside) : host.readFile(from, path)
+    },
     writeFile: (_, path) => ({ path, why: 'nothing is written here' }),
     workspaceAround: path => {
       const folder = host.workspaceAround(path)

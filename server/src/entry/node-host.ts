@@ -1,8 +1,10 @@
 /** The command line's host on Node: the disk, seen from a working directory, and today's date. */
+
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { Host } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
+import { err, ok } from '../core/control-flow/result.ts'
 import {
   findForetellFileAbove,
   isFolder,
@@ -29,9 +31,9 @@ export function hostIn(workingFolder: string, surroundings: Surroundings): Host 
       const now = resolve(workingFolder, path)
       const after = hostIn(now, surroundings)
       const folder = resolve(workingFolder, base)
-      if (isFolder(folder)) return { before: hostIn(folder, surroundings), after, missing: [] }
+      if (isFolder(folder)) return ok({ before: hostIn(folder, surroundings), after, missing: [] })
       const compared = compareWithRevision(base, now, after)
-      return typeof compared === 'string' ? { path: base, why: compared } : compared
+      return compared.ok ? compared : err({ path: base, why: compared.error })
     },
     version: toolVersion,
     today,

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { type Connection, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
 import { once } from '../core/cache/memo.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { isRead } from '../core/syntax/file-kind.ts'
 import type { FileText, Host, RevisionFiles } from '../lsp/host.ts'
 import { serve } from '../lsp/serve.ts'
@@ -60,14 +61,13 @@ async function keepPage(name: string, text: string): Promise<string | undefined>
   }
 }
 
-async function filesAt(folder: string, revision: string): Promise<RevisionFiles | string> {
+async function filesAt(folder: string, revision: string): Promise<Result<RevisionFiles>> {
   try {
     const found = filesAtRevision(revision, fileURLToPath(folder))
-    return typeof found === 'string'
-      ? found
-      : found.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text }))
+    if (!found.ok) return found
+    return ok(found.value.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text })))
   } catch {
-    return 'it lies on no disk'
+    return err('it lies on no disk')
   }
 }
 

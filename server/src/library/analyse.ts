@@ -2,10 +2,12 @@
  * `import { analyse } from 'foretell'`: files in, findings and answers out, wherever JavaScript runs. It reads no disk
  * and opens no connection. Every answer is what the command line prints with `--format json`.
  */
+
 import { type CheckReport, checkReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { parseRelease } from '../core/catalog/release.ts'
 import { releaseLines } from '../core/catalog/releases/release-lines.ts'
+import type { Result } from '../core/control-flow/result.ts'
 import { type FailureReport, type FailureRequest, failureReport } from '../core/reports/failure-report.ts'
 import { type NodesReport, nodesReport, withShownPaths } from '../core/reports/nodes-report.ts'
 import { type ResilienceReport, type ResilienceRequest, resilienceReport } from '../core/reports/resilience-report.ts'
@@ -59,7 +61,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   }
 }
 
-function reportOf<R>(answer: { readonly report?: R; readonly problem?: string }): R {
-  if (answer.report === undefined) throw new RangeError(answer.problem)
-  return answer.report
+function reportOf<R>(result: Result<{ readonly report: R }>): R {
+  if (!result.ok) throw new RangeError(result.error)
+  return result.value.report
 }

@@ -2,10 +2,12 @@
  * What the workspace's edits since a revision do to running clusters: a page, a tree, lenses, and diagnostics of their
  * own beside those of the files as they are.
  */
+
 import { changeLenses } from '../core/change-review/change-lenses.ts'
 import { changeMarkdown } from '../core/change-review/change-markdown.ts'
 import { changeReport } from '../core/change-review/change-report.ts'
 import { changeGroups, verdictOf } from '../core/change-review/change-rows.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
@@ -23,28 +25,28 @@ export async function readBase(session: Session, { base, folder, again }: Compar
   if (base === undefined) return void setBase(session, undefined)
   if (again && session.base?.name === base) return undefined
   const files = folder === undefined ? await filesAtRevision(session, base) : await filesOfCopy(session, folder)
-  if (typeof files === 'string') return files
+  if (!files.ok) return files.error
   const workspace = createWorkspace({ today: session.host.today(), ...releaseOptions(session) })
-  workspace.apply({ set: files })
+  workspace.apply({ set: files.value })
   return void setBase(session, { name: base, workspace })
 }
 
-async function filesAtRevision({ host, roots }: Session, revision: string): Promise<readonly SourceFile[] | string> {
-  if (!host.filesAt) return 'Git revisions are read from a disk, not in the browser: compare with a folder.'
+async function filesAtRevision({ host, roots }: Session, revision: string): Promise<Result<readonly SourceFile[]>> {
+  if (!host.filesAt) return err('Git revisions are read from a disk, not in the browser: compare with a folder.')
   const files: SourceFile[] = []
   for (const root of roots) {
     const found = await host.filesAt(root.uri, revision)
-    if (typeof found === 'string') return `${revision}: ${found}`
-    for (const { uri, ...text } of found) {
+    if (!found.ok) return err(`${revision}: ${found.error}`)
+    for (const { uri, ...text } of found.value) {
       const path = pathUnderRoots(roots, uri)
       if (path !== undefined) files.push({ path, ...text })
     }
   }
-  return files
+  return ok(files)
 }
 
-async function filesOfCopy({ host, roots }: Session, folder: string): Promise<readonly SourceFile[] | string> {
-  if (roots.length !== 1) return 'A folder is compared with a workspace of one folder.'
+async function filesOfCopy({ host, roots }: Session, folder: string): Promise<Result<readonly SourceFile[]>> {
+  if (roots.length !== 1) return err('A folder is compared with a workspace of one folder.')
   const copy = rootsOf([{ uri: folder, name: '' }])
   const files: SourceFile[] = []
   for (const uri of await host.listFiles(folder)) {
@@ -52,7 +54,7 @@ async function filesOfCopy({ host, roots }: Session, folder: string): Promise<re
     const text = path !== undefined && host.mayMatter(path) && (await host.readFile(uri))
     if (text) files.push({ path, ...text })
   }
-  return files.length > 0 ? files : 'That folder holds no configuration.'
+  return files.length > 0 ? ok(files) : err('That folder holds no configuration.')
 }
 
 export function compareWithBase(session: Session): CompareAnswer {

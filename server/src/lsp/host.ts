@@ -3,6 +3,7 @@
  * bring their own.
  */
 
+import type { Result } from '../core/control-flow/result.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 
 export type FileText = Omit<SourceFile, 'path'>
@@ -25,10 +26,10 @@ export interface Host {
    */
   readNamed(uri: string, folder: string): Promise<FileText>
   /**
-   * Files below a folder that may matter by name, as a Git revision has them; a text says why there are none. Missing
-   * without a disk. Never rejects.
+   * Files below a folder that may matter by name, as a Git revision has them. Missing without a disk.
+   * Never rejects.
    */
-  filesAt?(folder: string, revision: string): Promise<RevisionFiles | string>
+  filesAt?(folder: string, revision: string): Promise<Result<RevisionFiles>>
   /** Writes a page where an editor can open it; its address, undefined where that fails. Missing without a disk. */
   keepPage?(name: string, text: string): Promise<string | undefined>
   /** Runs once after so many milliseconds; the returned function cancels. */

@@ -32,9 +32,9 @@ export function answerPlan(
   const cluster = snapshot.clusters.find(each => wanted === undefined || each.name === wanted)
   if (!kind || !cluster) return { ...listed, problem: kind ? 'No cluster is described here.' : `There is no ${name}.` }
   const request = planRequestIn(options)
-  if (typeof request === 'string') return { ...listed, problem: request }
-  const plan = planOf(kind, request, { snapshot, cluster })
-  if ('problem' in plan) return { ...listed, problem: plan.problem }
+  const result = request.ok ? planOf(kind, request.value, { snapshot, cluster }) : request
+  if (!result.ok) return { ...listed, problem: result.error }
+  const plan = result.value
   const at = plan.steps.findIndex(({ files }) => files.length > 0)
   const next = plan.steps[at]
   const edit = next && editOf(next.files, uriOf)

@@ -14,7 +14,6 @@ import {
 import type { Slices } from '../core/control-flow/in-slices.ts'
 import { editsForMoves, type Move } from '../core/editor/rename/moved-files.ts'
 import { type Renaming, renameAt, renameableAt } from '../core/editor/rename/rename.ts'
-import { isRefusal } from '../core/editor/rename/renaming.ts'
 import type { Answering } from './answering.ts'
 import { contextOf, currentSnapshot, type Session } from './session.ts'
 import { toRange, toWorkspaceEdit, type UriOf } from './to-lsp.ts'
@@ -31,8 +30,8 @@ export function answerRenames(connection: Connection, { about, overall, can, inS
     about('rename', asked, null, ({ snapshot, path, offset }) => {
       const what = renameableAt(snapshot, path, offset)
       if (!what) return null
-      if (isRefusal(what)) throw refusal(what.refused)
-      return { range: toRange(what.span), placeholder: what.name }
+      if (!what.ok) throw refusal(what.error)
+      return { range: toRange(what.value.span), placeholder: what.value.name }
     }),
   )
   connection.onRenameRequest((params, cancelled) => {
@@ -54,16 +53,17 @@ function* rename(
   const context = contextOf(session, textDocument.uri)
   if (!context) return null
   const { snapshot, file, uriOf } = context
-  const answer = yield* renameAt(snapshot, file.path, offset, newName)
-  if (!answer) throw refusal('Nothing here has a name that can be changed.')
-  if (isRefusal(answer)) throw refusal(answer.refused)
+  const result = yield* renameAt(snapshot, file.path, offset, newName)
+  if (!result) throw refusal('Nothing here has a name that can be changed.')
+  if (!result.ok) throw refusal(result.error)
+  const renaming = result.value
   // Somebody may have typed meanwhile: then the places are those of before.
   if (contextOf(session, textDocument.uri)?.snapshot !== snapshot)
     throw new ResponseError(LSPErrorCodes.ContentModified, 'files have changed meanwhile')
-  if (answer.warning !== undefined) warn(answer.warning)
+  if (renaming.warning !== undefined) warn(renaming.warning)
   const { documentChanges, changeAnnotationSupport } = can?.workspace?.workspaceEdit ?? {}
   const isShownFirst = documentChanges && changeAnnotationSupport
-  return (isShownFirst ? annotatedEdit(answer, uriOf) : toWorkspaceEdit(answer.edits, uriOf)) ?? null
+  return (isShownFirst ? annotatedEdit(renaming, uriOf) : toWorkspaceEdit(renaming.edits, uriOf)) ?? null
 }
 
 function movesUnder(roots: readonly Root[], files: readonly FileRename[]): readonly Move[] {

@@ -28,8 +28,9 @@ export function* simulate(snapshot: Snapshot, params: SimulateParams, base?: Ses
     replication === undefined &&
     snapshot.keyspaces.find(each => each.name === keyspace && (cluster === undefined || each.cluster?.name === cluster))
   if (found) return { markdown: keyspacePage(snapshot, found) }
-  const answer = yield* failureInSlices(snapshot, params)
-  if (answer.problem !== undefined) return { problem: answer.problem, markdown: '' }
+  const result = yield* failureInSlices(snapshot, params)
+  if (!result.ok) return { problem: result.error, markdown: '' }
+  const answer = result.value
   const markdown = renderMarkdown(buildFailureDocument(answer, false))
   const { report, pages } = answer
   const [own] = report.clusters
@@ -47,7 +48,8 @@ export function* simulate(snapshot: Snapshot, params: SimulateParams, base?: Ses
 
 function keyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
   const request = { keyspace: keyspace.name, cluster: keyspace.cluster?.name }
-  const [page] = (keyspace.cluster && resilienceReport(snapshot, request).pages) || []
+  const result = keyspace.cluster && resilienceReport(snapshot, request)
+  const page = result?.ok ? result.value.pages[0] : undefined
   const title = { kind: 'title', text: 'Failures tolerated in the worst case' } as const
   const tables = page && page.rows.length > 0 ? renderMarkdown([title, ...buildTables(page, true)]) : ''
   return [`# Keyspace ${markdownWords(keyspace.name)}`, keyspaceMarkdown(keyspace), tables].filter(Boolean).join('\n\n')

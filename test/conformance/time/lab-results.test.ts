@@ -1,8 +1,10 @@
 /** What `npm run lab` measured on real nodes lies between the floor that is foretold and a little more. */
+
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { calculate } from '../../../server/src/core/calculator/calculate.ts'
 import { comparisonsOf, labResults, measuredPage } from '../../lab/measured-page.ts'
+import { unwrap } from '../../unwrap.ts'
 
 const results = labResults()
 
@@ -13,7 +15,7 @@ describe.each(results)('$version', measured => {
     const { client: clientDatacenter, operation, level, serial, paxos, measuredMs, foretoldMs } = row
     const links = [{ between: ['dc1', 'dc2'], roundTripMs: delayMillis }]
     const inputs = { replication: { dc1: 2, dc2: 1 }, links, clientDatacenter, operation, level, serial, paxos }
-    const now = calculate('latency', JSON.stringify(inputs))
+    const now = unwrap(calculate('latency', JSON.stringify(inputs)))
     expect(now).toMatchObject({ answers: { floorMs: foretoldMs } })
     expect(measuredMs).toBeGreaterThanOrEqual(foretoldMs)
     expect(measuredMs).toBeLessThanOrEqual(1.1 * foretoldMs + 50)

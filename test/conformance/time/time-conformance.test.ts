@@ -1,8 +1,10 @@
 /** The arithmetic of times, loads and sizes against worked answers, and against what real clusters took. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { calculate } from '../../../server/src/core/calculator/calculate.ts'
+import { unwrap } from '../../unwrap.ts'
 
 interface WorkedAnswer {
   readonly id: string
@@ -21,9 +23,7 @@ const answersIn = (file: string) =>
     .map(line => JSON.parse(line) as WorkedAnswer)
 
 function answered({ fn, inputs }: WorkedAnswer): { readonly [name: string]: unknown } {
-  const calculated = calculate(fn, JSON.stringify(inputs))
-  if (typeof calculated === 'string') throw new Error(calculated)
-  return calculated.answers
+  return unwrap(calculate(fn, JSON.stringify(inputs))).answers
 }
 
 function isNear(wanted: unknown, got: unknown, { abs = 0, rel = 0 }: NonNullable<WorkedAnswer['tolerance']>): boolean {

@@ -1,4 +1,5 @@
 /** What the editor shows and offers in CQL files. */
+
 import { expect, test } from 'vitest'
 import { withoutPause } from '../../../server/src/core/control-flow/in-slices.ts'
 import { completionsAt } from '../../../server/src/core/editor/completion.ts'
@@ -9,12 +10,13 @@ import { cqlSignatureHelpAt } from '../../../server/src/core/editor/cql/signatur
 import { cqlFoldingRanges, cqlSymbolsOf } from '../../../server/src/core/editor/cql/symbols.ts'
 import { definitionAt } from '../../../server/src/core/editor/definition.ts'
 import { inlayHintsOf } from '../../../server/src/core/editor/inlay-hints.ts'
-import { type Renaming, renameAt } from '../../../server/src/core/editor/rename/rename.ts'
+import { renameAt } from '../../../server/src/core/editor/rename/rename.ts'
 import { textAt } from '../../../server/src/core/source/span.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import { snapshotOf } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
+import { unwrap } from '../../unwrap.ts'
 
 /** A cluster of two datacenters of three nodes, and a schema with the cursor at `$0`. */
 function open(schema: string) {
@@ -134,7 +136,7 @@ test('renaming a datacenter covers the schema and the rackdc files', () => {
   const { snapshot, path, offset } = open(
     "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'd$0c2': 3};",
   )
-  const { edits } = withoutPause(renameAt(snapshot, path, offset, 'dc9')) as Renaming
+  const { edits } = unwrap(withoutPause(renameAt(snapshot, path, offset, 'dc9')))
   expect(edits.map(({ at, newText }) => `${textAt(at)} → ${newText}`)).toEqual(edits.map(() => 'dc2 → dc9'))
   expect(edits.length).toBe(4)
 })
@@ -143,7 +145,7 @@ test('renaming a keyspace covers every statement that names it', () => {
   const { snapshot, path, offset } = open(
     `${anchor}USE sh$0op;\nCREATE TABLE shop.carts (id int PRIMARY KEY);\nDROP TABLE shop.carts;`,
   )
-  expect((withoutPause(renameAt(snapshot, path, offset, 'store')) as Renaming).edits.length).toBe(4)
+  expect(unwrap(withoutPause(renameAt(snapshot, path, offset, 'store'))).edits.length).toBe(4)
 })
 
 test('the keyspace at an offset is that of the statement', () => {

@@ -7,7 +7,7 @@ import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { withoutPause } from '../../../server/src/core/control-flow/in-slices.ts'
 import { type Renaming, renameAt, renameableAt } from '../../../server/src/core/editor/rename/rename.ts'
-import { isRefusal, type Renameable } from '../../../server/src/core/editor/rename/renaming.ts'
+import type { Renameable } from '../../../server/src/core/editor/rename/renaming.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
@@ -44,12 +44,12 @@ test.each(readdirSync(folder).filter(sample => !revisions.has(sample)))(
     for (const { what, path, offset } of everythingNamed(snapshot, refused)) {
       const newName = otherName(what)
       const answer = withoutPause(renameAt(snapshot, path, offset, newName))!
-      if (isRefusal(answer)) {
-        refused.add(answer.refused)
+      if (!answer.ok) {
+        refused.add(answer.error)
         continue
       }
       renamed++
-      checkRenaming(snapshot, what, newName, answer)
+      checkRenaming(snapshot, what, newName, answer.value)
     }
     expect(renamed).toBeGreaterThan(0)
     const allowed = refusals[sample] ?? []
@@ -67,8 +67,8 @@ function checkRenaming(before: Snapshot, what: Renameable, newName: string, { ed
   const first = edits.reduce((a, b) => (a.at.start <= b.at.start ? a : b))
   const place = first.at.start + (first.newText.startsWith('"') ? 1 : 0)
   const back = withoutPause(renameAt(after, first.at.file.path, place, what.name))!
-  expect(isRefusal(back) ? back.refused : '', `${about} and back`).toBe('')
-  expect(textsOf(withoutPause(after.withEdits((back as Renaming).edits))), `${about} and back`).toEqual(textsOf(before))
+  if (!back.ok) throw new Error(`${about} and back: ${back.error}`)
+  expect(textsOf(withoutPause(after.withEdits(back.value.edits))), `${about} and back`).toEqual(textsOf(before))
 }
 
 function textsOf({ parsed }: Snapshot): readonly string[] {
@@ -100,12 +100,13 @@ function* everythingNamed(snapshot: Snapshot, refused: Set<string>) {
   const seen = new Map<object | undefined, Set<string>>()
   for (const [path, { file }] of snapshot.parsed)
     for (const { index } of file.text.matchAll(/[\w.-]+/g)) {
-      const what = renameableAt(snapshot, path, index)
-      if (!what) continue
-      if (isRefusal(what)) {
-        refused.add(what.refused)
+      const result = renameableAt(snapshot, path, index)
+      if (!result) continue
+      if (!result.ok) {
+        refused.add(result.error)
         continue
       }
+      const what = result.value
       const names = seen.get(what.within) ?? new Set()
       seen.set(what.within, names)
       const name = `${what.kind} ${what.name}`

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import { withoutPause } from '../../../server/src/core/control-flow/in-slices.ts'
 import { referencesAt } from '../../../server/src/core/editor/definition.ts'
 import { renameAt, renameableAt } from '../../../server/src/core/editor/rename/rename.ts'
-import { isRefusal } from '../../../server/src/core/editor/rename/renaming.ts'
 import { positionAt } from '../../../server/src/core/source/line-index.ts'
 import { writtenAt } from '../../../server/src/core/source/rendered-file.ts'
 import { textAt } from '../../../server/src/core/source/span.ts'
@@ -15,8 +14,8 @@ function rename(text: string, newName: string): readonly string[] | string {
   const { file, offset } = fixture.cursor!
   const answer = withoutPause(renameAt(snapshotOf(fixture), file.path, offset, newName))
   if (!answer) return 'nothing'
-  if (isRefusal(answer)) return answer.refused
-  return answer.edits
+  if (!answer.ok) return answer.error
+  return answer.value.edits
     .map(({ at, newText }) => `${at.file.path}:${positionAt(at.file, at.start).line + 1} ${textAt(at)} → ${newText}`)
     .sort()
 }
@@ -229,7 +228,7 @@ test.each([
   const snapshot = snapshotOf(fixture)
   const at = file.text.indexOf('db2') + 1
   const before = renameableAt(snapshot, file.path, at)
-  expect(before).toMatchObject({ name: 'db2' })
+  expect(before).toMatchObject({ value: { name: 'db2' } })
   withoutPause(renameAt(snapshot, file.path, offset, 'a-much-longer-name'))
   expect(JSON.stringify(snapshot.nodes.map(({ span }) => writtenAt(span).start))).toBe(
     JSON.stringify(snapshotOf(parseFixture(text)).nodes.map(({ span }) => writtenAt(span).start)),
@@ -239,7 +238,7 @@ test.each([
 test('a service takes no data along', () => {
   const { file, offset } = parseFixture(services('d$0b1')).cursor!
   const answer = withoutPause(renameAt(snapshotOf(parseFixture(services('d$0b1'))), file.path, offset, 'ring1'))
-  expect(answer).toMatchObject({ warning: expect.stringContaining('a volume without a name stays') })
+  expect(answer).toMatchObject({ value: { warning: expect.stringContaining('a volume without a name stays') } })
 })
 
 test('a service from where another one waits for it', () => {

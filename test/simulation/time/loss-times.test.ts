@@ -5,6 +5,7 @@ import { type FailureRequest, failureReport } from '../../../server/src/core/rep
 import { snapshotOf } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 import { filesOfSample, situationOf } from '../../plans/plan-of.ts'
+import { unwrap } from '../../unwrap.ts'
 
 interface Declared {
   readonly workload?: string
@@ -29,8 +30,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       ? { ...file, text: `${file.text}${settings.lines}\n` }
       : file,
   )
-  const answer = failureReport(snapshotOf({ ...fixture, files }), request)
-  return { failure: answer.report!.clusters[0]!, times: answer.pages![0]!.times, toDo: answer.pages![0]!.toDo }
+  const answer = unwrap(failureReport(snapshotOf({ ...fixture, files }), request))
+  return { failure: answer.report.clusters[0]!, times: answer.pages[0]!.times, toDo: answer.pages[0]!.toDo }
 }
 
 const writes = ', writesPerSecond: 1000, meanWriteSize: 300B'
@@ -134,11 +135,11 @@ workloads:
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${schema}};
 `
-  const { pages, report } = failureReport(snapshotOf(parseFixture(text)), { lose: ['dc:dc2'] })
-  expect(pages![0]!.times).toEqual([
+  const { pages, report } = unwrap(failureReport(snapshotOf(parseFixture(text)), { lose: ['dc:dc2'] }))
+  expect(pages[0]!.times).toEqual([
     'Reads and writes of keyspace shop at QUORUM from dc1 will take at least 240 ms (before: at least 90 ms), because the nearer replicas are down.',
   ])
-  expect(report!.clusters[0]!.numbers).toContainEqual(
+  expect(report.clusters[0]!.numbers).toContainEqual(
     expect.objectContaining({ what: 'latencyFloor', value: 240, unit: 'ms', relation: 'atLeast' }),
   )
 })
@@ -179,6 +180,6 @@ describe('a link', () => {
 
 test('with a copy in each rack the mate of a lost node answers no more', () => {
   const { snapshot } = situationOf(filesOfSample('two-hours-apart'))
-  const { numbers } = failureReport(snapshot, { lose: ['node:db1'] }).report!.clusters[0]!
+  const { numbers } = unwrap(failureReport(snapshot, { lose: ['node:db1'] })).report.clusters[0]!
   expect(numbers.at(-1)).toMatchObject({ told: 'about 25 %', nodes: ['db2', 'db3', 'db5', 'db6'] })
 })

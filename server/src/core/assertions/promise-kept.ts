@@ -59,9 +59,9 @@ function judgeKeyspace(cluster: Cluster, keyspace: Keyspace, promise: Survival):
   const replication = placedReplication(keyspace)
   if (!replication) return undecidable(`the replication of ${keyspace.name} is not known`)
   const requests = promisedRequests(cluster, keyspace, replication, promise)
-  if (typeof requests === 'string') return undecidable(requests)
+  if (!requests.ok) return undecidable(requests.error)
   const projection = projectCluster(cluster)
-  const verdicts = requests.map(request =>
+  const verdicts = requests.value.map(request =>
     survivesLosses({ cluster, projection, replication, request, keyspace: keyspace.name }, promise.loss),
   )
   return worst([...verdicts, ...repairSpared(cluster, keyspace, promise)])

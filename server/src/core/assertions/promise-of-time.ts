@@ -32,9 +32,10 @@ const atLeast = (seconds: number) => sayTold({ value: seconds, unit: 's', relati
 export function judgeDelivery(cluster: Cluster, { loss, lossSeconds, withinSeconds }: Delivery): AssertionVerdict {
   const { shape, network } = projectCluster(cluster)
   const units = loss.named.map(({ unit, name }) => lossUnit(unit, name.value))
-  const forecast = hintForecast(cluster, lossOf(shape, network, units).loss, lossSeconds)
+  const result = hintForecast(cluster, lossOf(shape, network, units).loss, lossSeconds)
+  if (!result.ok) return undecidable(`foretell.yaml does not say ${list(result.error)}`)
+  const forecast = result.value
   if (!forecast) return undecidable('foretell.yaml declares no writesPerSecond and meanWriteSize of a workload')
-  if ('missing' in forecast) return undecidable(`foretell.yaml does not say ${list(forecast.missing)}`)
   const { backlog, datacenter } = forecast
   if (backlog.repairOwed)
     return failed('some writes of that time have no hints: only a repair brings them', [datacenter])
@@ -59,9 +60,9 @@ export function judgeLocality(cluster: Cluster, keyspace: Keyspace, promise: Loc
   const replication = placedReplication(keyspace)
   if (!replication) return undecidable(`the replication of ${keyspace.name} is not known`)
   const requests = promisedRequests(cluster, keyspace, replication, promise)
-  if (typeof requests === 'string') return undecidable(requests)
+  if (!requests.ok) return undecidable(requests.error)
   if (cluster.datacenters.length === 1) return holds
-  const away = requests.find(request => !staysLocal(request))
+  const away = requests.value.find(request => !staysLocal(request))
   if (!away) return holds
   const { paxos = 'v1' } = projectCluster(cluster).view
   const timed = timedRequest(away, paxos)

@@ -1,4 +1,5 @@
 /** Which requests a promise is about: what it says itself, and the declared workloads where it says nothing. */
+
 import {
   allowedLevels,
   type ConsistencyLevel,
@@ -7,6 +8,7 @@ import {
   type Operation,
 } from '../analysis/requests/consistency-level.ts'
 import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import { type UseKind, type Workload, workloadsOf } from '../model/keyspace/workload.ts'
@@ -20,13 +22,13 @@ import {
   whereaboutsOf,
 } from '../simulation/workload-requests.ts'
 
-/** A text says why it is not known. */
+/** The client requests that an assertion covers. */
 export function promisedRequests(
   cluster: Cluster,
   keyspace: Keyspace,
   replication: PlacedReplication,
   promise: Survival | Locality,
-): readonly ClientRequest[] | string {
+): Result<readonly ClientRequest[]> {
   const workloads = workloadsOf(keyspace)
   const found = new Map<string, ClientRequest>()
   const placed =
@@ -37,7 +39,7 @@ export function promisedRequests(
     const from = clientsOf(promise, workload, where)
     for (const { operation, level } of askedOf(promise, workload)) {
       if (promise.from.length === 0 && where.clientsUnknown && isLocal(level) && cluster.datacenters.length > 1)
-        return `foretell.yaml does not say in which datacenter the clients of ${keyspace.name} are`
+        return err(`foretell.yaml does not say in which datacenter the clients of ${keyspace.name} are`)
       for (const client of from.clients) {
         const key = `${operation} ${level} ${client}`
         const failover = [...(found.get(key)?.failover ?? []), ...from.failover].filter(name => name !== client)
@@ -51,9 +53,9 @@ export function promisedRequests(
       }
     }
   }
-  if (found.size > 0) return [...found.values()]
+  if (found.size > 0) return ok([...found.values()])
   const what = promise.operation ? ` with ${promise.operation}` : ''
-  return `no workload of ${keyspace.name}${what} is known, and the promise names no level`
+  return err(`no workload of ${keyspace.name}${what} is known, and the promise names no level`)
 }
 
 const anywhere = (holders: readonly string[]): Whereabouts => ({

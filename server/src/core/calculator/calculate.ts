@@ -1,6 +1,8 @@
 /** The calculations by name, and how typed-in numbers reach them: what cannot be used is said, never filled in. */
+
 import * as z from 'zod/mini'
 import { once } from '../cache/memo.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { unknownNameText } from '../help/unknown-name.ts'
 import { nearestName } from '../strings/nearest-name.ts'
 import type { Calculated, Calculation } from './calculation.ts'
@@ -52,26 +54,28 @@ const inputNames = once(
   () => new Set(Object.values(calculations).flatMap(({ inputs }) => Object.keys(inputs().def.shape))),
 )
 
-/** The answer, or why there is none. */
-export function calculate(name: string, text: string): Calculated | string {
+/** Runs a calculation on its inputs, which `text` gives as a JSON object. */
+export function calculate(name: string, text: string): Result<Calculated> {
   const chosen = Object.hasOwn(calculations, name) ? calculations[name]! : undefined
-  if (!chosen) return unknownNameText('calculation', name, calculationNames)
+  if (!chosen) return err(unknownNameText('calculation', name, calculationNames))
   let typed: unknown
   try {
     typed = JSON.parse(text)
   } catch {
-    return 'the input is no JSON'
+    return err('the input is no JSON')
   }
-  if (typeof typed !== 'object' || typed === null || Array.isArray(typed)) return 'the input is no JSON object'
+  if (typeof typed !== 'object' || typed === null || Array.isArray(typed)) return err('the input is no JSON object')
   const own = Object.keys(chosen.inputs().def.shape)
   const unknown = Object.keys(typed).find(key => !inputNames().has(key))
   if (unknown !== undefined) {
     const nearest = nearestName(unknown, own)
-    return `${name} has no input "${unknown}"${nearest ? `: "${nearest}" is meant?` : `: it takes ${own.join(', ')}`}`
+    return err(
+      `${name} has no input "${unknown}"${nearest ? `: "${nearest}" is meant?` : `: it takes ${own.join(', ')}`}`,
+    )
   }
   const read = chosen.inputs().safeParse(typed)
-  if (read.success) return chosen.answer(read.data)
+  if (read.success) return ok(chosen.answer(read.data))
   const [issue] = read.error.issues
   const place = issue!.path.join('.')
-  return `${name} needs ${place || 'its inputs'}: ${issue!.message}`
+  return err(`${name} needs ${place || 'its inputs'}: ${issue!.message}`)
 }

@@ -3,6 +3,7 @@
  * identity, so lines may move, words may change and nodes may come without it. JSON: `{"version": 2, "findings": ["id",
  * …]}`, sorted.
  */
+import { err, ok, type Result } from '../control-flow/result.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { type Span, spanOf } from '../source/span.ts'
 import { matchesStars } from '../strings/wildcards.ts'
@@ -19,8 +20,8 @@ export function writeBaseline(findings: readonly Pick<Finding, 'id'>[]): string 
 
 /** Why a text is no baseline; undefined when it is one. */
 export function baselineProblem(text: string): string | undefined {
-  const read = idsOf(text)
-  return typeof read === 'string' ? read : undefined
+  const read = parseBaseline(text)
+  return read.ok ? undefined : read.error
 }
 
 /** An entry of a baseline that knows nothing any more. */
@@ -36,8 +37,9 @@ export function applyBaseline<F extends Pick<Finding, 'id'>>(
   findings: readonly F[],
   baseline: SourceFile,
 ): { readonly shown: readonly F[]; readonly needless: readonly NeedlessEntry[] } {
-  const ids = idsOf(baseline.text)
-  if (typeof ids === 'string') return { shown: findings, needless: [] }
+  const parsed = parseBaseline(baseline.text)
+  if (!parsed.ok) return { shown: findings, needless: [] }
+  const ids = parsed.value
   const known = new Set(ids)
   const found = new Set(findings.map(({ id }) => id))
   // The star stands for the part in which the names of several nodes differ (thing-names.ts): what is left of a fault
@@ -54,17 +56,17 @@ export function applyBaseline<F extends Pick<Finding, 'id'>>(
   return { shown, needless }
 }
 
-function idsOf(text: string): readonly string[] | string {
+function parseBaseline(text: string): Result<readonly string[]> {
   let json: unknown
   try {
     json = JSON.parse(text)
   } catch {
-    return 'is no JSON'
+    return err('is no JSON')
   }
   const { version: stated, findings } = (json ?? {}) as { version?: unknown; findings?: unknown }
-  if (stated === 1) return 'is of an earlier version, which knew findings by their words: write it anew'
-  if (stated !== version || !Array.isArray(findings)) return `is no baseline of version ${version}`
-  return findings.filter(id => typeof id === 'string')
+  if (stated === 1) return err('is of an earlier version, which knew findings by their words: write it anew')
+  if (stated !== version || !Array.isArray(findings)) return err(`is no baseline of version ${version}`)
+  return ok(findings.filter(id => typeof id === 'string'))
 }
 
 /** Where an entry stands, as `writeBaseline` writes it; else the start of the file. */

@@ -1,10 +1,11 @@
 /** What is said about a name that does not exist: the one that is meant, else those that exist. */
+import { type Err, err } from '../control-flow/result.ts'
 import { nearestName } from '../strings/nearest-name.ts'
 
 /** The answer to a name that none of these things has. */
-export function noneNamed(kind: string, name: string, things: readonly { readonly name: string }[]) {
+export function noneNamed(kind: string, name: string, things: readonly { readonly name: string }[]): Err {
   const known = things.map(thing => thing.name)
-  return { problem: unknownNameText(kind, name, known) }
+  return err(unknownNameText(kind, name, known))
 }
 
 export function unknownNameText(kind: string, name: string, known: Iterable<string>): string {

@@ -10,9 +10,9 @@ import type { Action, Condition, Situation } from './procedure.ts'
 
 /** `lose` as `foretell simulate` takes it: `node:db3`. */
 export function conditionWithout({ snapshot, cluster }: Situation, what: string, lose: readonly string[]): Condition {
-  const { pages, problem } = failureReport(snapshot, { lose, cluster: cluster.name })
-  if (problem !== undefined) return { says: `clients go on without ${what}`, ask: 'nodetool status' }
-  const { lines, scenario } = pages[0]!
+  const result = failureReport(snapshot, { lose, cluster: cluster.name })
+  if (!result.ok) return { says: `clients go on without ${what}`, ask: 'nodetool status' }
+  const { lines, scenario } = result.value.pages[0]!
   // A result that rests on an assumed replication neither passes nor fails a plan.
   const isAssumed = ({ results }: SummaryLine) =>
     results.some(({ keyspace, login }) =>
@@ -28,8 +28,10 @@ export function conditionWithout({ snapshot, cluster }: Situation, what: string,
 
 /** By when it is back without a repair. */
 export function owedAfter({ snapshot, cluster }: Situation, lose: readonly string[]): readonly Action[] {
-  const { pages } = failureReport(snapshot, { lose, cluster: cluster.name })
-  return (pages ?? []).flatMap(({ toDo }) => toDo.slice(0, 1)).map(says => ({ kind: 'do', says }))
+  const result = failureReport(snapshot, { lose, cluster: cluster.name })
+  return (result.ok ? result.value.pages : [])
+    .flatMap(({ toDo }) => toDo.slice(0, 1))
+    .map(says => ({ kind: 'do', says }))
 }
 
 /** How long the others keep what it misses, and after how long deleted rows would come back with it; in words. */

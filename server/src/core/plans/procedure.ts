@@ -3,6 +3,7 @@
  * writes into the files, what must hold before it, what is run, and what goes wrong out of order. What the cluster
  * survives after a step is no part of it: that is simulated (write-plan.ts).
  */
+import type { Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
@@ -60,11 +61,6 @@ export interface Procedure {
   readonly steps: readonly Step[]
 }
 
-/** Why there is no plan: what to say or to find out first. */
-export interface NoPlan {
-  readonly problem: string
-}
-
 /** A host that is to come. */
 export interface NewHost {
   readonly name: string
@@ -90,9 +86,5 @@ export interface ProcedureKind {
   readonly summary: string
   /** How it is asked for: `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly usage: string
-  readonly plan: (request: PlanRequest, now: Situation) => Procedure | NoPlan
-}
-
-export function isProcedure(answer: Procedure | NoPlan): answer is Procedure {
-  return 'steps' in answer
+  readonly plan: (request: PlanRequest, now: Situation) => Result<Procedure>
 }

@@ -10,7 +10,7 @@ import { filesBehind } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { aimsOf, type RecognisedAim } from './aims-of-changes.ts'
 import { allProcedures } from './all-procedures.ts'
-import { isProcedure, type Situation, type Step } from './procedure.ts'
+import type { Situation, Step } from './procedure.ts'
 import { requestRows, survivalLines } from './simulated-state.ts'
 
 export interface RecognisedProcedure {
@@ -50,8 +50,9 @@ function recognised(
 ): RecognisedProcedure | undefined {
   const was: Situation = { snapshot: before, cluster: change.before }
   const is: Situation = { snapshot: after, cluster: change.after }
-  const procedure = allProcedures.find(kind => kind.name === name)?.plan(request, was)
-  if (!procedure || !isProcedure(procedure)) return undefined
+  const result = allProcedures.find(kind => kind.name === name)?.plan(request, was)
+  if (!result?.ok) return undefined
+  const procedure = result.value
   const traces = procedure.steps.map(step => ({ was: filesLeft(step, was), is: filesLeft(step, is) }))
   const isDone = traces.map(trace => trace.was.length > 0 && trace.is.length === 0)
   const stages = stagesOf(procedure.steps)

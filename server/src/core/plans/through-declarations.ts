@@ -3,6 +3,7 @@
  * written there: but only if all that is made from them then is just what the step wants.
  */
 
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { say, sentences } from '../format/say.ts'
 import { editsTo } from '../source/changed-lines.ts'
 import { filesBehind, writtenAt, writtenEdit } from '../source/rendered-file.ts'
@@ -12,10 +13,10 @@ import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { Texts } from './procedure.ts'
 
-/** Texts of files of the workspace alone; a text says why there are none. */
-export function throughDeclarations(snapshot: Snapshot, wanted: Texts): Texts | string {
+/** Translates edits of rendered files into edits of the workspace files that they are rendered from. */
+export function throughDeclarations(snapshot: Snapshot, wanted: Texts): Result<Texts> {
   const made = snapshot.rendered.flatMap(({ file }) => (wanted.has(file.path) ? [file] : []))
-  if (made.length === 0) return wanted
+  if (made.length === 0) return ok(wanted)
   const all = made.flatMap(file => editsTo(file, wanted.get(file.path) ?? '')).map(whereWritten)
   // Many hosts have one template.
   const edits = [...new Map(all.map(edit => [`${edit.at.start} ${edit.at.file.path}`, edit])).values()]
@@ -29,11 +30,13 @@ export function throughDeclarations(snapshot: Snapshot, wanted: Texts): Texts | 
   const isAstray = snapshot.rendered.some(
     ({ file: { path, text } }) => after.fileAt(path)?.file.text !== (wanted.has(path) ? wanted.get(path) : text),
   )
-  if (!isAstray) return texts
+  if (!isAstray) return ok(texts)
   const behind = filesBehind(made[0]!).map(({ path }) => path)
-  return sentences(
-    say`${baseName(made[0]!.path)} is made from ${behind}, and no edit there is known that does just this.`,
-    'Make the edit by hand, and let foretell diff judge it.',
+  return err(
+    sentences(
+      say`${baseName(made[0]!.path)} is made from ${behind}, and no edit there is known that does just this.`,
+      'Make the edit by hand, and let foretell diff judge it.',
+    ),
   )
 }
 

@@ -4,21 +4,13 @@
  */
 
 import type { ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
 import { editsTo } from '../source/changed-lines.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import {
-  type Action,
-  type Condition,
-  isProcedure,
-  type NoPlan,
-  type PlanRequest,
-  type ProcedureKind,
-  type Situation,
-  type Step,
-} from './procedure.ts'
+import type { Action, Condition, PlanRequest, ProcedureKind, Situation, Step } from './procedure.ts'
 import { restartConditions } from './rolling-restart.ts'
 import { type PromiseAnswer, promiseKept, requestRows, survivalLines } from './simulated-state.ts'
 import { throughDeclarations } from './through-declarations.ts'
@@ -70,23 +62,25 @@ export interface StateAfter {
   readonly findings: readonly Finding[]
 }
 
-export function planOf(kind: ProcedureKind, request: PlanRequest, start: Situation): Plan | NoPlan {
-  const procedure = kind.plan(request, start)
-  if (!isProcedure(procedure)) return procedure
+export function planOf(kind: ProcedureKind, request: PlanRequest, start: Situation): Result<Plan> {
+  const result = kind.plan(request, start)
+  if (!result.ok) return result
+  const procedure = result.value
   const steps: PlannedStep[] = []
   let now = start
   for (const step of procedure.steps) {
     const planned = carriedOut(step, now, start)
-    if ('problem' in planned) return planned
-    steps.push(planned)
-    now = planned.after
+    if (!planned.ok) return planned
+    steps.push(planned.value)
+    now = planned.value.after
   }
-  return { name: kind.name, cluster: start.cluster.name, title: procedure.title, why: procedure.why, steps }
+  return ok({ name: kind.name, cluster: start.cluster.name, title: procedure.title, why: procedure.why, steps })
 }
 
-function carriedOut(step: Step, before: Situation, start: Situation): PlannedStep | NoPlan {
-  const texts = throughDeclarations(before.snapshot, step.edit?.(before) ?? new Map())
-  if (typeof texts === 'string') return { problem: `the step "${step.do}" cannot be written: ${texts}` }
+function carriedOut(step: Step, before: Situation, start: Situation): Result<PlannedStep> {
+  const written = throughDeclarations(before.snapshot, step.edit?.(before) ?? new Map())
+  if (!written.ok) return err(`the step "${step.do}" cannot be written: ${written.error}`)
+  const texts = written.value
   const files = [...texts].flatMap(([path, text]): readonly PlannedFile[] => {
     const file = before.snapshot.parsed.get(path)?.file
     if (file?.text === text) return []
@@ -94,12 +88,11 @@ function carriedOut(step: Step, before: Situation, start: Situation): PlannedSte
   })
   const snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(texts)
   const cluster = clusterAfter(before, snapshot)
-  if (!cluster)
-    return { problem: `the files of the step "${step.do}" would describe no cluster ${before.cluster.name}` }
+  if (!cluster) return err(`the files of the step "${step.do}" would describe no cluster ${before.cluster.name}`)
   const after = { snapshot, cluster }
   const [was, is] = [requestRows(before.cluster), requestRows(cluster)]
   const says = survivalLines(is)
-  return {
+  return ok({
     do: step.do,
     holds: [...(step.holds?.(before) ?? []), ...(step.restarts ? restartConditions(before) : [])],
     files,
@@ -115,7 +108,7 @@ function carriedOut(step: Step, before: Situation, start: Situation): PlannedSte
       findings: newFindings(start.snapshot, snapshot),
     },
     after,
-  }
+  })
 }
 
 function clusterAfter({ cluster }: Situation, { clusters }: Snapshot) {

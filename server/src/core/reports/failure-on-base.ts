@@ -21,7 +21,8 @@ export function* failureBesideBase(
   if (!changed) return { failure, says: `${base.name} does not have this cluster, so there is nothing to compare.` }
   const called = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))
   const request = { cluster: changed.before.name, lose: lose.map(id => called.get(id) ?? id), replication }
-  const before = (yield* failureInSlices(base.snapshot, request)).report?.clusters[0]
+  const result = yield* failureInSlices(base.snapshot, request)
+  const before = result.ok ? result.value.report.clusters[0] : undefined
   if (!before)
     return { failure, says: `${base.name} does not have everything that is down here, so there is nothing to compare.` }
   const verdicts = new Map(before.outcomes.map(outcome => [keyOf(outcome), outcome.verdict]))

@@ -10,6 +10,7 @@ import type { Loss } from '../analysis/network/reachability.ts'
 import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
 import { once } from '../cache/memo.ts'
 import { type Slices, withoutPause } from '../control-flow/in-slices.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { say } from '../format/say.ts'
 import { type ClusterProjection, type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'
 import {
@@ -113,27 +114,27 @@ export interface FailureReport {
   readonly clusters: readonly ClusterFailure[]
 }
 
-/** Either a report, or in `problem` what is wrong with the request. */
-export type FailureAnswer =
-  | { readonly report: FailureReport; readonly pages: readonly FailurePage[]; readonly problem?: never }
-  | { readonly problem: string; readonly report?: never; readonly pages?: never }
+export interface FailureAnswer {
+  readonly report: FailureReport
+  readonly pages: readonly FailurePage[]
+}
 
-export function failureReport(snapshot: Snapshot, request: FailureRequest): FailureAnswer {
+export function failureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureAnswer> {
   return withoutPause(failureInSlices(snapshot, request))
 }
 
 /** Like `failureReport`, for a caller that has other requests to answer meanwhile. */
-export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): Slices<FailureAnswer> {
+export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): Slices<Result<FailureAnswer>> {
   const selection = selectScenarios(snapshot, request)
-  if ('problem' in selection) return selection
-  const { selected, filter } = selection
-  if (selected.length === 0 && request.lose.length > 0) return { problem: noClusterText }
+  if (!selection.ok) return selection
+  const { selected, filter } = selection.value
+  if (selected.length === 0 && request.lose.length > 0) return err(noClusterText)
   const knownTargets = once(() => selected.flatMap(({ scenario }) => losableWords(projectCluster(scenario.cluster))))
   const targets: string[] = []
   for (const word of request.lose) {
     const target = resolveTarget(word, knownTargets)
-    if (typeof target !== 'string') return target
-    if (!targets.includes(target)) targets.push(target)
+    if (!target.ok) return target
+    if (!targets.includes(target.value)) targets.push(target.value)
   }
   const candidates = selected.map(({ scenario, unassigned }) => {
     const { named, unknownWords } = readLoss(targets, projectCluster(scenario.cluster))
@@ -141,7 +142,7 @@ export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): S
     return { scenario, unassigned, filter, named, targets: own, forSeconds: request.forSeconds }
   })
   const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
-  if (missing !== undefined) return { problem: describeUnknownTarget(missing, knownTargets()) }
+  if (missing !== undefined) return err(describeUnknownTarget(missing, knownTargets()))
   const pages: FailurePage[] = []
   const clusters: ClusterFailure[] = []
   for (const candidate of candidates.filter(each => targets.length === 0 || each.targets.length > 0)) {
@@ -149,7 +150,7 @@ export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): S
     clusters.push(failure)
     pages.push(page)
   }
-  return { report: { version: 1, clusters }, pages }
+  return ok({ report: { version: 1, clusters }, pages })
 }
 
 interface ClusterRequest

@@ -24,10 +24,11 @@ import { listAlternatives } from './table-selection.ts'
 
 /** Markdown. */
 export function keyspaceMarkdown(keyspace: Keyspace): string {
-  const survival = keyspaceSurvival(keyspace)
+  const result = keyspaceSurvival(keyspace)
   const where = keyspace.cluster ? ` in cluster **${markdownWords(keyspace.cluster.name)}**` : ''
   const title = `Keyspace **${markdownWords(keyspace.name)}**${where}`
-  if ('why' in survival) return `${title}\n\nIts failure tolerance is unknown, because ${markdownWords(survival.why)}.`
+  if (!result.ok) return `${title}\n\nIts failure tolerance is unknown, because ${markdownWords(result.error)}.`
+  const survival = result.value
   return [
     title,
     replicationLine(survival),
@@ -146,8 +147,9 @@ function merged(
 
 /** What one level waits for, and how many replicas may be down; from each datacenter where that differs. */
 export function levelLines(keyspace: Keyspace, level: ConsistencyLevel): readonly string[] {
-  const survival = keyspaceSurvival(keyspace)
-  if ('why' in survival) return []
+  const result = keyspaceSurvival(keyspace)
+  if (!result.ok) return []
+  const survival = result.value
   return merged(usedLevels(survival).filter(row => row.level === level)).map(({ required, tolerated, clients }) => {
     const waits = required.map(
       ({ needed, of, datacenter }) =>
@@ -204,8 +206,9 @@ function overlapLines({ replication, datacenters }: KeyspaceSurvival): string {
  * LOCAL_QUORUM, or QUORUM if no datacenter is known.
  */
 export function survivalInOneLine(keyspace: Keyspace): string | undefined {
-  const survival = keyspaceSurvival(keyspace)
-  if ('why' in survival) return undefined
+  const result = keyspaceSurvival(keyspace)
+  if (!result.ok) return undefined
+  const survival = result.value
   const levels = usedLevels(survival).filter(({ required }) => required.some(({ of }) => of > 0))
   const inUse = levels.filter(({ level }) => levelsInUse(keyspace).includes(level))
   const level =

@@ -39,13 +39,15 @@ export function pageAnswers(snapshot: Snapshot, most: number): PageAnswers {
     const things = losableThingsOfCluster(cluster).map(({ id }) => [id])
     leftOut += Math.max(things.length - most, 0)
     for (const lose of [[], ...things.slice(0, most)]) {
-      const { report, pages } = failureReport(snapshot, { lose, cluster: cluster.name })
-      const failure = report?.clusters[0]
+      const result = failureReport(snapshot, { lose, cluster: cluster.name })
+      if (!result.ok) continue
+      const { report, pages } = result.value
+      const failure = report.clusters[0]
       if (failure)
         answers.push({
           lose,
           failure: { ...failure, outcomes: failure.outcomes.map(indexOf) },
-          advice: outageAdvice(pages![0]!),
+          advice: outageAdvice(pages[0]!),
         })
     }
   }

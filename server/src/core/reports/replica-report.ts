@@ -6,6 +6,7 @@
 import { placedRanges, placeReplicas, replicasOfToken } from '../analysis/replicas/replica-placement.ts'
 import { factorIn, type PlacedReplication } from '../analysis/ring/cluster-shape.ts'
 import { isKeyType, type KeyColumn, keyTypes, tokenOfKey } from '../analysis/ring/partition-key.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { listFirst } from '../format/words.ts'
 import { unknownNameText } from '../help/unknown-name.ts'
 import { type Cluster, isComplete } from '../model/cluster/cluster.ts'
@@ -41,44 +42,38 @@ export interface ReplicaRequest {
   readonly key?: readonly { readonly value: string; readonly type: string }[]
 }
 
-export type ReplicaAnswer =
-  | { readonly report: ReplicaReport; readonly problem?: never }
-  | { readonly problem: string; readonly report?: never }
-
-export function replicaReport(snapshot: Snapshot, request: ReplicaRequest): ReplicaAnswer {
-  const key = request.key ? readKey(request.key) : undefined
-  if (key && 'problem' in key) return key
+export function replicaReport(snapshot: Snapshot, request: ReplicaRequest): Result<ReplicaReport> {
+  const key = request.key ? computeKeyToken(request.key) : undefined
+  if (key && !key.ok) return key
   const chosen = snapshot.clusters.filter(cluster => request.cluster === undefined || cluster.name === request.cluster)
   if (chosen.length === 0 && request.cluster !== undefined)
-    return {
-      problem: unknownNameText(
+    return err(
+      unknownNameText(
         'cluster',
         request.cluster,
         snapshot.clusters.map(({ name }) => name),
       ),
-    }
+    )
   const names = new Set(chosen.flatMap(cluster => cluster.keyspaces.map(({ name }) => name as string)))
   if (request.keyspace !== undefined && !names.has(request.keyspace))
-    return { problem: unknownNameText('keyspace', request.keyspace, names) }
+    return err(unknownNameText('keyspace', request.keyspace, names))
   const clusters = chosen.flatMap(cluster => {
     const own = new Set(cluster.keyspaces.map(({ name }) => name as string))
     return [...own]
       .filter(name => request.keyspace === undefined || name === request.keyspace)
-      .flatMap(name => replicasOf(cluster, projectCluster(cluster), name, key?.token) ?? [])
+      .flatMap(name => replicasOf(cluster, projectCluster(cluster), name, key?.value) ?? [])
   })
-  return { report: { version: 1, clusters } }
+  return ok({ version: 1, clusters })
 }
 
-function readKey(
-  columns: readonly { readonly value: string; readonly type: string }[],
-): { readonly token: bigint } | { readonly problem: string } {
+function computeKeyToken(columns: readonly { readonly value: string; readonly type: string }[]): Result<bigint> {
   const typed: KeyColumn[] = []
   for (const { value, type } of columns) {
-    if (!isKeyType(type)) return { problem: unknownNameText('type', type, keyTypes) }
+    if (!isKeyType(type)) return err(unknownNameText('type', type, keyTypes))
     typed.push({ value, type })
   }
   const answer = tokenOfKey(typed)
-  return answer.kind === 'token' ? { token: answer.token } : { problem: answer.why }
+  return answer.kind === 'token' ? ok(answer.token) : err(answer.why)
 }
 
 /** The nodes with copies, where each has one of every range whatever the tokens are; undefined where tokens decide. */

@@ -7,6 +7,7 @@ import { type ResilienceRow, resilienceRows } from '../analysis/cut-sets/smalles
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import { once } from '../cache/memo.ts'
+import { ok, type Result } from '../control-flow/result.ts'
 import type { ToldAmount } from '../format/told-number.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -51,14 +52,16 @@ export interface ResilienceReport {
 
 export type ResilienceRequest = ScenarioRequest
 
-export type ResilienceAnswer =
-  | { readonly report: ResilienceReport; readonly pages: readonly ResiliencePage[]; readonly problem?: never }
-  | { readonly problem: string; readonly report?: never; readonly pages?: never }
+export interface ResilienceAnswer {
+  readonly report: ResilienceReport
+  readonly pages: readonly ResiliencePage[]
+}
 
-export function resilienceReport(snapshot: Snapshot, request: ResilienceRequest): ResilienceAnswer {
+export function resilienceReport(snapshot: Snapshot, request: ResilienceRequest): Result<ResilienceAnswer> {
   const selection = selectScenarios(snapshot, request)
-  if ('problem' in selection) return selection
-  const pages = selection.selected.map(selected => analyzeCluster(selected, selection.filter))
+  if (!selection.ok) return selection
+  const { selected, filter } = selection.value
+  const pages = selected.map(scenario => analyzeCluster(scenario, filter))
   const clusters = pages.map(({ scenario, rows, placedAs, workloads, restartPlan, assuming }): ClusterResilience => {
     // Only programs read the rows of every keyspace.
     const allRows = once(() => ofEveryKeyspace(rows, placedAs))
@@ -72,7 +75,7 @@ export function resilienceReport(snapshot: Snapshot, request: ResilienceRequest)
       assuming,
     }
   })
-  return { report: { version: 1, clusters }, pages }
+  return ok({ report: { version: 1, clusters }, pages })
 }
 
 function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): ResiliencePage {

@@ -1,9 +1,11 @@
 /**
  * Validates the options that `simulate` and `resilience` share, and builds the scenario of each cluster they select.
  */
+
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { consistencyLevels, isConsistencyLevel, operations } from '../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
+import { type Err, err, ok, type Result } from '../control-flow/result.ts'
 import { unknownNameText } from '../help/unknown-name.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -30,46 +32,44 @@ export interface SelectedScenario {
   readonly unassigned: readonly UnassignedKeyspace[]
 }
 
-export interface Problem {
-  readonly problem: string
-}
-
 export function selectScenarios(
   snapshot: Snapshot,
   request: ScenarioRequest,
-): { readonly selected: readonly SelectedScenario[]; readonly filter: SimulationFilter } | Problem {
+): Result<{ readonly selected: readonly SelectedScenario[]; readonly filter: SimulationFilter }> {
   const named = snapshot.clusters.filter(({ name }) => request.cluster === undefined || name === request.cluster)
   if (named.length === 0 && request.cluster !== undefined) {
     const names = snapshot.clusters.map(({ name }) => name)
-    return { problem: unknownNameText('cluster', request.cluster, names) }
+    return err(unknownNameText('cluster', request.cluster, names))
   }
-  const clusters = request.replication === undefined ? named : selectByReplication(named, request.replication)
-  if ('problem' in clusters) return clusters
+  const matching = request.replication === undefined ? ok(named) : selectByReplication(named, request.replication)
+  if (!matching.ok) return matching
+  const clusters = matching.value
   const keyspace = checkKeyspace(clusters, request)
   if (keyspace) return keyspace
   const unassigned = request.keyspace === undefined ? snapshot.unassignedKeyspaces : []
   const selected = clusters.map(original => ({ original, scenario: buildScenario(original, request), unassigned }))
   const filter = readFilter(request, selected)
-  return 'problem' in filter ? filter : { selected, filter }
+  return filter.ok ? ok({ selected, filter: filter.value }) : filter
 }
 
 /** The clusters that have, or may have, every datacenter that the replication names. */
-function selectByReplication(clusters: readonly Cluster[], text: string): readonly Cluster[] | Problem {
-  const replication = parseReplication(text)
-  if ('problem' in replication) return replication
-  if (replication.kind !== 'networkTopology' || clusters.length === 0) return clusters
+function selectByReplication(clusters: readonly Cluster[], text: string): Result<readonly Cluster[]> {
+  const parsed = parseReplication(text)
+  if (!parsed.ok) return parsed
+  const replication = parsed.value
+  if (replication.kind !== 'networkTopology' || clusters.length === 0) return ok(clusters)
   const findMissing = ({ datacenters, nodesWithoutDatacenter }: Cluster) =>
     [...replication.factors.keys()].find(
       name => nodesWithoutDatacenter.length === 0 && !datacenters.some(datacenter => datacenter.name === name),
     )
   const fitting = clusters.filter(cluster => findMissing(cluster) === undefined)
-  if (fitting.length > 0) return fitting
+  if (fitting.length > 0) return ok(fitting)
   const largest = clusters.reduce((a, b) => (b.datacenters.length > a.datacenters.length ? b : a))
   const names = largest.datacenters.map(({ name }) => name)
-  return { problem: unknownNameText('datacenter', findMissing(largest)!, names) }
+  return err(unknownNameText('datacenter', findMissing(largest)!, names))
 }
 
-function checkKeyspace(clusters: readonly Cluster[], { keyspace, replication }: ScenarioRequest): Problem | undefined {
+function checkKeyspace(clusters: readonly Cluster[], { keyspace, replication }: ScenarioRequest): Err | undefined {
   if (keyspace === undefined) return undefined
   const scenarios = clusters.map(cluster => buildScenario(cluster))
   const names = new Set(
@@ -81,18 +81,18 @@ function checkKeyspace(clusters: readonly Cluster[], { keyspace, replication }: 
   )
   // Without a schema there is nothing to misspell, and the name is only a label for the replication.
   const isLabel = replication !== undefined && scenarios.every(({ assumedKeyspaces }) => assumedKeyspaces.size > 0)
-  return names.has(keyspace) || isLabel ? undefined : { problem: unknownNameText('keyspace', keyspace, names) }
+  return names.has(keyspace) || isLabel ? undefined : err(unknownNameText('keyspace', keyspace, names))
 }
 
-function readFilter(request: ScenarioRequest, selected: readonly SelectedScenario[]): SimulationFilter | Problem {
+function readFilter(request: ScenarioRequest, selected: readonly SelectedScenario[]): Result<SimulationFilter> {
   const { clientDatacenter, keyspace } = request
   const level = request.level?.toUpperCase()
   if (level !== undefined && !isConsistencyLevel(level))
-    return { problem: unknownNameText('consistency level', request.level!, consistencyLevels) }
+    return err(unknownNameText('consistency level', request.level!, consistencyLevels))
   const operation = operations.find(name => name === request.operation?.toLowerCase())
   if (request.operation !== undefined && !operation) {
     const names = operations.filter(name => name !== 'truncate')
-    return { problem: unknownNameText('operation', request.operation, names) }
+    return err(unknownNameText('operation', request.operation, names))
   }
   const datacenters = new Set<string>(
     selected.flatMap(({ scenario: { cluster, hasUnplacedNodes } }) =>
@@ -100,11 +100,11 @@ function readFilter(request: ScenarioRequest, selected: readonly SelectedScenari
     ),
   )
   if (clientDatacenter !== undefined && !datacenters.has(clientDatacenter))
-    return { problem: unknownNameText('datacenter', clientDatacenter, datacenters) }
-  return {
+    return err(unknownNameText('datacenter', clientDatacenter, datacenters))
+  return ok({
     ...(level === undefined ? {} : { levels: [level] }),
     ...(operation === undefined ? {} : { operations: [operation] }),
     ...(clientDatacenter === undefined ? {} : { clientDatacenters: [clientDatacenter] }),
     ...(keyspace === undefined ? {} : { keyspaces: [keyspace] }),
-  }
+  })
 }

@@ -13,8 +13,9 @@ export interface SmallestLoss {
 }
 
 export function smallestLossOf(snapshot: Snapshot, request: ScenarioRequest): SmallestLoss {
-  const selection = selectScenarios(snapshot, request)
-  if ('problem' in selection) return { sets: [], says: selection.problem }
+  const result = selectScenarios(snapshot, request)
+  if (!result.ok) return { sets: [], says: result.error }
+  const selection = result.value
   const projection = selection.selected[0] && projectCluster(selection.selected[0].scenario.cluster)
   const [row] = projection ? resilienceRows(projection.view, projection.keyspaces, selection.filter) : []
   const subject = `${request.level} on keyspace ${request.keyspace}`

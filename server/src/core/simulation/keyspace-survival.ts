@@ -13,6 +13,7 @@ import {
 import type { KeyspaceView } from '../analysis/failure/cluster-view.ts'
 import { type ConsistencyLevel, clausesOf, isLocal, quorumOf } from '../analysis/requests/consistency-level.ts'
 import { factorIn, type PlacedReplication, totalFactor } from '../analysis/ring/cluster-shape.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { say } from '../format/say.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
@@ -69,29 +70,20 @@ const shownLevels: readonly ConsistencyLevel[] = [
   'SERIAL',
 ]
 
-/** What the keyspace's map means in its cluster; or why that cannot be told. */
-function placedReplicationOf(
-  keyspace: Keyspace,
-): PlacedReplication | { readonly kind: 'cannot tell'; readonly why: string } {
+/** The keyspace's replication in its own cluster. */
+function resolveReplication(keyspace: Keyspace): Result<PlacedReplication> {
   const replication = replicationView(keyspace)
-  if (typeof replication === 'string') return { kind: 'cannot tell', why: replication }
-  if (replication.kind === 'local') return { kind: 'cannot tell', why: 'LocalStrategy does not replicate data' }
-  if (replication.kind === 'unrecognised')
-    return {
-      kind: 'cannot tell',
-      why:
-        replication.name === ''
-          ? 'no file states its replication'
-          : `its strategy (${replication.name}) is unknown or not supported`,
-    }
-  return replication
+  if (typeof replication === 'string') return err(replication)
+  if (replication.kind === 'local') return err('LocalStrategy does not replicate data')
+  if (replication.kind !== 'unrecognised') return ok(replication)
+  if (replication.name === '') return err('no file states its replication')
+  return err(`its strategy (${replication.name}) is unknown or not supported`)
 }
 
-export function keyspaceSurvival(
-  keyspace: Keyspace,
-): KeyspaceSurvival | { readonly kind: 'cannot tell'; readonly why: string } {
-  const replication = placedReplicationOf(keyspace)
-  if (replication.kind === 'cannot tell') return replication
+export function keyspaceSurvival(keyspace: Keyspace): Result<KeyspaceSurvival> {
+  const resolved = resolveReplication(keyspace)
+  if (!resolved.ok) return resolved
+  const replication = resolved.value
   const { cluster } = keyspace
   const unknown = missingNodes(cluster)
   const places = placesOf(replication, cluster, unknown.length === 0)
@@ -106,7 +98,7 @@ export function keyspaceSurvival(
     ...shownLevels,
   ])
   const numbers = [...levels].flatMap(level => numbersOf(asked, level))
-  return {
+  return ok({
     replication,
     datacenters: places.map(({ name, factor, nodes, racks }) => ({ name, factor, nodes, racks })),
     levels:
@@ -115,7 +107,7 @@ export function keyspaceSurvival(
         : numbers.map(row => ({ ...row, ...lossesByFactors(row, asked) })),
     joining: cluster ? joiningNodes(cluster).datacenters : new Set(),
     unknown,
-  }
+  })
 }
 
 /** Why the nodes here may not be all, in an operator's words. */

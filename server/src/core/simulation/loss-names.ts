@@ -2,7 +2,9 @@
  * Things that are lost, as they are written on the command line and in the editor: `node:db1`, `rack:dc1/r1`, `dc:dc1`,
  * `tunnel:a/b`, `gateway:gw1`.
  */
+
 import { hostNames, type Loss, type LossUnit, lossOf, tunnelName, tunnelsOf } from '../analysis/network/reachability.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { listFirst } from '../format/words.ts'
 import { nearestName } from '../strings/nearest-name.ts'
 import type { ClusterProjection } from './cluster-projection.ts'
@@ -26,26 +28,26 @@ const hasKind = (word: string): boolean => kinds.some(kind => word.startsWith(`$
  * Spells out a bare name such as `db1` or `east`, and checks that the target exists. `known` are the `losableWords` of
  * all clusters. A tunnel is left to `readLoss`, because its ends may be written in either order.
  */
-export function resolveTarget(word: string, known: () => readonly string[]): string | { readonly problem: string } {
+export function resolveTarget(word: string, known: () => readonly string[]): Result<string> {
   if (word.startsWith('rack:') && !word.includes('/'))
-    return { problem: `"${word}" is missing the datacenter. Use rack:DC/RACK.` }
+    return err(`"${word}" is missing the datacenter. Use rack:DC/RACK.`)
   if (word.startsWith('tunnel:') && !word.includes('/'))
-    return { problem: `"${word}" is missing the other end of the tunnel. Use tunnel:A/B.` }
-  if (hasKind(word)) return word
+    return err(`"${word}" is missing the other end of the tunnel. Use tunnel:A/B.`)
+  if (hasKind(word)) return ok(word)
   const all = new Set(known())
   const matches = [...all].filter(
     target => targetName(target) === word || (target.startsWith('rack:') && target.endsWith(`/${word}`)),
   )
   // Every node is also a host that can fail as a gateway, with the same effect.
   const distinct = matches.filter(target => target !== `gateway:${word}` || !all.has(`node:${word}`))
-  if (distinct.length === 1) return distinct[0]!
-  if (distinct.length > 1) return { problem: `"${word}" is ambiguous. Use one of ${listFirst(distinct, 10)}.` }
+  if (distinct.length === 1) return ok(distinct[0]!)
+  if (distinct.length > 1) return err(`"${word}" is ambiguous. Use one of ${listFirst(distinct, 10)}.`)
   const nearest = nearestName(word, [...all].map(targetName))
   const help =
     nearest === undefined
       ? 'Use a name, or node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B or gateway:NAME.'
       : `Did you mean "${nearest}"?`
-  return { problem: `Unknown node, rack or datacenter "${word}". ${help}` }
+  return err(`Unknown node, rack or datacenter "${word}". ${help}`)
 }
 
 const targetName = (target: string): string => target.slice(target.indexOf(':') + 1)

@@ -78,8 +78,8 @@ function momentsOfHints({ cluster, loss, clock }: ClockedLoss, until: number | u
       text: `Some writes get no hints, because ${clock.whyNoHints}`,
     })
   const forecast = hintForecast(cluster, loss, until ?? clock.maxHintWindow)
-  if (!forecast || 'missing' in forecast) return entries
-  const { capReachedSeconds, rate, deliverySeconds } = forecast.backlog
+  if (!forecast.ok || !forecast.value) return entries
+  const { capReachedSeconds, rate, deliverySeconds } = forecast.value.backlog
   if (capReachedSeconds !== undefined)
     entries.push({
       after: capReachedSeconds,

@@ -83,7 +83,7 @@ function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: LossClock): n
 /** Seconds until coordinators drop hints for lack of space. Known only if foretell.yaml declares a write rate. */
 function findHintStorageLimit(cluster: Cluster, loss: Loss, outageSeconds: number): number {
   const forecast = hintForecast(cluster, loss, outageSeconds)
-  const seconds = forecast && 'backlog' in forecast ? forecast.backlog.capReachedSeconds : undefined
+  const seconds = forecast.ok ? forecast.value?.backlog.capReachedSeconds : undefined
   return seconds ?? Number.POSITIVE_INFINITY
 }
 

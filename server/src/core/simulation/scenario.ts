@@ -63,7 +63,7 @@ export function buildScenario(cluster: Cluster, { replication, keyspace }: Scena
 const cachedScenario = memoByKey((original: Cluster, key: string): Scenario => {
   const options: ScenarioOptions = JSON.parse(key)
   const parsed = options.replication === undefined ? undefined : parseReplication(options.replication)
-  const requested = parsed && !('problem' in parsed) ? parsed : undefined
+  const requested = parsed?.ok ? parsed.value : undefined
   const placement = assumeDatacenters(original, namedDatacenters(original, requested))
   const keyspaces: Keyspace[] = []
   const cluster: Cluster = { ...original, datacenters: placement?.datacenters ?? original.datacenters, keyspaces }

@@ -4,6 +4,7 @@
  * is random in the server; here it is an argument.
  */
 
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import { placeReplicas, replicatedOwnership } from '../replicas/replica-placement.ts'
 import { tokenTaken, tooFewRacks } from './allocation-words.ts'
 import { clusterShape, type RingNode } from './cluster-shape.ts'
@@ -64,10 +65,10 @@ export function allocateTokens(joining: readonly Joining[], options: AllocationO
   const start = () => options.starts[startsUsed++ % options.starts.length]!
   const nodes = joining.map((node): AllocatedNode => {
     const key = JSON.stringify([node.datacenter, node.rack])
-    const method =
-      (options.mode === 'generatetokens' ? methods.get(key) : undefined) ??
-      methodFor(ring, node, options.localReplicationFactor)
-    if (typeof method === 'string') return { ...node, kind: 'refused', why: method }
+    const previous = options.mode === 'generatetokens' ? methods.get(key) : undefined
+    const chosen = previous ? ok(previous) : methodFor(ring, node, options.localReplicationFactor)
+    if (!chosen.ok) return { ...node, kind: 'refused', why: chosen.error }
+    const method = chosen.value
     methods.set(key, method)
     const own = sorted(ring.filter(each => method.inRing(each.node)))
     const fresh =
@@ -120,15 +121,15 @@ function rackOrNode(ring: readonly Owned[], node: Joining, method: Method): (nam
  * How the server allocates in this datacenter and rack, or the message with which it refuses. A rack that is not in the
  * ring counts as the only one.
  */
-function methodFor(ring: readonly Owned[], { datacenter, rack }: Joining, factor: number): Method | string {
+function methodFor(ring: readonly Owned[], { datacenter, rack }: Joining, factor: number): Result<Method> {
   const racks = new Set(ring.filter(each => each.node.datacenter === datacenter).map(each => each.node.rack))
   const count = racks.has(rack) ? racks.size : 1
   const here = (node: Joining) => node.datacenter === datacenter
-  if (factor <= 1) return { replicas: 1, byRack: false, inRing: here }
-  if (count === factor) return { replicas: 1, byRack: false, inRing: node => here(node) && node.rack === rack }
-  if (count > factor) return { replicas: factor, byRack: true, inRing: here }
-  if (count === 1) return { replicas: factor, byRack: false, inRing: here }
-  return tooFewRacks(count, datacenter, factor)
+  if (factor <= 1) return ok({ replicas: 1, byRack: false, inRing: here })
+  if (count === factor) return ok({ replicas: 1, byRack: false, inRing: node => here(node) && node.rack === rack })
+  if (count > factor) return ok({ replicas: factor, byRack: true, inRing: here })
+  if (count === 1) return ok({ replicas: factor, byRack: false, inRing: here })
+  return err(tooFewRacks(count, datacenter, factor))
 }
 
 const leastSplit = 1.0 - 1.0 / Math.sqrt(5.0)

@@ -4,27 +4,29 @@
  */
 
 import { memo } from '../../cache/memo.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import { holds, type IpAddress, kindOfAddress, normaliseAddress, readAddress } from '../../ip/ip-network.ts'
 import { isInComment } from '../../source/comment-lines.ts'
 import { textAt } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { endsByPath } from '../wireguard/place.ts'
 import { filesWith } from './files-of-clusters.ts'
 import { type LiteralAddress, literalAddresses, networkOf } from './literal-addresses.ts'
-import { placeInWords, type Refusal, type Renameable, refuse } from './renaming.ts'
+import { placeInWords, type Renameable } from './renaming.ts'
 
 /** Undefined where no address of a node or a tunnel stands. */
-export function addressAt(snapshot: Snapshot, path: string, offset: number): Renameable | Refusal | undefined {
+export function addressAt(snapshot: Snapshot, path: string, offset: number): Result<Renameable> | undefined {
   const parsed = snapshot.parsed.get(path)
   const here = parsed && literalAt(parsed, offset)
   if (!here) return undefined
   const name = here.isKey ? here.address : textAt(here.span)
   const shared = whyShared(here.address)
-  if (shared !== undefined) return refuse(`${name} is ${shared}: it is no address of one machine.`)
+  if (shared !== undefined) return err(`${name} is ${shared}: it is no address of one machine.`)
   if (!addressesOfMachines(snapshot).has(here.address)) return undefined
   const rename = (newName: string) => renameAddress(snapshot, path, here.address, newName)
-  return { span: here.span, name, kind: 'address', within: undefined, rename }
+  return ok({ span: here.span, name, kind: 'address', within: undefined, rename })
 }
 
 function literalAt(parsed: ParsedFile, offset: number): LiteralAddress | undefined {
@@ -62,38 +64,40 @@ function whyShared(address: string): string | undefined {
   }
 }
 
-function renameAddress(snapshot: Snapshot, path: string, old: string, newName: string) {
+function renameAddress(snapshot: Snapshot, path: string, old: string, newName: string): Result<readonly TextEdit[]> {
   const written = newName.trim().replace(/^\[(.*)\]$/, '$1')
   const before = readAddress(old)!
   const after = readAddress(written)
   const address = normaliseAddress(written)
-  if (!after || address === undefined) return refuse(`${newName} is no IP address.`)
+  if (!after || address === undefined) return err(`${newName} is no IP address.`)
   if (after.family !== before.family)
-    return refuse(`${old} is an IPv${before.family} address: another IPv${before.family} address can take its place.`)
+    return err(`${old} is an IPv${before.family} address: another IPv${before.family} address can take its place.`)
   const shared = whyShared(address)
-  if (shared !== undefined) return refuse(`${address} is ${shared}: a node needs an address of its own.`)
+  if (shared !== undefined) return err(`${address} is ${shared}: a node needs an address of its own.`)
   const literals = filesWith(snapshot, path).flatMap(file => literalAddresses(file, before.family))
   const why = address === old ? undefined : whyTaken(literals, { before, after, address })
-  if (why) return why
-  return literals
-    .filter(literal => literal.address === old)
-    .map(({ span, isKey }) => ({ at: span, newText: isKey ? written.replaceAll(':', '\\:') : written }))
+  if (why !== undefined) return err(why)
+  return ok(
+    literals
+      .filter(literal => literal.address === old)
+      .map(({ span, isKey }) => ({ at: span, newText: isKey ? written.replaceAll(':', '\\:') : written })),
+  )
 }
 
 /** Comments speak of what was or may be. */
 function whyTaken(
   literals: readonly LiteralAddress[],
   { before, after, address }: { readonly before: IpAddress; readonly after: IpAddress; readonly address: string },
-): Refusal | undefined {
+): string | undefined {
   for (const literal of literals) {
     if (literal.address !== address && literal.prefixLength === undefined) continue
     if (isInComment(literal.span)) continue
-    if (literal.address === address) return refuse(`${address} is taken: it stands in ${placeInWords(literal.span)}.`)
+    if (literal.address === address) return `${address} is taken: it stands in ${placeInWords(literal.span)}.`
     const network = networkOf(literal)
     if (network && holds(network, before) !== holds(network, after)) {
       const text = `${literal.address}/${literal.prefixLength}`
       const where = holds(network, before) ? 'outside' : 'inside'
-      return refuse(`${address} lies ${where} ${text} of ${placeInWords(literal.span)}, unlike the address of now.`)
+      return `${address} lies ${where} ${text} of ${placeInWords(literal.span)}, unlike the address of now.`
     }
   }
   return undefined

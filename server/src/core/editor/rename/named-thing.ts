@@ -6,6 +6,7 @@
 import { longestKeyspaceName, systemKeyspaceOf } from '../../catalog/cql-replication.ts'
 import { nameInCql } from '../../catalog/cql-words.ts'
 import { newestLine } from '../../catalog/releases/release-lines.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { writtenAt } from '../../source/rendered-file.ts'
@@ -16,19 +17,19 @@ import { hostWordsAround, isHostByName } from '../names/declared-hosts.ts'
 import type { MentionedThing } from '../names/mentioned-thing.ts'
 import { type Mention, mentionAt, mentionsOf, namesInSchema } from '../names/mentions.ts'
 import { keyspaceQualifiers } from './keyspace-qualifiers.ts'
-import { placeInWords, type Refusal, type Renameable, refuse } from './renaming.ts'
+import { placeInWords, type Renameable } from './renaming.ts'
 
 /** Undefined where no such name stands. */
-export function namedThingAt(snapshot: Snapshot, path: string, offset: number): Renameable | Refusal | undefined {
+export function namedThingAt(snapshot: Snapshot, path: string, offset: number): Result<Renameable> | undefined {
   const here = mentionAt(snapshot, path, offset)
   if (!here || here.thing.kind === 'address') return undefined
   const { thing, name, span } = here
   const fixed = whyFixed(thing, name)
-  if (fixed !== undefined) return refuse(fixed)
+  if (fixed !== undefined) return err(fixed)
   const rename = (newName: string) => renameThing(snapshot, here, newName)
   const warning = thing.kind === 'node' ? warningOf(thing) : undefined
   const kind = kindOf(thing) as Renameable['kind']
-  return { span, name, kind, within: withinOf(thing), ...(warning ? { warning } : {}), rename }
+  return ok({ span, name, kind, within: withinOf(thing), ...(warning ? { warning } : {}), rename })
 }
 
 function warningOf({ deployment }: Node): string | undefined {
@@ -98,23 +99,23 @@ function whyPlaceIsFixed(nodes: readonly Node[], name: string): string | undefin
   return undefined
 }
 
-function renameThing(snapshot: Snapshot, { thing, name }: Mention, newName: string): readonly TextEdit[] | Refusal {
+function renameThing(snapshot: Snapshot, { thing, name }: Mention, newName: string): Result<readonly TextEdit[]> {
   const wrong = whyNoName(thing, newName) ?? (newName === name ? undefined : whyTaken(snapshot, thing, newName))
-  if (wrong !== undefined) return refuse(wrong)
+  if (wrong !== undefined) return err(wrong)
   const unclear = thing.kind === 'node' ? whyUnclear(snapshot, thing, newName) : undefined
-  if (unclear !== undefined) return refuse(unclear)
+  if (unclear !== undefined) return err(unclear)
   const edits: TextEdit[] = []
   for (const span of placesOfThing(snapshot, thing, name)) {
     const other = mentionsOf(snapshot).find(one => one.thing !== thing && isSamePlace(one.span, span))
     if (other && kindOf(other.thing) === kindOf(thing))
-      return refuse(
+      return err(
         `${placeInWords(span)}, names another ${kindOf(thing)} ${name}, too: give each a line of its own first.`,
       )
     if (textAt(span) !== name && textAt(span).toLowerCase() !== name)
-      return refuse(`${placeInWords(span)}, makes the name ${name} of something else.`)
+      return err(`${placeInWords(span)}, makes the name ${name} of something else.`)
     edits.push(editOf(span, thing, newName))
   }
-  return edits
+  return ok(edits)
 }
 
 /** A host has its name where others call it, too, and a word may mean something else there. */

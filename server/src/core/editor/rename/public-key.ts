@@ -1,15 +1,16 @@
 /** Another public key for a peer, in every block that is for it: after its host got a new private key. */
 
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { type Span, spanOf, textAt } from '../../source/span.ts'
 import { isKey } from '../../syntax/wireguard/values.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { endsByPath } from '../wireguard/place.ts'
 import { filesWith } from './files-of-clusters.ts'
-import { type Refusal, type Renameable, refuse } from './renaming.ts'
+import type { Renameable } from './renaming.ts'
 
 /** Undefined where no public key of a peer stands. */
-export function publicKeyAt(snapshot: Snapshot, path: string, offset: number): Renameable | Refusal | undefined {
+export function publicKeyAt(snapshot: Snapshot, path: string, offset: number): Result<Renameable> | undefined {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return undefined
   const span = wordAround(parsed.file, offset)
@@ -20,18 +21,20 @@ export function publicKeyAt(snapshot: Snapshot, path: string, offset: number): R
   if (!keys.has(name)) return undefined
   const owner = ends.find(end => end.publicKey === name)
   if (owner)
-    return refuse(
+    return err(
       `This key follows from the PrivateKey in ${owner.file.file.path}. Write the new private key there first.`,
     )
   const rename = (newName: string) => {
     const key = newName.trim()
-    if (!isKey(key)) return refuse('Write a public key as `wg pubkey` prints it.')
-    if (key !== name && keys.has(key)) return refuse('Another peer has this key.')
-    return filesWith(snapshot, path).flatMap(({ file }) =>
-      placesOf(file.text, name).map(at => ({ at: spanOf(file, at, at + 44), newText: key })),
+    if (!isKey(key)) return err('Write a public key as `wg pubkey` prints it.')
+    if (key !== name && keys.has(key)) return err('Another peer has this key.')
+    return ok(
+      filesWith(snapshot, path).flatMap(({ file }) =>
+        placesOf(file.text, name).map(at => ({ at: spanOf(file, at, at + 44), newText: key })),
+      ),
     )
   }
-  return { span, name, kind: 'key', within: undefined, rename }
+  return ok({ span, name, kind: 'key', within: undefined, rename })
 }
 
 /** Signs of base64 on both sides of an offset. */

@@ -4,13 +4,14 @@
  */
 
 import type { Slices } from '../../control-flow/in-slices.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { Finding } from '../../findings/finding.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { addressAt } from './address.ts'
 import { namedThingAt } from './named-thing.ts'
 import { publicKeyAt } from './public-key.ts'
-import { isRefusal, type Refusal, type Renameable, refuse } from './renaming.ts'
+import type { Renameable } from './renaming.ts'
 import { firstThingAstray } from './shape.ts'
 
 export interface Renaming {
@@ -22,7 +23,7 @@ export interface Renaming {
 }
 
 /** What can be renamed at a place; why not, where something has a name that stays; undefined where nothing has one. */
-export function renameableAt(snapshot: Snapshot, path: string, offset: number): Renameable | Refusal | undefined {
+export function renameableAt(snapshot: Snapshot, path: string, offset: number): Result<Renameable> | undefined {
   return (
     publicKeyAt(snapshot, path, offset) ?? addressAt(snapshot, path, offset) ?? namedThingAt(snapshot, path, offset)
   )
@@ -34,18 +35,20 @@ export function* renameAt(
   path: string,
   offset: number,
   newName: string,
-): Slices<Renaming | Refusal | undefined> {
-  const what = renameableAt(snapshot, path, offset)
-  if (!what || isRefusal(what)) return what
-  const edits = what.rename(newName)
-  if (isRefusal(edits)) return edits
+): Slices<Result<Renaming> | undefined> {
+  const target = renameableAt(snapshot, path, offset)
+  if (!target?.ok) return target
+  const what = target.value
+  const renamed = what.rename(newName)
+  if (!renamed.ok) return renamed
+  const edits = renamed.value
   const after = yield* snapshot.withEdits(edits)
   const astray = firstThingAstray(snapshot, after, what, newName)
   if (astray !== undefined)
-    return refuse(`More depends on the name ${what.name} than the places that spell it: ${astray} would change.`)
+    return err(`More depends on the name ${what.name} than the places that spell it: ${astray} would change.`)
   const fault = newFault(snapshot.findings, after.findings)
-  if (fault) return refuse(`The new name would bring a fault: ${fault.message}`)
-  return { edits, title: `${what.kind} ${what.name} → ${newName}`, warning: what.warning ?? warnings[what.kind] }
+  if (fault) return err(`The new name would bring a fault: ${fault.message}`)
+  return ok({ edits, title: `${what.kind} ${what.name} → ${newName}`, warning: what.warning ?? warnings[what.kind] })
 }
 
 const warnings: { readonly [K in Renameable['kind']]?: string } = {

@@ -1,18 +1,8 @@
 /** What a rename is made of: the word at the cursor, what may take its place, and the edits; or why there is none. */
+import type { Result } from '../../control-flow/result.ts'
 import { positionAt } from '../../source/line-index.ts'
 import type { Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-
-/** Why something keeps its name, for the person who asked. */
-export interface Refusal {
-  readonly refused: string
-}
-
-export const refuse = (refused: string): Refusal => ({ refused })
-
-export function isRefusal(answer: object): answer is Refusal {
-  return 'refused' in answer
-}
 
 /** Something with a name, as it stands at the cursor. */
 export interface Renameable {
@@ -25,7 +15,7 @@ export interface Renameable {
   /** What another name does to what runs, where its kind alone does not say it. */
   readonly warning?: string
   /** All edits for another name. */
-  readonly rename: (newName: string) => readonly TextEdit[] | Refusal
+  readonly rename: (newName: string) => Result<readonly TextEdit[]>
 }
 
 /** `db1/wg0.conf, line 4` */

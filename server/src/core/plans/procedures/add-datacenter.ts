@@ -2,7 +2,9 @@
  * A datacenter added to a cluster that serves: its nodes join empty, keyspaces name it, it is filled, and only then
  * clients read there.
  */
+
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import { say, sentences } from '../../format/say.ts'
 import { list } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -13,7 +15,7 @@ import { declare, draftsOf, writeSetting } from '../file-drafts.ts'
 import { alterStatement, copiesOf, writeCopies } from '../keyspace-maps.ts'
 import { type NewNode, whyNotCopied, writeNodeFiles } from '../new-host-files.ts'
 import { nodetool } from '../operator-commands.ts'
-import type { NoPlan, PlanRequest, ProcedureKind, Situation, Step } from '../procedure.ts'
+import type { PlanRequest, ProcedureKind, Situation, Step } from '../procedure.ts'
 import { seedsAmong, takeUpSeeds, writeSeeds } from '../seed-lists.ts'
 import { openTunnels } from './add-site.ts'
 
@@ -32,10 +34,11 @@ export const addDatacenter: ProcedureKind = {
   summary: 'add a datacenter, and fill it before clients read there',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
   plan(request, now) {
-    const aim = aimOf(request, now)
-    if ('problem' in aim) return aim
+    const result = aimOf(request, now)
+    if (!result.ok) return result
+    const aim = result.value
     const { datacenter } = aim
-    return {
+    return ok({
       title: `Add the datacenter ${datacenter}`,
       why: sentences(
         `${datacenter} answers reads with nothing until it is filled: nobody may read there,`,
@@ -48,33 +51,32 @@ export const addDatacenter: ProcedureKind = {
         fill(aim),
         makeOrdinary(aim),
       ],
-    }
+    })
   },
 }
 
-function aimOf({ datacenter, hosts }: PlanRequest, now: Situation): Aim | NoPlan {
+function aimOf({ datacenter, hosts }: PlanRequest, now: Situation): Result<Aim> {
   const { cluster } = now
-  if (datacenter === undefined) return { problem: 'add-datacenter needs --dc NAME' }
+  if (datacenter === undefined) return err('add-datacenter needs --dc NAME')
   const there = cluster.datacenters.find(({ name }) => name === datacenter)
-  if (!there && hosts.length === 0)
-    return { problem: 'add-datacenter needs its nodes: --new NAME=ADDRESS,RACK for each' }
+  if (!there && hosts.length === 0) return err('add-datacenter needs its nodes: --new NAME=ADDRESS,RACK for each')
   const source = fullest(cluster, datacenter)
   const like = source === undefined ? undefined : cluster.datacenters.find(({ name }) => name === source)?.nodes[0]
-  if (source === undefined || !like) return { problem: 'no datacenter is here that the new one could be filled from' }
+  if (source === undefined || !like) return err('no datacenter is here that the new one could be filled from')
   const isThere = ({ name }: { readonly name: string }) => there?.nodes.some(node => node.name === name) === true
   const coming = hosts.filter(host => !isThere(host))
   const taken = coming.find(({ name, address }) =>
     cluster.nodes.some(node => node.name === name || node.knownAs.includes(address)),
   )
-  if (taken) return { problem: `the name or address of ${taken.name} is that of a node already` }
+  if (taken) return err(`the name or address of ${taken.name} is that of a node already`)
   const problem = coming.length === 0 ? undefined : whyNotCopied(now, like)
-  if (problem !== undefined) return { problem }
-  return {
+  if (problem !== undefined) return err(problem)
+  return ok({
     datacenter,
     source,
     like,
     hosts: coming.map((host, at) => ({ ...host, datacenter, rack: host.rack ?? `r${at + 1}`, bootstraps: false })),
-  }
+  })
 }
 
 /** The datacenter that has copies of most keyspaces. */

@@ -1,5 +1,6 @@
 /** Nodes that join a datacenter with data: one after another, each copying what will be its own. */
 
+import { err, ok } from '../../control-flow/result.ts'
 import { say } from '../../format/say.ts'
 import { unknownNameText } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -18,17 +19,17 @@ export const addNode: ProcedureKind = {
     const names = datacenters.map(({ name }) => name as string)
     const name = datacenter ?? (names.length === 1 ? names[0] : undefined)
     if (name === undefined || hosts.length === 0)
-      return { problem: 'add-node needs --dc NAME, and --new NAME=ADDRESS,RACK for each node' }
+      return err('add-node needs --dc NAME, and --new NAME=ADDRESS,RACK for each node')
     const there = datacenters.find(each => each.name === name)
     const like = there?.nodes[0]
-    if (!there || !like) return { problem: unknownNameText('datacenter', name, names) }
+    if (!there || !like) return err(unknownNameText('datacenter', name, names))
     const rackless = hosts.find(({ rack }) => rack === undefined)
-    if (rackless) return { problem: `--new ${rackless.name}=${rackless.address},RACK: its rack decides what it holds` }
+    if (rackless) return err(`--new ${rackless.name}=${rackless.address},RACK: its rack decides what it holds`)
     const coming = hosts.filter(host => !nodes.some(node => node.name === host.name))
     const problem = whyNotCopied(now, like)
-    if (problem !== undefined) return { problem }
+    if (problem !== undefined) return err(problem)
     const joining = coming.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
-    return {
+    return ok({
       title: say`Add ${hosts} to ${name}`,
       why: 'A node that joins copies the ranges that become its own. Two at once may take them from each other.',
       steps: [
@@ -36,7 +37,7 @@ export const addNode: ProcedureKind = {
         ...joining.map(host => join(host, like.name)),
         cleanUp(name),
       ],
-    }
+    })
   },
 }
 

@@ -1,4 +1,5 @@
 /** Hosts that join the mesh: their own end first, then a block for each in the file of every other host. */
+import { err, ok } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
 import { draftsOf } from '../file-drafts.ts'
 import { type NewNode, whyNotCopied } from '../new-host-files.ts'
@@ -11,18 +12,17 @@ export const addSite: ProcedureKind = {
   usage: '--dc milan --new gw1=10.20.9.1,,203.0.113.9',
   plan({ datacenter, hosts }, now) {
     if (datacenter === undefined || hosts.length === 0)
-      return { problem: 'add-site needs --dc NAME and its hosts: --new NAME=ADDRESS,,ENDPOINT for each' }
+      return err('add-site needs --dc NAME and its hosts: --new NAME=ADDRESS,,ENDPOINT for each')
     const like = fullMeshOf(now.cluster.mesh)?.[0]?.node
-    if (!like)
-      return { problem: 'not every host here has a tunnel to every other: which ones a new host needs, no file tells' }
+    if (!like) return err('not every host here has a tunnel to every other: which ones a new host needs, no file tells')
     const problem = whyNotCopied(now, like)
-    if (problem !== undefined) return { problem }
+    if (problem !== undefined) return err(problem)
     const coming = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
-    return {
+    return ok({
       title: `Add ${datacenter} to the mesh`,
       why: 'A tunnel comes up when both ends know each other; those that are there go on meanwhile.',
       steps: [openTunnels(now, datacenter, { hosts: coming, like })],
-    }
+    })
   },
 }
 

@@ -1,10 +1,10 @@
 /** A node that moves to another address, with its data: it is the same node for the others. */
 
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import { addressAt } from '../../editor/rename/address.ts'
-import { isRefusal } from '../../editor/rename/renaming.ts'
 import { noneNamed } from '../../help/unknown-name.ts'
 import { knownValue } from '../../source/fact.ts'
-import { applyEdits } from '../../source/text-edit.ts'
+import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { draftsOf, whyNotWritten } from '../file-drafts.ts'
 import { conditionWithout, owedAfter } from '../lost-meanwhile.ts'
 import { nodetool, reloadSeeds } from '../operator-commands.ts'
@@ -18,32 +18,29 @@ export const changeAddress: ProcedureKind = {
   usage: '--node db3 --to 10.20.1.33',
   plan({ node: name, to }, now) {
     const { nodes } = now.cluster
-    if (name === undefined || to === undefined) return { problem: 'change-address needs --node NAME and --to ADDRESS' }
+    if (name === undefined || to === undefined) return err('change-address needs --node NAME and --to ADDRESS')
     const node = nodes.find(one => one.name === name)
     if (!node) return noneNamed('node', name, nodes)
     const problem = whyNotWritten(now, [node])
-    if (problem !== undefined) return { problem }
-    if (knownValue(node.addresses.effectiveBroadcast) === to)
-      return { problem: `${name} has the address ${to} already` }
+    if (problem !== undefined) return err(problem)
+    if (knownValue(node.addresses.effectiveBroadcast) === to) return err(`${name} has the address ${to} already`)
     const edits = editsFor(now, name, to)
-    if (typeof edits === 'string') return { problem: edits }
-    return {
+    if (!edits.ok) return edits
+    return ok({
       title: `Move ${name} to ${to}`,
       why: 'The others know a node by its host id, and take up its new address when it starts. Who starts meanwhile asks the seeds.',
       steps: [move(name, to)],
-    }
+    })
   },
 }
 
-/** Every place that spells the address of now; a text says why it stays. */
-function editsFor(now: Situation, name: string, to: string) {
+/** Edits that replace the node's current address everywhere. */
+function editsFor(now: Situation, name: string, to: string): Result<readonly TextEdit[]> {
   const node = now.cluster.nodes.find(one => one.name === name)
   const span = node?.addresses.effectiveBroadcast.kind === 'known' ? node.addresses.effectiveBroadcast.span : undefined
   const here = span && addressAt(now.snapshot, span.file.path, span.start)
-  if (!here) return `no file tells the address of ${name}`
-  if (isRefusal(here)) return here.refused
-  const edits = here.rename(to)
-  return isRefusal(edits) ? edits.refused : edits
+  if (!here) return err(`no file tells the address of ${name}`)
+  return here.ok ? here.value.rename(to) : here
 }
 
 const move = (name: string, to: string): Step => ({
@@ -56,8 +53,9 @@ const move = (name: string, to: string): Step => ({
   edit(now) {
     const drafts = draftsOf(now)
     const edits = editsFor(now, name, to)
-    if (typeof edits !== 'string')
-      for (const file of new Set(edits.map(({ at }) => at.file))) drafts.write(file.path, applyEdits(file, edits))
+    if (edits.ok)
+      for (const file of new Set(edits.value.map(({ at }) => at.file)))
+        drafts.write(file.path, applyEdits(file, edits.value))
     return drafts.texts
   },
   actions: now => [

@@ -1,5 +1,7 @@
 /** Another port for clients. Drivers learn ports in different ways: one datacenter at a time goes without clients. */
+
 import { isCertainlySince } from '../../catalog/release.ts'
+import { err, ok } from '../../control-flow/result.ts'
 import { sentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
@@ -17,18 +19,18 @@ export const changeClientPort: ProcedureKind = {
   plan({ to = '' }, now) {
     const { nodes, datacenters } = now.cluster
     const port = Number(to)
-    if (!/^\d{1,5}$/.test(to) || port < 1 || port > 65535) return { problem: `--to takes a port, not "${to}"` }
+    if (!/^\d{1,5}$/.test(to) || port < 1 || port > 65535) return err(`--to takes a port, not "${to}"`)
     const problem = whyNotWrittenForAll(now)
-    if (problem !== undefined) return { problem }
-    if (nodes.every(node => portOf(node) === port)) return { problem: `every node has the port ${to} already` }
-    return {
+    if (problem !== undefined) return err(problem)
+    if (nodes.every(node => portOf(node) === port)) return err(`every node has the port ${to} already`)
+    return ok({
       title: `Let clients connect to port ${to}`,
       why: sentences(
         'A node has one port for clients. A driver that learned the old one does not find the node any more,',
         'so that the clients of a datacenter go elsewhere while it changes.',
       ),
       steps: datacenters.map(({ name }) => move(name, port)),
-    }
+    })
   },
 }
 

@@ -1,12 +1,13 @@
 /** More or fewer copies of a keyspace: up one by one, each filled before the next; down at once. */
 
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import { sentences } from '../../format/say.ts'
 import { noneNamed, unknownNameText } from '../../help/unknown-name.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { draftsOf } from '../file-drafts.ts'
 import { alterStatement, copiesOf, writeCopies } from '../keyspace-maps.ts'
 import { nodetool } from '../operator-commands.ts'
-import type { NoPlan, PlanRequest, ProcedureKind, Situation, Step } from '../procedure.ts'
+import type { PlanRequest, ProcedureKind, Situation, Step } from '../procedure.ts'
 
 interface Aim {
   readonly keyspace: string
@@ -19,41 +20,42 @@ export const changeFactor: ProcedureKind = {
   summary: 'raise or lower the number of copies of a keyspace',
   usage: '--keyspace shop --dc amsterdam --to 5',
   plan(request, now) {
-    const answer = aimOf(request, now)
-    if ('problem' in answer) return answer
-    const { aim, from } = answer
+    const result = aimOf(request, now)
+    if (!result.ok) return result
+    const { aim, from } = result.value
     const { keyspace, datacenter, copies } = aim
     const title = `Keep ${copies} instead of ${from} copies of ${keyspace} in ${datacenter}`
     if (copies < from)
-      return { title, why: 'What is no longer a copy stays on the disks until it is cleaned up.', steps: [lower(aim)] }
+      return ok({
+        title,
+        why: 'What is no longer a copy stays on the disks until it is cleaned up.',
+        steps: [lower(aim)],
+      })
     const why = 'A new copy is empty until it is repaired. One at a time, the full ones still outvote it.'
-    return {
+    return ok({
       title,
       why,
       steps: Array.from({ length: copies - from }, (_, at) => raise({ ...aim, copies: from + at + 1 })),
-    }
+    })
   },
 }
 
 function aimOf(
   { keyspace, datacenter, to }: PlanRequest,
   { cluster }: Situation,
-): { readonly aim: Aim; readonly from: number } | NoPlan {
-  if (keyspace === undefined || to === undefined)
-    return { problem: 'change-factor needs --keyspace NAME and --to COPIES' }
+): Result<{ readonly aim: Aim; readonly from: number }> {
+  if (keyspace === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to COPIES')
   const found = cluster.keyspaces.find(({ name }) => name === keyspace)
   if (!found) return noneNamed('keyspace', keyspace, cluster.keyspaces)
   const held = copiesOf(found)
-  if (!held)
-    return { problem: `${keyspace} has no number of copies for each datacenter: use NetworkTopologyStrategy first` }
+  if (!held) return err(`${keyspace} has no number of copies for each datacenter: use NetworkTopologyStrategy first`)
   const name = datacenter ?? (held.size === 1 ? [...held.keys()][0] : undefined)
   const from = name === undefined ? undefined : held.get(name)
-  if (name === undefined || from === undefined)
-    return { problem: unknownNameText('datacenter', name ?? '', held.keys()) }
+  if (name === undefined || from === undefined) return err(unknownNameText('datacenter', name ?? '', held.keys()))
   const copies = Number(to)
-  if (!/^[1-9]\d{0,2}$/.test(to)) return { problem: `--to takes a number of copies, not "${to}"` }
-  if (copies === from) return { problem: `${keyspace} has ${from} copies in ${name} already` }
-  return { aim: { keyspace, datacenter: name, copies }, from }
+  if (!/^[1-9]\d{0,2}$/.test(to)) return err(`--to takes a number of copies, not "${to}"`)
+  if (copies === from) return err(`${keyspace} has ${from} copies in ${name} already`)
+  return ok({ aim: { keyspace, datacenter: name, copies }, from })
 }
 
 function edit({ keyspace, datacenter, copies }: Aim, now: Situation) {

@@ -1,5 +1,6 @@
 /** Another MTU of the tunnels: a smaller one at any time, a greater one only where every path carries it. */
 
+import { err, ok } from '../../control-flow/result.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
 import { outerFamilyOf } from '../../model/mesh/mesh-facts.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -13,16 +14,15 @@ export const changeMtu: ProcedureKind = {
   usage: '--to 1380',
   plan({ to = '' }, now) {
     const wanted = Number(to)
-    if (!/^\d{3,5}$/.test(to) || wanted < 576 || wanted > 65535)
-      return { problem: `--to takes an MTU in bytes, not "${to}"` }
+    if (!/^\d{3,5}$/.test(to) || wanted < 576 || wanted > 65535) return err(`--to takes an MTU in bytes, not "${to}"`)
     const ends = now.cluster.mesh?.ends ?? []
-    if (ends.length === 0) return { problem: 'no file of WireGuard is here' }
-    if (ends.every(end => mtuOf(end) === wanted)) return { problem: `every interface has an MTU of ${to} already` }
-    return {
+    if (ends.length === 0) return err('no file of WireGuard is here')
+    if (ends.every(end => mtuOf(end) === wanted)) return err(`every interface has an MTU of ${to} already`)
+    return ok({
       title: `Change the MTU of the mesh to ${to}`,
       why: 'A packet that is too big for the way is dropped in silence: small ones pass, and streams hang.',
       steps: [write(wanted)],
-    }
+    })
   },
 }
 

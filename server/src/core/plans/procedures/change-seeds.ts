@@ -1,5 +1,6 @@
 /** Other seeds: the new ones are named beside the old ones first, so that every start finds somebody. */
 
+import { err, ok } from '../../control-flow/result.ts'
 import { list } from '../../format/words.ts'
 import { normaliseAddress } from '../../ip/ip-network.ts'
 import { draftsOf, whyNotWritten } from '../file-drafts.ts'
@@ -12,14 +13,14 @@ export const changeSeeds: ProcedureKind = {
   usage: '--to 10.20.1.12,10.20.2.12',
   plan({ to }, now) {
     const wanted = (to ?? '').split(',').flatMap(seed => seed.trim() || [])
-    if (wanted.length === 0) return { problem: 'change-seeds needs --to ADDRESS,ADDRESS' }
+    if (wanted.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS')
     const { nodes } = now.cluster
     const stranger = wanted.find(seed => !nodes.some(({ knownAs }) => knownAs.includes(normaliseAddress(seed) ?? seed)))
-    if (stranger !== undefined) return { problem: `no node here has the address ${stranger}` }
+    if (stranger !== undefined) return err(`no node here has the address ${stranger}`)
     const problem = whyNotWritten(now, nodes)
-    if (problem !== undefined) return { problem }
+    if (problem !== undefined) return err(problem)
     const isWanted = (seed: string) => wanted.includes(seed)
-    return {
+    return ok({
       title: `Name ${list(wanted, 6)} as seeds`,
       why: 'A node that starts asks its seeds who else is there. Where none of a new list answers, it does not start.',
       steps: [
@@ -37,7 +38,7 @@ export const changeSeeds: ProcedureKind = {
           'Nodes that still have the old list alone ask for hosts that may be gone.',
         ),
       ],
-    }
+    })
   },
 }
 

@@ -1,4 +1,5 @@
 /** Another snitch with the same names: what it reads is written first, and no node changes its place. */
+import { err, ok } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { folderOf } from '../../source/source-file.ts'
@@ -15,14 +16,14 @@ export const changeSnitch: ProcedureKind = {
   plan({ to = target }, now) {
     const { nodes } = now.cluster
     if (to !== target)
-      return { problem: `a plan leads to ${target} alone: the names that ${to} would give, no file of yours decides` }
+      return err(`a plan leads to ${target} alone: the names that ${to} would give, no file of yours decides`)
     const problem = whyNotWritten(now, nodes) ?? whyNot(nodes)
-    if (problem !== undefined) return { problem }
-    return {
+    if (problem !== undefined) return err(problem)
+    return ok({
       title: `Change the snitch to ${target}`,
       why: 'A node with data refuses to start in a datacenter or rack of another name. Other names need a new datacenter.',
       steps: [writeNames, useThem],
-    }
+    })
   },
 }
 

@@ -1,4 +1,5 @@
 /** TLS towards clients: nodes take both for as long as some client needs the other one. */
+import { err, ok } from '../../control-flow/result.ts'
 import { clientEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -15,17 +16,17 @@ export const clientEncryptionProcedure: ProcedureKind = {
   summary: 'make clients use TLS, or no longer',
   usage: '--to on | off',
   plan({ to = 'on' }, now) {
-    if (to !== 'on' && to !== 'off') return { problem: `--to takes on or off, not "${to}"` }
+    if (to !== 'on' && to !== 'off') return err(`--to takes on or off, not "${to}"`)
     const open = now.cluster.nodes.find(node => stateOf(node) === undefined)
     const problem = open
       ? `whether clients of ${open.name} use TLS now is not known: a template fills it in`
       : whyNotWrittenForAll(now)
-    if (problem !== undefined) return { problem }
-    return {
+    if (problem !== undefined) return err(problem)
+    return ok({
       title: to === 'on' ? 'Make clients use TLS' : 'Let clients connect without TLS',
       why: 'A node that takes only the one cuts off every client that speaks the other, node by node as they restart.',
       steps: [takeBoth(to === 'on' ? 'off' : 'on'), moveClients(to), takeOne(to)],
-    }
+    })
   },
 }
 

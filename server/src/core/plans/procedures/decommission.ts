@@ -1,5 +1,6 @@
 /** A node that leaves a cluster which serves: it hands its data over, and only then its files and tunnels go. */
 
+import { err, ok } from '../../control-flow/result.ts'
 import { say } from '../../format/say.ts'
 import { noneNamed } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -17,16 +18,16 @@ export const decommission: ProcedureKind = {
   summary: 'take a live node out of the cluster',
   usage: '--node db3',
   plan({ node: name }, now) {
-    if (name === undefined) return { problem: 'decommission needs --node NAME' }
+    if (name === undefined) return err('decommission needs --node NAME')
     const node = now.cluster.nodes.find(one => one.name === name)
     if (!node) return noneNamed('node', name, now.cluster.nodes)
     const problem = whyNotWritten(now, [node])
-    if (problem !== undefined) return { problem }
-    return {
+    if (problem !== undefined) return err(problem)
+    return ok({
       title: `Take ${name} out of the cluster`,
       why: 'A node that is only switched off stays in the ring as down, its copies are missing, and levels go on counting them.',
       steps: [...(areSeeds(now, [node]) ? [leaveSeeds([node])] : []), handOver([node])],
-    }
+    })
   },
 }
 

@@ -2,7 +2,9 @@
  * TLS between nodes, switched on or off while the cluster serves: three rolling restarts from 4.0 on. A node that dials
  * TLS needs every other one to accept it already, unless it falls back.
  */
+
 import { isCertainlySince } from '../../catalog/release.ts'
+import { err, ok } from '../../control-flow/result.ts'
 import { list } from '../../format/words.ts'
 import { fallsBackFromTls, type InternodeEncryption, internodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -34,22 +36,21 @@ export const internodeEncryptionProcedure: ProcedureKind = {
   plan({ to = 'all' }, now) {
     const { nodes } = now.cluster
     const wanted = words.find(word => word === to)
-    if (!wanted) return { problem: `--to takes ${list(words, 4)}, not "${to}"` }
+    if (!wanted) return err(`--to takes ${list(words, 4)}, not "${to}"`)
     const open = nodes.find(node => internodeEncryption(node).kind === 'unknown')
     const problem = open
       ? `whether ${open.name} uses TLS now is not known: a template fills it in`
       : whyNotWrittenForAll(now)
-    if (problem !== undefined) return { problem }
+    if (problem !== undefined) return err(problem)
     if (!nodes.every(({ release }) => isCertainlySince(release, '4.0')))
-      return {
-        problem:
-          'before 4.0 a node takes TLS or plain connections from the others, never both: upgrade to 4.0 first, or stop all nodes, write the setting into every file, and start them',
-      }
-    return {
+      return err(
+        'before 4.0 a node takes TLS or plain connections from the others, never both: upgrade to 4.0 first, or stop all nodes, write the setting into every file, and start them',
+      )
+    return ok({
       title: wanted === 'none' ? 'Switch TLS between nodes off' : `Switch TLS between nodes on (${wanted})`,
       why: 'The nodes must go on talking to each other while some are restarted and some are not yet: each rolling restart changes only what the other side accepts already.',
       steps: wanted === 'none' ? switchOff : switchOn(wanted, nodes.every(fallsBackFromTls)),
-    }
+    })
   },
 }
 

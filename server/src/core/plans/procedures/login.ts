@@ -1,5 +1,6 @@
 /** Logins switched on while clients go on: their names are known everywhere before anybody is asked for one. */
 
+import { err, ok } from '../../control-flow/result.ts'
 import { sentences } from '../../format/say.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -21,14 +22,14 @@ export const login: ProcedureKind = {
   usage: '',
   plan(_, now) {
     const problem = whyNotWritten(now, now.cluster.nodes)
-    if (problem !== undefined) return { problem }
+    if (problem !== undefined) return err(problem)
     if (now.cluster.nodes.every(node => asks(node) && judges(node)))
-      return { problem: 'every node asks for logins and permissions already' }
-    return {
+      return err('every node asks for logins and permissions already')
+    return ok({
       title: 'Ask clients to log in',
       why: 'A node that asks for logins refuses every client without one from its restart on. Until then it ignores them.',
       steps: [spreadLogins, askOnOne, sendLogins, askForLogins, grantOnOne, askForPermissions],
-    }
+    })
   },
 }
 

@@ -1,6 +1,7 @@
 /** A datacenter taken out of a cluster that serves: clients first, copies next, and the nodes last. */
 
 import { replicationBehaves } from '../../catalog/cql-replication.ts'
+import { err, ok } from '../../control-flow/result.ts'
 import { sentences } from '../../format/say.ts'
 import { unknownNameText } from '../../help/unknown-name.ts'
 import { type Drafts, draftsOf, whyNotWritten } from '../file-drafts.ts'
@@ -17,16 +18,16 @@ export const removeDatacenter: ProcedureKind = {
   usage: '--dc frankfurt',
   plan({ datacenter, to }, now) {
     const { datacenters } = now.cluster
-    if (datacenter === undefined) return { problem: 'remove-datacenter needs --dc NAME' }
+    if (datacenter === undefined) return err('remove-datacenter needs --dc NAME')
     const names = datacenters.map(({ name }) => name as string)
     const nodes = datacenters.find(({ name }) => name === datacenter)?.nodes
-    if (!nodes) return { problem: unknownNameText('datacenter', datacenter, names) }
+    if (!nodes) return err(unknownNameText('datacenter', datacenter, names))
     const others = names.filter(name => name !== datacenter)
     const [next = undefined] = to === undefined ? others : others.filter(name => name === to)
-    if (next === undefined) return { problem: `no datacenter is left for the clients of ${datacenter}` }
+    if (next === undefined) return err(`no datacenter is left for the clients of ${datacenter}`)
     const problem = whyNotWritten(now, nodes)
-    if (problem !== undefined) return { problem }
-    return {
+    if (problem !== undefined) return err(problem)
+    return ok({
       title: `Take the datacenter ${datacenter} out`,
       why: 'Nodes or files that go first leave a datacenter that levels still count: QUORUM waits for copies that nobody has.',
       steps: [
@@ -46,7 +47,7 @@ export const removeDatacenter: ProcedureKind = {
               : [],
         }),
       ],
-    }
+    })
   },
 }
 

@@ -1,5 +1,6 @@
 /** A dead node whose place an empty one takes: the same tokens, copied from the others. */
 
+import { err, ok } from '../../control-flow/result.ts'
 import { noneNamed } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -18,18 +19,17 @@ export const replaceNode: ProcedureKind = {
   usage: '--node db3',
   plan({ node: name }, now) {
     const { nodes } = now.cluster
-    if (name === undefined) return { problem: 'replace-node needs --node NAME' }
+    if (name === undefined) return err('replace-node needs --node NAME')
     const node = nodes.find(one => one.name === name)
     if (!node) return noneNamed('node', name, nodes)
     const address = knownValue(node.addresses.effectiveBroadcast)
     const problem = whyNotWritten(now, [node])
-    if (problem !== undefined || address === undefined)
-      return { problem: problem ?? `the address of ${name} is not known` }
-    return {
+    if (problem !== undefined || address === undefined) return err(problem ?? `the address of ${name} is not known`)
+    return ok({
       title: `Replace ${name}`,
       why: 'The new node takes over the tokens of the dead one and copies its data. Removing the dead one first moves everything twice.',
       steps: [...(areSeeds(now, [node]) ? [leaveSeeds([node])] : []), takeOver(name, address), forget(name)],
-    }
+    })
   },
 }
 

@@ -7,6 +7,7 @@ import { once } from '../../cache/memo.ts'
 import { isBefore, isSince, parseRelease, type Release } from '../../catalog/release.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { compatibilityMode, stopOnTheWay } from '../../catalog/upgrade-path.ts'
+import { err, ok } from '../../control-flow/result.ts'
 import { migrationTo } from '../../editor/cassandra-yaml/release-migration.ts'
 import { sentences } from '../../format/say.ts'
 import { list } from '../../format/words.ts'
@@ -29,22 +30,22 @@ export const rollingUpgrade: ProcedureKind = {
   usage: '--to 5.0',
   plan({ to }, now) {
     const target = to === undefined ? now.cluster.declared.upgradeTo : parseRelease(to)
-    if (!target) return { problem: to === undefined ? 'upgrade needs --to RELEASE' : `there is no release "${to}"` }
+    if (!target) return err(to === undefined ? 'upgrade needs --to RELEASE' : `there is no release "${to}"`)
     const problem = whyNot(target, now)
-    if (problem !== undefined) return { problem }
+    if (problem !== undefined) return err(problem)
     const from = oldestOf(now.cluster.nodes)
     const after = stepsAfter(now, from, target.line)
     if (from === target.line)
-      return {
+      return ok({
         title: `Finish the upgrade to Cassandra ${from}`,
         why: 'Every node runs the new release, and some still write what the old one could read.',
         steps: after,
-      }
-    return {
+      })
+    return ok({
       title: `Upgrade from Cassandra ${from} to ${target.line}`,
       why: 'Old and new nodes serve together in between: until the last one is upgraded, nothing may be written that an old node cannot read.',
       steps: [prepare(from), ...upgradeSteps(now, from, target), ...after],
-    }
+    })
   },
 }
 

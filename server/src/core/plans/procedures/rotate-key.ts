@@ -1,5 +1,6 @@
 /** A new WireGuard key for a host: an interface has one key, so its tunnels are down while the change is made. */
 
+import { err, ok } from '../../control-flow/result.ts'
 import { noneNamed } from '../../help/unknown-name.ts'
 import { showAddress } from '../../ip/ip-network.ts'
 import type { MeshEnd } from '../../model/mesh/mesh.ts'
@@ -16,15 +17,15 @@ export const rotateKey: ProcedureKind = {
   usage: '--node db3',
   plan({ node: name }, now) {
     const hosts = now.cluster.mesh?.hosts ?? []
-    if (name === undefined) return { problem: 'rotate-key needs --node NAME' }
+    if (name === undefined) return err('rotate-key needs --node NAME')
     const host = hosts.find(one => one.name === name)
     if (!host) return noneNamed('host', name, hosts)
-    if (host.ends.length !== 1) return { problem: `${name} has several interfaces: plan for one at a time by hand` }
-    return {
+    if (host.ends.length !== 1) return err(`${name} has several interfaces: plan for one at a time by hand`)
+    return ok({
       title: `Give ${name} another WireGuard key`,
       why: 'An interface has one private key. From the moment it changes until a peer knows the new one, that tunnel is down.',
       steps: [change(name, host.ends[0]!)],
-    }
+    })
   },
 }
 

@@ -1,5 +1,7 @@
 /** Clients that go to another datacenter for a while, and back without missing what was written meanwhile. */
+
 import { isSince } from '../../catalog/release.ts'
+import { err, ok } from '../../control-flow/result.ts'
 import { unknownNameText } from '../../help/unknown-name.ts'
 import type { DeclaredWorkload } from '../../model/project-config/declared.ts'
 import { draftsOf } from '../file-drafts.ts'
@@ -15,15 +17,15 @@ export const switchClients: ProcedureKind = {
   usage: '--dc amsterdam --to frankfurt',
   plan({ datacenter: from, to }, now) {
     const names = now.cluster.datacenters.map(({ name }) => name as string)
-    if (from === undefined || to === undefined) return { problem: 'switch-clients needs --dc NAME and --to NAME' }
+    if (from === undefined || to === undefined) return err('switch-clients needs --dc NAME and --to NAME')
     const unknown = [from, to].find(name => !names.includes(name))
-    if (unknown !== undefined) return { problem: unknownNameText('datacenter', unknown, names) }
-    if (from === to) return { problem: `the clients are in ${from} already` }
-    return {
+    if (unknown !== undefined) return err(unknownNameText('datacenter', unknown, names))
+    if (from === to) return err(`the clients are in ${from} already`)
+    return ok({
       title: `Send the clients of ${from} to ${to}, and back`,
       why: `${to} may not have the last writes of ${from} yet, and ${from} misses what is written while it is down.`,
       steps: [away(from, to), work(from), back(from, now.cluster.declared.workloads)],
-    }
+    })
   },
 }
 

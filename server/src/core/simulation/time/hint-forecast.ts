@@ -16,6 +16,7 @@ import {
 } from '../../analysis/time/hint-backlog.ts'
 import { memo } from '../../cache/memo.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -39,22 +40,20 @@ export interface HintForecast {
   readonly assuming: readonly string[]
 }
 
-/** Why nothing can be told although some numbers are declared. */
-export interface MissingForecast {
-  readonly missing: readonly string[]
-}
-
-/** Undefined where no writes are declared, or none of them has a copy on what is lost. */
+/**
+ * Fails with the list of missing facts. The value is undefined if no writes are declared, or none of them has a replica
+ * on a failed node.
+ */
 export function hintForecast(
   cluster: Cluster,
   loss: Loss,
   outageSeconds: number,
-): HintForecast | MissingForecast | undefined {
+): Result<HintForecast | undefined, readonly string[]> {
   const { view, nodes } = projectCluster(cluster)
   const { writes, missing, assuming } = writesAfterLoss(cluster, loss)
-  if (missing.length > 0) return { missing }
-  if (writes.length === 0) return undefined
-  if (cluster.mayHaveNodesElsewhere) return { missing: ['the number of nodes: some may be described elsewhere'] }
+  if (missing.length > 0) return err(missing)
+  if (writes.length === 0) return ok(undefined)
+  if (cluster.mayHaveNodesElsewhere) return err(['the number of nodes: some may be described elsewhere'])
   const shares = writes.map(({ replication }) => sharesOf(view)(replication))
   let worst: HintForecast | undefined
   for (const datacenter of view.shape.datacenters) {
@@ -72,7 +71,7 @@ export function hintForecast(
       })
       if (targets.length === 0) continue
       const settings = hintSettings(members)
-      if (typeof settings === 'string') return { missing: [settings] }
+      if (!settings.ok) return err([settings.error])
       const places = new Set(cut.map(node => view.shape.nodes[node]!.datacenter))
       const outage: HintedOutage = {
         release: cluster.release.line,
@@ -81,7 +80,7 @@ export function hintForecast(
         outageSeconds,
         // Undeclared round trips limit nothing: the answer is a bound all the same.
         roundTripMillis: Math.min(...[...places].map(place => roundTripMillis(cluster, datacenter, place) ?? 0)),
-        settings,
+        settings: settings.value,
       }
       const backlog = hintBacklog(outage)
       if (worst && worst.backlog.deliverySeconds >= backlog.deliverySeconds) continue
@@ -96,7 +95,7 @@ export function hintForecast(
       }
     }
   }
-  return worst
+  return ok(worst)
 }
 
 /** Rings are long, and asked about for every loss. */
@@ -114,7 +113,7 @@ export function lostDatacenters(cluster: Cluster, outageSeconds: number): readon
   const forecasts = shape.datacenters.flatMap(lost => {
     const { loss } = lossOf(shape, network, [{ kind: 'datacenter', name: lost }])
     const forecast = hintForecast(cluster, loss, outageSeconds)
-    return forecast && 'backlog' in forecast ? [{ ...forecast, lost }] : []
+    return forecast.ok && forecast.value ? [{ ...forecast.value, lost }] : []
   })
   return forecasts.sort((a, b) => b.backlog.deliverySeconds - a.backlog.deliverySeconds)
 }
@@ -165,10 +164,10 @@ function targetsOf(
 }
 
 /**
- * What coordinators that differ have in common at the best: a bound holds for the slowest of them all the same. A text
- * says which setting is not known.
+ * What coordinators that differ have in common at the best: a bound holds for the slowest of them all the same. The
+ * error names a setting that is unknown.
  */
-function hintSettings(nodes: readonly Node[]): HintSettings | string {
+function hintSettings(nodes: readonly Node[]): Result<HintSettings> {
   const unknown: string[] = []
   const values = (name: string, absent = 0) =>
     nodes.map(node => {
@@ -189,7 +188,7 @@ function hintSettings(nodes: readonly Node[]): HintSettings | string {
     enabled: nodes.some(node => knownValue(booleanSetting(node, 'hinted_handoff_enabled')) !== false),
     phiConvictThreshold: Math.max(...values('phi_convict_threshold')),
   }
-  return unknown[0] ?? settings
+  return unknown[0] === undefined ? ok(settings) : err(unknown[0])
 }
 
 /** One setting with a value that shortens the delivery, and how long that takes then. */

@@ -51,12 +51,13 @@ export function lossTimes(cluster: Cluster, loss: Loss, forSeconds: number | und
 
 function hintTimes(cluster: Cluster, loss: Loss, forSeconds: number | undefined): LossTimes {
   if (!clockOf(cluster, loss, undefined).hintsEnabled) return nothingToTell
-  const forecast = hintForecast(cluster, loss, forSeconds ?? 3600)
-  if (!forecast) return nothingToTell
-  if ('missing' in forecast) {
-    const why = say`foretell.yaml does not state ${forecast.missing}`
+  const result = hintForecast(cluster, loss, forSeconds ?? 3600)
+  if (!result.ok) {
+    const why = say`foretell.yaml does not state ${result.error}`
     return { ...nothingToTell, unknown: [{ fact: 'how long hints take', why }] }
   }
+  const forecast = result.value
+  if (!forecast) return nothingToTell
   const { shape, network } = projectCluster(cluster)
   const lost = lostThings(shape, network, loss)
   const assuming = [...writeWords(cluster, loss), ...forecast.assuming]

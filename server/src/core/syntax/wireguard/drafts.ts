@@ -254,11 +254,11 @@ function secret(setting: WireGuardSetting, notes: Notes): Fact<SecretPlace> {
 function endpointOf(setting: WireGuardSetting, notes: Notes): Fact<WireGuardEndpoint> {
   if (setting.placeholder) return unknown(whyUnfilled, setting.valueSpan)
   const read = readEndpoint(setting.value)
-  if ('refused' in read) {
-    notes.refusals.push(refusalOf(setting, read.refused))
+  if (!read.ok) {
+    notes.refusals.push(refusalOf(setting, read.error))
     return unknown(whyRefused, setting.valueSpan)
   }
-  return known(new PlacedEndpoint(setting, read), setting.valueSpan)
+  return known(new PlacedEndpoint(setting, read.value), setting.valueSpan)
 }
 
 function takeAllowedIps(setting: WireGuardSetting, peer: PeerDraft, notes: Notes): void {
@@ -286,22 +286,22 @@ function trimmedSpan(file: SourceFile, from: number, to: number): Span {
 function takeAllowedIp(setting: WireGuardSetting, span: Span, peer: PeerDraft, notes: Notes): void {
   const text = withoutWhiteSpace(textAt(span))
   const read = readAllowedIp(text)
-  if ('refused' in read) {
+  if (!read.ok) {
     peer.allowedIpsUnknown = true
     if (!setting.placeholder)
-      notes.refusals.push(refusalOf(setting, read.refused, { text, span: text === '' ? setting.valueSpan : span }))
+      notes.refusals.push(refusalOf(setting, read.error, { text, span: text === '' ? setting.valueSpan : span }))
     return
   }
   const prefix: WrittenPrefix = {
-    family: read.family,
-    bits: read.bits,
-    length: read.length,
-    hasLength: read.hasLength,
-    sign: read.sign,
+    family: read.value.family,
+    bits: read.value.bits,
+    length: read.value.length,
+    hasLength: read.value.hasLength,
+    sign: read.value.sign,
     text,
     span,
   }
-  if (read.sign)
+  if (read.value.sign)
     notes.refusals.push({ ...refusalOf(setting, 'allowed-sign', { text, span }), acceptedFrom: '1.0.20250521' })
   else peer.allowedIps.push(prefix)
   if (hasHostBits(prefix)) notes.warnings.push({ kind: 'host-bits', prefix })

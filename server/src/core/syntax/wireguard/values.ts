@@ -3,6 +3,7 @@
  * keys, marks and intervals through its own checks. Every reader is total: a value or the reason for refusing it.
  */
 
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import { readIpv4, readIpv6 } from '../../ip/ip-literal.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import { keyPattern } from '../../source/hidden-secret.ts'
@@ -91,29 +92,29 @@ export interface HostAndPort {
  * An Endpoint without white space, or why wg refuses it. A name that may exist is accepted: whether it resolves is
  * known only on the machine.
  */
-export function readEndpoint(text: string): HostAndPort | { readonly refused: WireGuardRefusalKind } {
+export function readEndpoint(text: string): Result<HostAndPort, WireGuardRefusalKind> {
   let host: string
   let portStart: number
   const bracketed = text.startsWith('[')
   if (bracketed) {
     const close = text.indexOf(']')
-    if (close < 0) return { refused: 'endpoint-without-bracket' }
-    if (text[close + 1] !== ':' || close + 2 >= text.length) return { refused: 'endpoint-without-port' }
+    if (close < 0) return err('endpoint-without-bracket')
+    if (text[close + 1] !== ':' || close + 2 >= text.length) return err('endpoint-without-port')
     host = text.slice(1, close)
     portStart = close + 2
   } else {
     const colon = text.lastIndexOf(':')
-    if (colon < 0 || colon + 1 >= text.length) return { refused: 'endpoint-without-port' }
+    if (colon < 0 || colon + 1 >= text.length) return err('endpoint-without-port')
     host = text.slice(0, colon)
     portStart = colon + 1
   }
   const portText = text.slice(portStart)
   const service = portText === '*' ? { port: 0, kind: 'any' as const } : readService(portText)
-  if (!service) return { refused: 'endpoint-port' }
+  if (!service) return err('endpoint-port')
   const found = readHost(host, bracketed)
-  if (!found) return { refused: 'endpoint-host' }
+  if (!found) return err('endpoint-host')
   const { address, form } = found
-  return {
+  return ok({
     host,
     hostStart: bracketed ? 1 : 0,
     portText,
@@ -122,7 +123,7 @@ export function readEndpoint(text: string): HostAndPort | { readonly refused: Wi
     form,
     port: service.port,
     portKind: service.kind,
-  }
+  })
 }
 
 function readHost(host: string, bracketed: boolean): Pick<HostAndPort, 'address' | 'form'> | undefined {
@@ -168,18 +169,18 @@ export interface ReadPrefix extends IpAddress {
 }
 
 /** One entry of AllowedIPs, or why wg refuses it. The address keeps its host bits. */
-export function readAllowedIp(text: string): ReadPrefix | { readonly refused: WireGuardRefusalKind } {
+export function readAllowedIp(text: string): Result<ReadPrefix, WireGuardRefusalKind> {
   const sign = text[0] === '+' || text[0] === '-' ? text[0] : undefined
   const entry = sign ? text.slice(1) : text
   const slash = entry.indexOf('/')
   const address = readIpLiteral(slash < 0 ? entry : entry.slice(0, slash))
-  if (!address) return { refused: 'allowed-address' }
+  if (!address) return err('allowed-address')
   const longest = address.family === 4 ? 32 : 128
   const { bits } = address
-  if (slash < 0) return { family: address.family, bits, length: longest, hasLength: false, sign }
+  if (slash < 0) return ok({ family: address.family, bits, length: longest, hasLength: false, sign })
   const mask = entry.slice(slash + 1)
-  if (!digits.test(mask) || Number(mask) > longest) return { refused: 'allowed-length' }
-  return { family: address.family, bits, length: Number(mask), hasLength: true, sign }
+  if (!digits.test(mask) || Number(mask) > longest) return err('allowed-length')
+  return ok({ family: address.family, bits, length: Number(mask), hasLength: true, sign })
 }
 
 /**
