@@ -159,7 +159,7 @@ export function compareHover(
   for (const row of told)
     for (const unit of units) {
       const said = row[unit]
-      if (said === 'unknown' || said === 'does not apply') continue
+      if (said === 'unknown' || said === undefined) continue
       const clients = row.clientDatacenter === null ? models[0]!.units.datacenter : [row.clientDatacenter]
       const breaks = (model: ModelledCluster) =>
         clients.some(clientDatacenter =>

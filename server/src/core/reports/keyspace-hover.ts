@@ -3,6 +3,7 @@
  * it tolerates, and which reads see which writes.
  */
 
+import type { Verdict } from '../analysis/failure/outcome.ts'
 import { type ConsistencyLevel, readSeesWrite } from '../analysis/requests/consistency-level.ts'
 import { commonLevels, levelOrder } from '../analysis/requests/level-order.ts'
 import { totalFactor } from '../analysis/ring/cluster-shape.ts'
@@ -11,12 +12,7 @@ import { sayTold } from '../format/told-number.ts'
 import { count, list } from '../format/words.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import { levelsInUse } from '../model/keyspace/workload.ts'
-import {
-  type KeyspaceSurvival,
-  keyspaceSurvival,
-  type LevelSurvival,
-  type Verdict,
-} from '../simulation/keyspace-survival.ts'
+import { type KeyspaceSurvival, keyspaceSurvival, type LevelSurvival } from '../simulation/keyspace-survival.ts'
 import { worstHourOfHints } from '../simulation/time/hint-forecast.ts'
 import { keyspaceFloors, sayFloor, worstFloor } from '../simulation/time/keyspace-floors.ts'
 import { markdownTable } from './document.ts'
@@ -71,7 +67,7 @@ function levelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
   const levels = usedLevels(survival)
     .filter(({ level }) => inUse.has(level) || common.includes(level))
     .sort((a, b) => levelOrder.indexOf(a.level) - levelOrder.indexOf(b.level))
-  const withDatacenters = levels.some(row => row.datacenter !== 'does not apply')
+  const withDatacenters = levels.some(row => row.datacenter !== undefined)
   // Only where the loss of one does harm.
   const withTunnels = levels.some(row => row.tunnel === 'fails' && row.node !== 'fails')
   const withGateways = levels.some(row => row.gateway === 'fails')
@@ -163,13 +159,12 @@ export function levelLines(keyspace: Keyspace, level: ConsistencyLevel): readonl
 const signs: { readonly [V in Verdict]: string } = {
   survives: '✓ ok',
   fails: '✗ **fails**',
-  'some keys': '◐ **partly fails**',
+  partial: '◐ **partly fails**',
   unknown: '? unknown',
-  'does not apply': '–',
 }
 
-function sign(verdict: Verdict): string {
-  return signs[verdict]
+function sign(verdict: Verdict | undefined): string {
+  return verdict === undefined ? '–' : signs[verdict]
 }
 
 /** Which reads must see which acknowledged writes: the pairs that people use. */
@@ -220,7 +215,7 @@ export function survivalInOneLine(keyspace: Keyspace): string | undefined {
   if (never)
     return `${level} fails${never.clientDatacenter ? ` in ${never.clientDatacenter}` : ''} even with all nodes up`
   if (rows.some(row => row.node === 'fails')) return `${level} fails with one node down`
-  if (rows.some(row => row.node === 'some keys')) return `${level} can fail with one node down`
+  if (rows.some(row => row.node === 'partial')) return `${level} can fail with one node down`
   const names = { node: 'node', rack: 'rack', datacenter: 'remote datacenter', gateway: 'gateway', tunnel: 'tunnel' }
   const tolerated = (['node', 'rack', 'datacenter'] as const).filter(unit =>
     rows.every(row => row[unit] === 'survives'),

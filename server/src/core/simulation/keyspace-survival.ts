@@ -11,6 +11,7 @@ import {
   type UnitKind,
 } from '../analysis/cut-sets/smallest-fatal-set.ts'
 import type { KeyspaceView } from '../analysis/failure/cluster-view.ts'
+import type { Verdict } from '../analysis/failure/outcome.ts'
 import { type ConsistencyLevel, clausesOf, isLocal, quorumOf } from '../analysis/requests/consistency-level.ts'
 import { factorIn, type PlacedReplication, totalFactor } from '../analysis/ring/cluster-shape.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
@@ -21,9 +22,7 @@ import { levelsInUse } from '../model/keyspace/workload.ts'
 import { projectCluster, replicationView } from './cluster-projection.ts'
 import { joiningNodes } from './joining-nodes.ts'
 
-/** `some keys`: it depends on where a key's replicas are. */
-export type Verdict = 'survives' | 'fails' | 'some keys' | 'unknown' | 'does not apply'
-
+/** A verdict is `partial` if it depends on where the replicas of a key are. */
 export interface LevelSurvival {
   readonly level: ConsistencyLevel
   /** Of the client; null where every datacenter has the same answer. */
@@ -39,7 +38,8 @@ export interface LevelSurvival {
   readonly tolerated: number
   readonly node: Verdict
   readonly rack: Verdict
-  readonly datacenter: Verdict
+  /** Undefined if there is no other datacenter. */
+  readonly datacenter: Verdict | undefined
   readonly tunnel: Verdict
   readonly gateway: Verdict
 }
@@ -196,7 +196,7 @@ function lossesByFactors(
 ): Losses {
   const unknown = { rack: tolerated < 0 ? 'fails' : 'unknown', tunnel: 'unknown', gateway: 'unknown' } as const
   const node = tolerated < 1 ? 'fails' : 'survives'
-  if (places.length < 2) return { ...unknown, node, datacenter: 'does not apply' }
+  if (places.length < 2) return { ...unknown, node, datacenter: undefined }
   if (replication.kind === 'simple') return { ...unknown, node, datacenter: 'unknown' }
   const isFatal = ({ name, placed }: Place) =>
     required.some(
@@ -224,13 +224,13 @@ function withLosses(
         level === row.level && (row.clientDatacenter === null || row.clientDatacenter === clientDatacenter),
     )
     // Which keys are hit is the ring's matter where copies lie anywhere.
-    const broken = replication.kind === 'simple' && row.tolerated >= 0 ? 'some keys' : 'fails'
+    const broken = replication.kind === 'simple' && row.tolerated >= 0 ? 'partial' : 'fails'
     const without = (unit: UnitKind) => worstWithoutOne(asked, unit, broken)
     return {
       ...row,
       node: without('nodes'),
       rack: without('racks'),
-      datacenter: places.length < 2 ? 'does not apply' : without('datacenters'),
+      datacenter: places.length < 2 ? undefined : without('datacenters'),
       tunnel: without('tunnels'),
       gateway: without('gateways'),
     }
@@ -245,5 +245,5 @@ function worstWithoutOne(rows: readonly ResilienceRow[], unit: UnitKind, broken:
 function withoutOne({ size, atLeast, basis }: FatalSets, broken: Verdict): Verdict {
   if (size === null) return basis === 'exact' || (atLeast ?? 0) > 1 ? 'survives' : 'unknown'
   if (size > 1) return 'survives'
-  return basis === 'exact' ? broken : 'some keys'
+  return basis === 'exact' ? broken : 'partial'
 }
