@@ -14,6 +14,7 @@ import { failedRuleId } from '../core/workspace/failed-rule.ts'
 import { compareByPlace } from '../core/workspace/finding-order.ts'
 import { configurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import { type CheckRequest, isNamed, isSerious, readRequest } from './check-request.ts'
+import type { CheckRun } from './check-run.ts'
 import { defaultBaseline } from './command-table.ts'
 import { applySafeFixes, type Repair } from './fix-files.ts'
 import type { Host } from './host.ts'
@@ -22,18 +23,6 @@ import { printDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
-
-/** A request that has been read from the files: what every step after that needs. */
-export interface CheckRun {
-  readonly request: CheckRequest
-  readonly workspace: LoadedWorkspace
-  /** After fixes. */
-  readonly snapshot: Snapshot
-  /** Fixes that were applied. */
-  readonly fixed: number
-  readonly host: Host
-  shownPath(path: string): string
-}
 
 export async function check(words: readonly string[], host: Host): Promise<number> {
   const request = readRequest(words)

@@ -2,7 +2,7 @@
 import type { Finding } from '../core/findings/finding.ts'
 import { nameOnOneLine, textWithoutCommands } from '../core/format/names-as-data.ts'
 import { configurationPaths } from '../core/workspace/snapshot.ts'
-import type { CheckRun } from './check.ts'
+import type { CheckRun } from './check-run.ts'
 import { clustersNamed } from './load-workspace.ts'
 import { printConcise, printGitlab, printJunit } from './print-for-pipelines.ts'
 import { printGithub, printMarkdown } from './print-for-review.ts'
