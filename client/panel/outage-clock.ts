@@ -1,4 +1,5 @@
 /** The clock of a loss: a slider for how long it lasts, what has happened by then, and what to do afterwards. */
+import { formatDuration } from '../../server/src/core/format/duration.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
 import type { TimelineEntry } from '../../server/src/core/simulation/loss-timeline.ts'
 import type { ForetoldNumber } from '../../server/src/core/simulation/time/foretold-number.ts'
@@ -24,12 +25,12 @@ export function outageClock(
   const lasts = element('output', { class: 'lasts' })
   const todo = element('ul', { class: 'todo', 'aria-live': 'polite' })
   const moments = timeline.map(({ after, event, text }) =>
-    element('li', { class: event }, element('time', {}, duration(after)), element('span', {}, text)),
+    element('li', { class: event }, element('time', {}, formatElapsed(after)), element('span', {}, text)),
   )
   const show = () => {
     const seconds = secondsAt(chosen)
-    lasts.textContent = duration(seconds)
-    slider.setAttribute('aria-valuetext', duration(seconds))
+    lasts.textContent = formatElapsed(seconds)
+    slider.setAttribute('aria-valuetext', formatElapsed(seconds))
     for (const [i, moment] of moments.entries()) moment.classList.toggle('passed', timeline[i]!.after <= seconds)
     const delivery = wayBack?.(seconds)
     back.replaceChildren(...(delivery ? lanes(seconds, delivery) : []))
@@ -74,8 +75,8 @@ function lanes(away: number, delivery: number): readonly HTMLElement[] {
     element('span', {}, says),
   ]
   return [
-    ...lane('away', 0, away, duration(away)),
-    ...lane('back', away, delivery, `at least ${durationRoundedDown(delivery)}`),
+    ...lane('away', 0, away, formatElapsed(away)),
+    ...lane('back', away, delivery, `at least ${formatDuration(delivery * 1000, 'lowerBound')}`),
   ]
 }
 
@@ -97,23 +98,6 @@ function deliveryAfter(
   return seconds => (hour.value * Math.min(seconds, ...ends)) / 3600
 }
 
-/** Two digits; a bound is never rounded past the truth. */
-function durationRoundedDown(seconds: number): string {
-  const units = [
-    ['d', 86_400],
-    ['h', 3600],
-    ['min', 60],
-  ] as const
-  const [name, size] = units.find(([, each]) => seconds >= 2 * each) ?? ['s', 1]
-  const step = 10 ** (Math.floor(Math.log10(seconds / size)) - 1)
-  return `${Number((Math.floor(seconds / size / step) * step).toPrecision(2))} ${name}`
-}
-
-/** `23 s`, `3 h`, `10 d`. */
-function duration(seconds: number): string {
-  if (seconds === 0) return 'at once'
-  if (seconds < 120) return `${Math.round(seconds)} s`
-  if (seconds < 7200) return `${Math.round(seconds / 60)} min`
-  if (seconds < 172_800) return `${Math.round(seconds / 360) / 10} h`
-  return `${Math.round(seconds / 8640) / 10} d`
+function formatElapsed(seconds: number): string {
+  return seconds === 0 ? 'at once' : formatDuration(Math.round(seconds) * 1000, 'rounded')
 }

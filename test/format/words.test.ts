@@ -1,6 +1,6 @@
-/** Lists that stay short, nouns in the plural, times and sizes in the unit that a person would choose. */
+/** Lists that stay short, nouns in the plural, and sizes in the unit that a person would choose. */
 import { expect, test } from 'vitest'
-import { count, list, listFirst, sayBytes, sayMillis, trimNumber } from '../../server/src/core/format/words.ts'
+import { count, list, listFirst, sayBytes, trimNumber } from '../../server/src/core/format/words.ts'
 
 const names = ['db1', 'db2', 'db3', 'db4', 'db5']
 
@@ -20,20 +20,6 @@ test('the first of a list, and how many are left', () => {
 test('a number of things', () => {
   expect([0, 1, 2].map(number => count(number, 'node'))).toEqual(['0 nodes', '1 node', '2 nodes'])
   expect([1, 2].map(number => count(number, 'copy', 'copies'))).toEqual(['1 copy', '2 copies'])
-})
-test.each([
-  [0, '0 ms'],
-  [500, '500 ms'],
-  [1000, '1 s'],
-  [1500, '1.5 s'],
-  [60_000, '1 min'],
-  [90_000, '90 s'],
-  [3_600_000, '1 h'],
-  [10_800_000, '3 h'],
-  [86_400_000, '1 d'],
-  [864_000_000, '10 d'],
-])('%d ms are %s', (millis, words) => {
-  expect(sayMillis(millis)).toBe(words)
 })
 test.each([
   [512, '512 bytes'],

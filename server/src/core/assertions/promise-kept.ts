@@ -2,9 +2,9 @@
  * Whether a promise holds in a cluster: by the analysis, with the smallest counterexample, or with the fact that is
  * missing.
  */
-import { durationText } from '../analysis/failure/timeline.ts'
 import { lossOf } from '../analysis/network/reachability.ts'
 import { memo } from '../cache/memo.ts'
+import { formatDuration } from '../format/duration.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import { placedReplication } from '../model/keyspace/workload.ts'
@@ -91,9 +91,10 @@ function repairSpared(
 function whyRepairIsOwed(clock: ReturnType<typeof clockOf>, forSeconds: number): string | undefined {
   if (clock.whyNoHints !== undefined)
     return `${clock.hintsEnabled ? 'some writes have no hints' : 'no hints are stored'}, because ${clock.whyNoHints}`
-  if (clock.maxHintWindow < forSeconds) return `hints are stored for ${durationText(clock.maxHintWindow)} only`
+  if (clock.maxHintWindow < forSeconds)
+    return `hints are stored for ${formatDuration(clock.maxHintWindow * 1000, 'rounded')} only`
   const expired = clock.tables?.find(({ gcGraceSeconds }) => gcGraceSeconds < forSeconds)
-  return (
-    expired && `hints for ${expired.name} expire after its gc_grace_seconds, ${durationText(expired.gcGraceSeconds)}`
-  )
+  if (!expired) return undefined
+  const grace = formatDuration(expired.gcGraceSeconds * 1000, 'rounded')
+  return `hints for ${expired.name} expire after its gc_grace_seconds, ${grace}`
 }

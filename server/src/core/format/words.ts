@@ -1,6 +1,6 @@
 /**
- * How sentences name many things and say amounts: lists that stay short, nouns in the plural, times and sizes in the
- * unit that a person would choose. One wording for findings, reports, the editor and the terminal.
+ * How sentences name many things and say amounts: lists that stay short, nouns in the plural, and sizes in the unit
+ * that a person would choose. One wording for findings, reports, the editor and the terminal.
  */
 
 /** At most `most` words: `none`, `db1`, `db1 and db2`, `db1, db2 and 5 more`. */
@@ -24,18 +24,6 @@ export function capitalize(text: string): string {
 /** `1 node`, `3 nodes`. */
 export function count(number: number, noun: string, plural = `${noun}s`): string {
   return `${number} ${number === 1 ? noun : plural}`
-}
-
-/** Milliseconds as operators say them: `500 ms`, `2 s`, `10 min`, `3 h`, `10 d`. */
-export function sayMillis(millis: number): string {
-  for (const [unit, size] of [
-    ['d', 864e5],
-    ['h', 36e5],
-    ['min', 6e4],
-    ['s', 1e3],
-  ] as const)
-    if (millis >= size && (millis % size === 0 || unit === 's')) return `${trimNumber(millis / size)} ${unit}`
-  return `${trimNumber(millis)} ms`
 }
 
 /** Bytes in the greatest binary unit that is not under one: `512 bytes`, `8 GiB`, `1.5 MiB`. */

@@ -1,5 +1,5 @@
 /** What clients notice while something is down for a step, and what is owed afterwards: by the simulator's word. */
-import { durationText } from '../analysis/failure/timeline.ts'
+import { formatDuration } from '../format/duration.ts'
 import { sentences } from '../format/say.ts'
 import { failureReport } from '../reports/failure-report.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
@@ -40,7 +40,7 @@ export function clockWithout({ cluster }: Situation, lose: readonly string[]) {
   const timeline = lossTimeline(cluster, loss, undefined, undefined)
   const at = (wanted: TimelineEntry['event']) => {
     const after = timeline.find(({ event }) => event === wanted)?.after
-    return after === undefined ? undefined : durationText(after)
+    return after === undefined ? undefined : formatDuration(after * 1000, 'rounded')
   }
   return { hintsUntil: at('hints-stop'), tombstonesUntil: at('tombstones-expire') }
 }

@@ -1,7 +1,7 @@
 /**
  * The report of `simulate` for people: results with failures first, tables, what to do, the timeline, the assumptions.
  */
-import { durationText } from '../analysis/failure/timeline.ts'
+import { formatDuration } from '../format/duration.ts'
 import { sayTold } from '../format/told-number.ts'
 import { count, list } from '../format/words.ts'
 import { type Block, listBlock, noClusterText, statusBlock } from './document.ts'
@@ -59,7 +59,7 @@ function describeFailure({ lost }: ClusterFailure, { targets, forSeconds }: Fail
     const names = targets.filter(target => target.startsWith(`${kind}:`)).map(target => target.slice(kind.length + 1))
     return names.length > 0 ? `${noun}${names.length > 1 ? 's' : ''} ${list(names, 6)}` : []
   })
-  const duration = forSeconds === undefined ? '' : ` for ${durationText(forSeconds)}`
+  const duration = forSeconds === undefined ? '' : ` for ${formatDuration(forSeconds * 1000, 'rounded')}`
   const namesNodes = lost.nodes.length === 0 || targets.every(target => target.startsWith('node:'))
   const nodes = lost.nodes.length > 4 ? count(lost.nodes.length, 'node') : lost.nodes.join(', ')
   return `${list(parts, 5)} ${targets.length === 1 ? 'is' : 'are'} down${duration}${namesNodes ? '' : ` (${nodes})`}`
@@ -79,5 +79,5 @@ function buildTimeline(timeline: ClusterFailure['timeline']): readonly Block[] {
 function formatMoment(event: ClusterFailure['timeline'][number]['event'], after: number): string {
   if (event === 'hints-full') return sayTold({ value: after, unit: 's', relation: 'about' })
   if (event === 'hints-delivered') return sayTold({ value: after, unit: 's', relation: 'atLeast' })
-  return durationText(Math.round(after))
+  return formatDuration(Math.round(after) * 1000, 'rounded')
 }

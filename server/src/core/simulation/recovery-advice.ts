@@ -4,11 +4,11 @@
  */
 
 import { type LostThings, lostThings } from '../analysis/failure/lost-things.ts'
-import { durationText } from '../analysis/failure/timeline.ts'
 import type { Loss } from '../analysis/network/reachability.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
+import { formatDuration } from '../format/duration.ts'
 import { say, sentences } from '../format/say.ts'
-import { list, sayMillis } from '../format/words.ts'
+import { list } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { seedMap, seedNodes } from '../model/cluster/seed-map.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -89,11 +89,11 @@ function findHintStorageLimit(cluster: Cluster, loss: Loss, outageSeconds: numbe
 
 function adviseAnyDuration(outage: Outage): readonly string[] {
   const { hintSeconds, graceSeconds } = outage
-  const grace = durationText(graceSeconds)
+  const grace = formatDuration(graceSeconds * 1000, 'rounded')
   const repair = `${describeRepair(outage)} Finish ${describeDeadline(outage)}.`
   const late = `Down for more than ${grace}: ${adviseAfterGrace(outage).join(' ')}`
   if (hintSeconds === 0) return [`${describeMissingHints(outage)}, so any outage needs a repair. ${repair}`, late]
-  const window = durationText(Math.round(hintSeconds))
+  const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   return [
     sentences(`Down for up to ${window}: Hints replace the missed writes.`, describeCrash(outage.downNodes)),
     `Down for longer: ${repair}`,
@@ -108,7 +108,7 @@ function adviseDuration(outage: Outage, seconds: number): readonly string[] {
   if (seconds > hintSeconds)
     return [`${describeMissingHints(outage)}, so this outage needs a repair. ${describeRepair(outage)}`, deadline]
   const crash = describeCrash(outage.downNodes)
-  const window = durationText(Math.round(hintSeconds))
+  const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   const stale =
     down.kind === 'way' ? 'each side misses the writes of the other' : `${list(down.names)} can return stale data`
   return [
@@ -127,14 +127,14 @@ function describeCrash(nodes: readonly Node[]): string | false {
   if (periodic.length === 0) return false
   const periods = periodic.map(node => knownValue(numberSetting(node, 'commitlog_sync_period')) ?? 0)
   const period = periods.reduce((a, b) => Math.max(a, b))
-  const writes = period > 0 ? `the last ${sayMillis(period)} of writes` : 'the last writes'
+  const writes = period > 0 ? `the last ${formatDuration(period)} of writes` : 'the last writes'
   return `After a crash or power loss, repair anyway, because ${writes} may not be on disk (commitlog_sync: periodic).`
 }
 
 function describeMissingHints({ clock, hintSeconds, isHintStorageFull }: Outage): string {
   if (clock.whyNoHints !== undefined)
     return `${clock.hintsEnabled ? 'Some writes get no hints' : 'No hints are stored'} (${clock.whyNoHints})`
-  const window = durationText(Math.round(hintSeconds))
+  const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   if (isHintStorageFull) return `Hint storage is full after about ${window} (max_hints_size_per_host)`
   return hintSeconds === clock.maxHintWindow
     ? `Hints are stored for ${window} (max_hint_window)`
@@ -142,7 +142,7 @@ function describeMissingHints({ clock, hintSeconds, isHintStorageFull }: Outage)
 }
 
 const describeDeadline = ({ graceSeconds }: Outage): string =>
-  `within ${durationText(graceSeconds)} of the start of the outage (gc_grace_seconds)`
+  `within ${formatDuration(graceSeconds * 1000, 'rounded')} of the start of the outage (gc_grace_seconds)`
 
 function describeRepair({ down, downNodes }: Outage): string {
   const run = 'Run `nodetool repair --full` on'

@@ -48,11 +48,3 @@ export function timelineOf(settings: TimelineSettings, until = Number.POSITIVE_I
   if (hintsEnabled && graceless.length > 0) moments.push({ after: 0, event: 'hints-expire', tables: graceless })
   return moments.filter(({ after }) => after <= until).sort((a, b) => a.after - b.after)
 }
-
-/** `18.4 s`, `27 min`, `3 h`, `10 d`. */
-export function durationText(seconds: number): string {
-  if (seconds < 120) return `${Number.isInteger(seconds) ? seconds : seconds.toFixed(1)} s`
-  if (seconds < 7200 && seconds !== 3600) return `${Math.round(seconds / 60)} min`
-  if (seconds < 172_800) return `${Math.round(seconds / 360) / 10} h`
-  return `${Math.round(seconds / 8640) / 10} d`
-}

@@ -6,8 +6,9 @@
 import { convictionSeconds, freshConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
 import { expectedNeighbours, outagesPerCentury } from '../../analysis/failure/outage-probability.ts'
 import { batchReplayRate } from '../../analysis/time/hint-backlog.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { count, sayMillis, trimNumber } from '../../format/words.ts'
+import { count, trimNumber } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
@@ -24,7 +25,7 @@ const timeout: Say = (value, node, cluster) => {
   if (!farthest || value === 0) return []
   const trips = Math.floor(value / farthest.millis)
   const fitting = trips < 1 ? 'longer than this' : `about ${count(trips, 'trip')} fit into it`
-  return [`The round trip to ${farthest.other} takes ${sayMillis(farthest.millis)}: ${fitting}.`]
+  return [`The round trip to ${farthest.other} takes ${formatDuration(farthest.millis)}: ${fitting}.`]
 }
 
 const atLeastSeconds = (value: number) => sayTold({ value, unit: 's', relation: 'atLeast' })
@@ -83,10 +84,10 @@ const consequences: { readonly [newestName: string]: Say } = {
   num_tokens: tokensMean,
   max_hint_window: (value, node, cluster) => {
     const declared = (cluster?.declared ?? undefined)?.longestOutageMillis
-    const missed = `A node that is down for longer than ${sayMillis(value)} misses writes until it is repaired.`
+    const missed = `A node that is down for longer than ${formatDuration(value)} misses writes until it is repaired.`
     if (!declared || !node) return [missed]
     const covered = declared.value <= value ? 'hints cover them' : 'what is written later than that needs a repair'
-    return [missed, `foretell.yaml expects outages of up to ${sayMillis(declared.value)}: ${covered}.`]
+    return [missed, `foretell.yaml expects outages of up to ${formatDuration(declared.value)}: ${covered}.`]
   },
   hinted_handoff_throttle: (value, _node, cluster) => {
     const others = (cluster?.nodes.length ?? 0) - 1

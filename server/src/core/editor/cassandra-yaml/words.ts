@@ -3,7 +3,8 @@
 import { type QuantityKind, quantityType, unitsOf } from '../../catalog/quantity.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { enumOf, type FoundProperty, type PlainValue } from '../../catalog/settings-catalogue.ts'
-import { sayBytes, sayMillis, trimNumber } from '../../format/words.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { sayBytes, trimNumber } from '../../format/words.ts'
 import { withoutSecrets } from '../../source/hidden-secret.ts'
 import {
   type PlainUnit,
@@ -82,7 +83,7 @@ export function amountOfNumber(found: FoundProperty, number: number): number | u
 /** Milliseconds, bytes or bytes a second, for people: `3 h`, `8 GiB`, `25 MB/s (200 Mbit/s)`. */
 export function sayAmount(amount: number, kind: QuantityKind): string {
   if (amount === 0) return '0'
-  if (kind === 'duration') return sayMillis(amount)
+  if (kind === 'duration') return formatDuration(amount)
   if (kind === 'storage') return sayBytes(amount)
   if (amount >= 1048576 && amount % 1048576 === 0) return `${amount / 1048576} MiB/s`
   return amount >= 125000

@@ -1,8 +1,9 @@
 /** Hovers of words in CQL that have one meaning everywhere, and of tables. */
 import { meaningInCql } from '../../catalog/cql-options-prose.ts'
 import { strategyName } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { boldName } from '../../format/names-as-data.ts'
-import { count, sayMillis } from '../../format/words.ts'
+import { count } from '../../format/words.ts'
 import type { Table } from '../../model/keyspace/keyspace.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
@@ -53,8 +54,8 @@ function tableMarkdown(keyspace: string, { name, statements, gcGraceSeconds, opt
       ? `${count(created.columns.length, 'column')}; a partition for each ${keys(created.partitionKey)}` +
         (created.clusteringKey.length > 0 ? `, its rows in order of ${keys(created.clusteringKey)}` : '')
       : '',
-    grace === undefined ? '' : `Deletions are remembered for ${sayMillis(grace * 1000)} (gc_grace_seconds).`,
-    expiry > 0 ? `Rows expire after ${sayMillis(expiry * 1000)} (default_time_to_live).` : '',
+    grace === undefined ? '' : `Deletions are remembered for ${formatDuration(grace * 1000)} (gc_grace_seconds).`,
+    expiry > 0 ? `Rows expire after ${formatDuration(expiry * 1000)} (default_time_to_live).` : '',
   ]
     .filter(Boolean)
     .join('\n\n')

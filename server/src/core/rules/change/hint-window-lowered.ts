@@ -1,7 +1,7 @@
 /** Hints are kept for a shorter time: repairs are owed earlier. */
 
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -44,7 +44,7 @@ max_hint_window: 180m
       yield {
         at: placeOfSetting(after, name),
         message: sentences(
-          `${nodeFirst(after)} keeps hints for ${sayMillis(is)} instead of ${sayMillis(was)}:`,
+          `${nodeFirst(after)} keeps hints for ${formatDuration(is)} instead of ${formatDuration(was)}:`,
           'nodes that were down for longer have to be repaired.',
         ),
         about: [settingOf(after, name)],

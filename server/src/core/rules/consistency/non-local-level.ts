@@ -1,7 +1,8 @@
 /** Levels that may wait for another datacenter. */
 import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say, sentences } from '../../format/say.ts'
-import { list, sayMillis } from '../../format/words.ts'
+import { list } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication, type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
 import { useOf } from '../../model/thing.ts'
@@ -77,7 +78,7 @@ function elsewhere(cluster: Cluster, replication: PlacedReplication, { clients }
     const trips = clients.flatMap(client =>
       client === name ? [] : (roundTripBetween(cluster, client, name)?.roundTripMillis ?? []),
     )
-    return trips.length > 0 ? `${name} (${sayMillis(Math.max(...trips))} away)` : name
+    return trips.length > 0 ? `${name} (${formatDuration(Math.max(...trips))} away)` : name
   })
   return told.length > 0 ? list(told, 4) : undefined
 }

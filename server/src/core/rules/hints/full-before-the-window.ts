@@ -1,8 +1,8 @@
 /** A cap on hints that is reached long before they are too old. */
 import { linesSince } from '../../catalog/release.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
@@ -63,7 +63,8 @@ workloads:
     yield {
       at: capped.span,
       message: sentences(
-        `Without ${full.lost} this is reached after ${after}, and hints are kept for ${sayMillis(window)} otherwise.`,
+        `Without ${full.lost} this is reached after ${after},`,
+        `and hints are kept for ${formatDuration(window)} otherwise.`,
         'What is written later is lost to the node until a repair: raise it, or repair earlier.',
       ),
       about: [settingOf(capped.node, 'max_hints_size_per_host')],

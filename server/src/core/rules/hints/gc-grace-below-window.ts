@@ -3,8 +3,8 @@
  */
 
 import { memo } from '../../cache/memo.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -59,8 +59,9 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
                 'writes that a node misses come back only by repair.',
               )
             : sentences(
-                `Hints of ${full} are kept for ${sayMillis(seconds * 1000)} only, not for the ${sayMillis(window!)}`,
-                'of max_hint_window: what a node misses in between comes back only by repair.',
+                `Hints of ${full} are kept for ${formatDuration(seconds * 1000)} only,`,
+                `not for the ${formatDuration(window!)} of max_hint_window:`,
+                'what a node misses in between comes back only by repair.',
               ),
         about: [tableOf(keyspace, table)],
         concerns: [keyspace],

@@ -1,8 +1,8 @@
 /** Hints are kept for a while only. */
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say, sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
@@ -56,7 +56,7 @@ longestOutage: 2h
     yield {
       at: outage.span,
       message: sentences(
-        `An outage may last ${sayMillis(outage.value)}, but hints are kept for ${sayMillis(window)} only`,
+        `An outage may last ${formatDuration(outage.value)}, but hints are kept for ${formatDuration(window)} only`,
         say`on ${shorter.length === cluster.nodes.length ? 'all nodes' : shorter}.`,
         'Repair the nodes that were down before they serve again,',
         `or raise ${writtenName(shortest, 'max_hint_window')}.`,
@@ -64,7 +64,7 @@ longestOutage: 2h
       ),
       see:
         setting.kind === 'known' && setting.span
-          ? [{ at: setting.span, message: `hints are kept for ${sayMillis(window)}` }]
+          ? [{ at: setting.span, message: `hints are kept for ${formatDuration(window)}` }]
           : [],
       about: [cluster],
       concerns: shorter.slice(0, 50).flatMap(node => [node, settingOf(node, 'max_hint_window')]),

@@ -1,8 +1,8 @@
 /** From 4.1 on old hints that wait keep new ones from being stored. */
 import { linesSince } from '../../catalog/release.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import { lastingRefusal, lostDatacenters } from '../../simulation/time/hint-forecast.ts'
 import { rule } from '../rule.ts'
 
@@ -55,7 +55,7 @@ longestOutage: 2h
     yield {
       at: outage.span,
       message: sentences(
-        `Hints of ${sayMillis(outage.value)} without ${refused.lost} wait for longer than max_hint_window.`,
+        `Hints of ${formatDuration(outage.value)} without ${refused.lost} wait for longer than max_hint_window.`,
         `From ${sayTold({ value: from, unit: 's', relation: 'about' })}`,
         `to ${sayTold({ value: until, unit: 's', relation: 'atLeast' })} after the loss a second one is not hinted:`,
         'repair after it.',

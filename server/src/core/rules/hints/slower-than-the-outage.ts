@@ -1,8 +1,8 @@
 /** Hints that take longer to deliver than they took to gather. */
 
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
@@ -52,7 +52,7 @@ longestOutage: 2h
     yield {
       at: outage.span,
       message: sentences(
-        `After ${sayMillis(outage.value)} without ${worst.lost} its hints take`,
+        `After ${formatDuration(outage.value)} without ${worst.lost} its hints take`,
         `${sayTold({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver,`,
         `for ${writtenName(node, 'hinted_handoff_throttle')} is divided by all other nodes.`,
         `Until then ${worst.lost} lacks writes: raise it before the nodes are back.`,

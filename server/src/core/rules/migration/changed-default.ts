@@ -3,8 +3,8 @@
 import { isBefore, linesSince } from '../../catalog/release.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { nameInLine, newestName } from '../../catalog/settings-catalogue.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Node } from '../../model/node/node.ts'
 import { judgementOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
@@ -114,7 +114,7 @@ function report(node: Node, at: Span, setting: string, { now, then, since }: Cha
 function sayValue(setting: string, value: SettingValue): string {
   if (typeof value !== 'number') return String(value)
   if (setting === 'compaction_throughput') return `${value / 1048576} MiB/s`
-  return /_(?:period|timeout)$/.test(setting) ? sayMillis(value) : String(value)
+  return /_(?:period|timeout)$/.test(setting) ? formatDuration(value) : String(value)
 }
 
 /** The value as this line writes it; undefined where its unit is not plain. */

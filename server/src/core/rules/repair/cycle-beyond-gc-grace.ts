@@ -2,9 +2,9 @@
 
 import { cycleSeconds, repairMargin, validationRate } from '../../analysis/time/repair-cycle.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say, sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
@@ -69,8 +69,8 @@ repair: { interval: 7d, throughput: 100MB/s }
       message: sentences(
         say`A deletion in ${late.map(each => `${keyspace.name}.${each.table.name.value}`)} may wait`,
         `${atLeast(longestSeconds)} for its repair:`,
-        `${sayMillis(interval.value)} between repairs, and ${atLeast(cycle)} for one.`,
-        `It is forgotten after ${sayMillis(grace * 1000)} (gc_grace_seconds): repair more often, or raise that.`,
+        `${formatDuration(interval.value)} between repairs, and ${atLeast(cycle)} for one.`,
+        `It is forgotten after ${formatDuration(grace * 1000)} (gc_grace_seconds): repair more often, or raise that.`,
       ),
       see: [{ at: interval.span, message: 'the interval' }],
       about: [keyspace],

@@ -1,8 +1,8 @@
 /** Repair must come round before tombstones go. */
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say, sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import { tableOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'
@@ -46,8 +46,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       yield {
         at: keyspace.nameSpan,
         message: sentences(
-          `${keyspace.name} is repaired every ${sayMillis(interval.value)} only, and forgets deletions after 10 d.`,
-          'Deleted rows may return: repair more often.',
+          `${keyspace.name} is repaired every ${formatDuration(interval.value)} only,`,
+          'and forgets deletions after 10 d. Deleted rows may return: repair more often.',
         ),
         see: [{ at: interval.span, message: 'the interval' }],
         about: [keyspace],
@@ -59,8 +59,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       at: (least.gcGraceSeconds.kind === 'known' && least.gcGraceSeconds.span) || least.name.span,
       message: sentences(
         say`${short.map(table => `${keyspace.name}.${table.name.value}`)} [is|are] repaired`,
-        `every ${sayMillis(interval.value)} only,`,
-        `and deletions are forgotten after ${sayMillis(knownValue(least.gcGraceSeconds)! * 1000)} (gc_grace_seconds).`,
+        `every ${formatDuration(interval.value)} only, and deletions are forgotten`,
+        `after ${formatDuration(knownValue(least.gcGraceSeconds)! * 1000)} (gc_grace_seconds).`,
         'Deleted rows may return: repair more often, or raise it.',
       ),
       see: [{ at: interval.span, message: 'the interval' }],

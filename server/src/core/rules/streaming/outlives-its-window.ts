@@ -1,8 +1,9 @@
 /** A rebuild or a replacement that cannot be through in the time that is given to it. */
 
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { count, sayMillis } from '../../format/words.ts'
+import { count } from '../../format/words.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { rebuildTime, replacementTime, type StreamingForecast } from '../../simulation/time/streaming-forecast.ts'
 import type { Located } from '../../source/span.ts'
@@ -73,7 +74,7 @@ function* tooLong(datacenter: Datacenter, { what, window, time }: PlannedStreami
   yield {
     at: window.span,
     message: sentences(
-      `${what} takes ${told}, longer than the ${sayMillis(window.value)} that are planned:`,
+      `${what} takes ${told}, longer than the ${formatDuration(window.value)} that are planned:`,
       `${data} come from ${count(time.senders, 'node')} of ${time.from} at the most,`,
       `and ${limits[time.limitedBy]}.`,
       'Raise the limits while it lasts, or plan for longer.',

@@ -1,8 +1,8 @@
 /** A conditional update takes several round trips, and all of them have to fit into one timeout. */
 import { millisWithinTimeout } from '../../analysis/time/request-time.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -100,7 +100,7 @@ function reportOf(node: Node, { what, setting, millis }: TooLong): Report {
     at: timeout?.span ?? node.span,
     message: sentences(
       `On ${node.name} ${what} always time out: the round trips take ${needed},`,
-      `and ${writtenName(node, setting)} is ${sayMillis(timeout?.value ?? 0)}.`,
+      `and ${writtenName(node, setting)} is ${formatDuration(timeout?.value ?? 0)}.`,
       'Raise it to several times that, or use LOCAL_SERIAL.',
     ),
     about: [settingOf(node, setting)],

@@ -3,8 +3,9 @@
 import { clausesOf, quorumOf } from '../../analysis/requests/consistency-level.ts'
 import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
 import { factorIn } from '../../analysis/ring/cluster-shape.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
-import { list, sayMillis } from '../../format/words.ts'
+import { list } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication, type UseKind, workloadsOf } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -176,13 +177,13 @@ function judge(cluster: Cluster, setting: string, wait: WaitOfUse): Report | und
     at: first.span ?? link.span,
     effect: never ? 'never-works' : 'breaks-later',
     message: sentences(
-      `${what} waits for ${wait.to}, a round trip of ${sayMillis(wait.millis)} from ${wait.client}.`,
-      `On ${where} ${timeout} ${sayMillis(first.millis)} (${setting}):`,
+      `${what} waits for ${wait.to}, a round trip of ${formatDuration(wait.millis)} from ${wait.client}.`,
+      `On ${where} ${timeout} ${formatDuration(first.millis)} (${setting}):`,
       never ? 'that is always too early.' : 'that leaves less than another round trip.',
       'Raise it to several round trips.',
     ),
     see: [
-      ...(first.span ? [{ at: link.span, message: `round trip of ${sayMillis(wait.millis)}` }] : []),
+      ...(first.span ? [{ at: link.span, message: `round trip of ${formatDuration(wait.millis)}` }] : []),
       ...(level ? [{ at: level, message: `${what} waits for it` }] : []),
     ],
     about: [settingOf(first.node, setting)],

@@ -1,6 +1,7 @@
 /** The numbers of a forecast of hints, each with its formula and what went into it. */
+import { formatDuration } from '../../format/duration.ts'
 import { sayAmount } from '../../format/told-number.ts'
-import { sayBytes, sayMillis } from '../../format/words.ts'
+import { sayBytes } from '../../format/words.ts'
 import { type ForetoldNumber, sourcesOfNumbers, toldAmount } from './foretold-number.ts'
 import type { HintForecast } from './hint-forecast.ts'
 
@@ -30,7 +31,7 @@ function stored({ datacenter, backlog, outage: { targets, outageSeconds, setting
   const perSecond = targets.reduce((sum, each) => sum + each, 0)
   return {
     what: 'hintsStored',
-    title: `Hints stored on each node in ${datacenter} after ${sayMillis(outageSeconds * 1000)}`,
+    title: `Hints stored on each node in ${datacenter} after ${formatDuration(outageSeconds * 1000)}`,
     ...toldAmount(backlog.bytes, 'B', 'about'),
     limitedBy: isCapped ? 'max_hints_size_per_host' : 'the write rate',
     formula: `lost nodes × ${isCapped ? 'min(hints for each × time hinted, cap)' : 'hints for each × time hinted'}`,
@@ -51,7 +52,7 @@ function delivery(forecast: HintForecast): OfHints {
   const least = sayAmount(Math.min(backlog.bytesPerTarget, ...targets.map(each => each * backlog.hintedSeconds)), 'B')
   return {
     what: 'hintDelivery',
-    title: `Hint delivery after an outage of ${sayMillis(outageSeconds * 1000)}`,
+    title: `Hint delivery after an outage of ${formatDuration(outageSeconds * 1000)}`,
     ...toldAmount(backlog.deliverySeconds, 's', 'atLeast'),
     limitedBy: limitWords(forecast),
     formula: `⌈lost nodes ÷ threads⌉ × hints for each ÷ (${isThrottled ? 'throttle ÷ other nodes' : '512 KiB ÷ round trip'})`,
@@ -61,7 +62,7 @@ function delivery(forecast: HintForecast): OfHints {
       'hints for each': [...new Set([least, sayAmount(backlog.bytesPerTarget, 'B')])].join(' to '),
       ...(isThrottled
         ? { throttle: `${sayBytes(settings.throttle)}/s`, 'other nodes': String(endpoints - 1) }
-        : { 'round trip': sayMillis(roundTripMillis) }),
+        : { 'round trip': formatDuration(roundTripMillis) }),
     },
     source: sourcesOfNumbers.deliveredHints,
   }
@@ -74,7 +75,7 @@ function endOfHints({ backlog, outage: { targets, settings } }: HintForecast): O
       ...toldAmount(backlog.hintedSeconds, 's', 'about'),
       limitedBy: 'max_hint_window',
       formula: 'window + phi × ln 10 s',
-      inputs: { window: sayMillis(settings.window * 1000), phi: String(settings.phiConvictThreshold) },
+      inputs: { window: formatDuration(settings.window * 1000), phi: String(settings.phiConvictThreshold) },
       source,
     }
   return {

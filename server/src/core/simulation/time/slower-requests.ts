@@ -3,8 +3,9 @@
 import type { Loss } from '../../analysis/network/reachability.ts'
 import type { TimedRequest } from '../../analysis/time/request-time.ts'
 import { addTo } from '../../collections/groups.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say } from '../../format/say.ts'
-import { capitalize, sayMillis } from '../../format/words.ts'
+import { capitalize } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { projectCluster } from '../cluster-projection.ts'
@@ -58,7 +59,7 @@ function floorNumber(cluster: Cluster, { keyspace, request, afterMillis, rounds 
   const { client, operation, level } = request
   const trips = cluster.datacenters.flatMap(({ name }) => {
     const millis = roundTripMillis(cluster, client, name)
-    return millis ? [[`round trip to ${name}`, sayMillis(millis)]] : []
+    return millis ? [[`round trip to ${name}`, formatDuration(millis)]] : []
   })
   return {
     what: 'latencyFloor',

@@ -1,0 +1,42 @@
+/** Formats durations for messages, reports, hovers and the panel. */
+import { roundEstimate, roundLowerBound } from './significant-digits.ts'
+import { trimNumber } from './words.ts'
+
+/**
+ * - `exact`, for configured values: the largest unit that divides the duration (`90 s`, `150 min`, `1 d`).
+ * - `rounded`, for the timeline of an outage: at most one decimal (`18.4 s`, `27 min`, `2.5 h`).
+ * - `estimate`: two significant digits (`18 s`, `11 h`).
+ * - `lowerBound`: two significant digits, rounded down.
+ */
+export type DurationPrecision = 'exact' | 'rounded' | 'estimate' | 'lowerBound'
+
+const millisPerUnit = { d: 86_400_000, h: 3_600_000, min: 60_000, s: 1000, ms: 1 } as const
+type Unit = keyof typeof millisPerUnit
+
+export function formatDuration(millis: number, precision: DurationPrecision = 'exact'): string {
+  const unit = chooseUnit(millis, precision)
+  return `${formatAmount(millis, unit, precision)} ${unit}`
+}
+
+function chooseUnit(millis: number, precision: DurationPrecision): Unit {
+  if (precision === 'rounded' && millis === millisPerUnit.h) return 'h'
+  // Inexact durations switch to a unit at two of it, because 90 min is easier to read than 1.5 h.
+  const fits = (size: number) => (precision === 'exact' ? millis >= size && millis % size === 0 : millis >= 2 * size)
+  const largeUnit = (['d', 'h', 'min'] as const).find(unit => fits(millisPerUnit[unit]))
+  return largeUnit ?? (millis >= millisPerUnit.s || precision === 'rounded' ? 's' : 'ms')
+}
+
+function formatAmount(millis: number, unit: Unit, precision: DurationPrecision): string | number {
+  const amount = millis / millisPerUnit[unit]
+  switch (precision) {
+    case 'exact':
+      return trimNumber(amount)
+    case 'rounded':
+      if (unit === 's') return Number.isInteger(amount) ? amount : amount.toFixed(1)
+      return unit === 'min' ? Math.round(amount) : trimNumber(amount)
+    case 'estimate':
+      return roundEstimate(amount)
+    case 'lowerBound':
+      return roundLowerBound(amount)
+  }
+}
