@@ -9,7 +9,9 @@ import { applyEdits } from '../server/src/core/source/text-edit.ts'
 import { nearestName } from '../server/src/core/strings/nearest-name.ts'
 import { describeFinding, judged, matches } from './check.ts'
 import { type Fixture, type Mark, parseFixture } from './fixture.ts'
+import { findHiddenMarks } from './hidden-marks.ts'
 import { unprovenSources } from './rule-sources.ts'
+import { readSource } from './source-files.ts'
 
 type Judged = ReturnType<typeof judged>
 
@@ -24,6 +26,7 @@ export { allRules }
 export const ruleChecks: readonly RuleCheck[] = [
   { name: 'is spelled and documented', problems: misdocumented },
   { name: 'its bad examples are found where they are marked', problems: unfoundInBad },
+  { name: 'its carets are visible in its source file', problems: findHiddenMarksOfRule },
   { name: 'its good example is silent', problems: foundInGood },
   { name: 'its findings say what it declares', problems: undeclared },
   { name: 'each effect that it declares is shown by an example', problems: unshownEffects },
@@ -65,8 +68,8 @@ function misdocumented({ id, title, why, remedy, sources, effects, certainty }: 
   return wrong
 }
 
-function unfoundInBad({ id, bad, alsoBad = () => [] }: AnyRule): string[] {
-  return [bad(), ...alsoBad()].flatMap(example => unfoundIn(id, parseFixture(example)))
+function unfoundInBad({ id, bad, alsoBad = [] }: AnyRule): string[] {
+  return [bad, ...alsoBad].flatMap(example => unfoundIn(id, parseFixture(example)))
 }
 
 function unfoundIn(id: string, fixture: Fixture): string[] {
@@ -90,15 +93,22 @@ function describeMark({ path, line, column, length, severity, rule, words }: Mar
   return `${path}:${line + 1}:${column + 1} +${length} ${severity}[${rule}]: ${words ?? ''}`
 }
 
+function findHiddenMarksOfRule({ id, bad, alsoBad = [] }: AnyRule): string[] {
+  const source = readSource(`server/src/core/rules/${id}.ts`)
+  return [bad, ...alsoBad]
+    .flatMap(example => findHiddenMarks(example, source))
+    .map(mark => `write this mark on its own line, directly under the literal text it marks: ${mark}`)
+}
+
 function foundInGood({ id, good }: AnyRule): string[] {
-  return findingsOf(id, judged(parseFixture(good()))).map(describeFinding)
+  return findingsOf(id, judged(parseFixture(good))).map(describeFinding)
 }
 
 const findingsOf = (id: string, { findings }: Judged) =>
   findings.flatMap(placeByPlace).filter(({ rule }) => rule === id)
 
-function undeclared({ id, bad, alsoBad = () => [], effects }: AnyRule): string[] {
-  const snapshots = [bad(), ...alsoBad()].map(example => judged(parseFixture(example)))
+function undeclared({ id, bad, alsoBad = [], effects }: AnyRule): string[] {
+  const snapshots = [bad, ...alsoBad].map(example => judged(parseFixture(example)))
   return snapshots
     .flatMap(snapshot => findingsOf(id, snapshot))
     .flatMap(finding => {
@@ -115,14 +125,14 @@ function undeclared({ id, bad, alsoBad = () => [], effects }: AnyRule): string[]
     })
 }
 
-function unshownEffects({ id, bad, alsoBad = () => [], effects }: AnyRule): string[] {
-  const fixtures = [bad(), ...alsoBad()].map(parseFixture)
+function unshownEffects({ id, bad, alsoBad = [], effects }: AnyRule): string[] {
+  const fixtures = [bad, ...alsoBad].map(parseFixture)
   const shown = new Set(fixtures.flatMap(fixture => findingsOf(id, judged(fixture)).map(({ effect }) => effect)))
   return effects.filter(effect => !shown.has(effect)).map(effect => `no example shows ${effect}`)
 }
 
-function fixesThatDoNot({ id, bad, alsoBad = () => [] }: AnyRule): string[] {
-  return [bad(), ...alsoBad()].flatMap(example => fixesThatDoNotIn(id, parseFixture(example)))
+function fixesThatDoNot({ id, bad, alsoBad = [] }: AnyRule): string[] {
+  return [bad, ...alsoBad].flatMap(example => fixesThatDoNotIn(id, parseFixture(example)))
 }
 
 function fixesThatDoNotIn(id: string, fixture: Fixture): string[] {

@@ -14,26 +14,15 @@ import { failedRuleId } from '../core/workspace/failed-rule.ts'
 import { compareByPlace } from '../core/workspace/finding-order.ts'
 import { configurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import { type CheckRequest, isNamed, isSerious, readRequest } from './check-request.ts'
+import type { CheckRun } from './check-run.ts'
 import { defaultBaseline } from './command-table.ts'
 import { applySafeFixes, type Repair } from './fix-files.ts'
-import { type Host, isUnopened } from './host.ts'
+import type { Host } from './host.ts'
 import { clustersNamed, type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
 import { printDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
-
-/** A request that has been read from the files: what every step after that needs. */
-export interface CheckRun {
-  readonly request: CheckRequest
-  readonly workspace: LoadedWorkspace
-  /** After fixes. */
-  readonly snapshot: Snapshot
-  /** Fixes that were applied. */
-  readonly fixed: number
-  readonly host: Host
-  shownPath(path: string): string
-}
 
 export async function check(words: readonly string[], host: Host): Promise<number> {
   const request = readRequest(words)
@@ -129,7 +118,7 @@ function updateBaseline(
   const refused = request.baseline === undefined ? whyNoBaseline(path, workspace, host) : undefined
   if (refused !== undefined) throw new UsageError(`nothing is written, ${path}: ${refused}`)
   const before = host.readFile(root, path)
-  const unknown = isUnopened(before) ? findings : applyBaseline(findings, before).shown
+  const unknown = before.ok ? applyBaseline(findings, before.value).shown : findings
   const kept = findings.filter(finding => isWanted(finding) || !unknown.includes(finding))
   const failed = host.writeFile(root, path, writeBaseline(kept))
   if (failed) throw new UsageError(`${path}: ${failed.why}`)
@@ -173,10 +162,10 @@ function declaredBaseline({ snapshot }: LoadedWorkspace): string | undefined {
 
 function openBaseline(path: string, host: Host): SourceFile {
   const read = host.readFile('', path)
-  if (isUnopened(read)) throw new UsageError(`--baseline ${path}: ${read.why}; --update-baseline writes it`)
-  const problem = baselineProblem(read.text)
+  if (!read.ok) throw new UsageError(`--baseline ${path}: ${read.error.why}; --update-baseline writes it`)
+  const problem = baselineProblem(read.value.text)
   if (problem) throw new UsageError(`--baseline ${path} ${problem}`)
-  return read
+  return read.value
 }
 
 /** In the order of the paths that are shown. */

@@ -11,8 +11,10 @@ import {
   type UnitKind,
 } from '../analysis/cut-sets/smallest-fatal-set.ts'
 import type { KeyspaceView } from '../analysis/failure/cluster-view.ts'
+import type { Verdict } from '../analysis/failure/outcome.ts'
 import { type ConsistencyLevel, clausesOf, isLocal, quorumOf } from '../analysis/requests/consistency-level.ts'
 import { factorIn, type PlacedReplication, totalFactor } from '../analysis/ring/cluster-shape.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { say } from '../format/say.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
@@ -20,9 +22,7 @@ import { levelsInUse } from '../model/keyspace/workload.ts'
 import { projectCluster, replicationView } from './cluster-projection.ts'
 import { joiningNodes } from './joining-nodes.ts'
 
-/** `some keys`: it depends on where a key's replicas are. */
-export type Verdict = 'survives' | 'fails' | 'some keys' | 'unknown' | 'does not apply'
-
+/** A verdict is `partial` if it depends on where the replicas of a key are. */
 export interface LevelSurvival {
   readonly level: ConsistencyLevel
   /** Of the client; null where every datacenter has the same answer. */
@@ -38,7 +38,8 @@ export interface LevelSurvival {
   readonly tolerated: number
   readonly node: Verdict
   readonly rack: Verdict
-  readonly datacenter: Verdict
+  /** Undefined if there is no other datacenter. */
+  readonly datacenter: Verdict | undefined
   readonly tunnel: Verdict
   readonly gateway: Verdict
 }
@@ -69,29 +70,20 @@ const shownLevels: readonly ConsistencyLevel[] = [
   'SERIAL',
 ]
 
-/** What the keyspace's map means in its cluster; or why that cannot be told. */
-function placedReplicationOf(
-  keyspace: Keyspace,
-): PlacedReplication | { readonly kind: 'cannot tell'; readonly why: string } {
+/** The keyspace's replication in its own cluster. */
+function resolveReplication(keyspace: Keyspace): Result<PlacedReplication> {
   const replication = replicationView(keyspace)
-  if (typeof replication === 'string') return { kind: 'cannot tell', why: replication }
-  if (replication.kind === 'local') return { kind: 'cannot tell', why: 'LocalStrategy does not replicate data' }
-  if (replication.kind === 'unrecognised')
-    return {
-      kind: 'cannot tell',
-      why:
-        replication.name === ''
-          ? 'no file states its replication'
-          : `its strategy (${replication.name}) is unknown or not supported`,
-    }
-  return replication
+  if (typeof replication === 'string') return err(replication)
+  if (replication.kind === 'local') return err('LocalStrategy does not replicate data')
+  if (replication.kind !== 'unrecognised') return ok(replication)
+  if (replication.name === '') return err('no file states its replication')
+  return err(`its strategy (${replication.name}) is unknown or not supported`)
 }
 
-export function keyspaceSurvival(
-  keyspace: Keyspace,
-): KeyspaceSurvival | { readonly kind: 'cannot tell'; readonly why: string } {
-  const replication = placedReplicationOf(keyspace)
-  if (replication.kind === 'cannot tell') return replication
+export function keyspaceSurvival(keyspace: Keyspace): Result<KeyspaceSurvival> {
+  const resolved = resolveReplication(keyspace)
+  if (!resolved.ok) return resolved
+  const replication = resolved.value
   const { cluster } = keyspace
   const unknown = missingNodes(cluster)
   const places = placesOf(replication, cluster, unknown.length === 0)
@@ -106,7 +98,7 @@ export function keyspaceSurvival(
     ...shownLevels,
   ])
   const numbers = [...levels].flatMap(level => numbersOf(asked, level))
-  return {
+  return ok({
     replication,
     datacenters: places.map(({ name, factor, nodes, racks }) => ({ name, factor, nodes, racks })),
     levels:
@@ -115,7 +107,7 @@ export function keyspaceSurvival(
         : numbers.map(row => ({ ...row, ...lossesByFactors(row, asked) })),
     joining: cluster ? joiningNodes(cluster).datacenters : new Set(),
     unknown,
-  }
+  })
 }
 
 /** Why the nodes here may not be all, in an operator's words. */
@@ -204,7 +196,7 @@ function lossesByFactors(
 ): Losses {
   const unknown = { rack: tolerated < 0 ? 'fails' : 'unknown', tunnel: 'unknown', gateway: 'unknown' } as const
   const node = tolerated < 1 ? 'fails' : 'survives'
-  if (places.length < 2) return { ...unknown, node, datacenter: 'does not apply' }
+  if (places.length < 2) return { ...unknown, node, datacenter: undefined }
   if (replication.kind === 'simple') return { ...unknown, node, datacenter: 'unknown' }
   const isFatal = ({ name, placed }: Place) =>
     required.some(
@@ -232,13 +224,13 @@ function withLosses(
         level === row.level && (row.clientDatacenter === null || row.clientDatacenter === clientDatacenter),
     )
     // Which keys are hit is the ring's matter where copies lie anywhere.
-    const broken = replication.kind === 'simple' && row.tolerated >= 0 ? 'some keys' : 'fails'
+    const broken = replication.kind === 'simple' && row.tolerated >= 0 ? 'partial' : 'fails'
     const without = (unit: UnitKind) => worstWithoutOne(asked, unit, broken)
     return {
       ...row,
       node: without('nodes'),
       rack: without('racks'),
-      datacenter: places.length < 2 ? 'does not apply' : without('datacenters'),
+      datacenter: places.length < 2 ? undefined : without('datacenters'),
       tunnel: without('tunnels'),
       gateway: without('gateways'),
     }
@@ -253,5 +245,5 @@ function worstWithoutOne(rows: readonly ResilienceRow[], unit: UnitKind, broken:
 function withoutOne({ size, atLeast, basis }: FatalSets, broken: Verdict): Verdict {
   if (size === null) return basis === 'exact' || (atLeast ?? 0) > 1 ? 'survives' : 'unknown'
   if (size > 1) return 'survives'
-  return basis === 'exact' ? broken : 'some keys'
+  return basis === 'exact' ? broken : 'partial'
 }

@@ -1,20 +1,13 @@
 /** Levels that may wait for another datacenter. */
 import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say, sentences } from '../../format/say.ts'
-import { list, sayMillis } from '../../format/words.ts'
+import { list } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { placedReplication, type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
 import { useOf } from '../../model/thing.ts'
 import { rule } from '../rule.ts'
 import { capital, levelFix, localLevel, placeOfLevel, roundTripBetween, sayUse } from '../workload-words.ts'
-
-const schema = (workload: string) => `#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 80ms }] }
-workloads:
-${workload}`
 
 const global = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL', 'SERIAL'])
 
@@ -28,11 +21,25 @@ export default rule({
   why: 'ONE, TWO, THREE, QUORUM, ALL and SERIAL count the copies of every datacenter. A request may then wait for a round trip over the WAN, and it depends on the link between the datacenters.',
   remedy: 'Use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL unless the other datacenter must take part.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Dynamo, tunable consistency'],
-  bad: () =>
-    schema(`  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 80ms }] }
+workloads:
+  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ 💡 info[consistency/non-local-level]: 80 ms
-`),
-  good: () => schema('  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n'),
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+network: { links: [{ between: [dc1, dc2], roundTrip: 80ms }] }
+workloads:
+  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = placedReplication(keyspace)
@@ -71,7 +78,7 @@ function elsewhere(cluster: Cluster, replication: PlacedReplication, { clients }
     const trips = clients.flatMap(client =>
       client === name ? [] : (roundTripBetween(cluster, client, name)?.roundTripMillis ?? []),
     )
-    return trips.length > 0 ? `${name} (${sayMillis(Math.max(...trips))} away)` : name
+    return trips.length > 0 ? `${name} (${formatDuration(Math.max(...trips))} away)` : name
   })
   return told.length > 0 ? list(told, 4) : undefined
 }

@@ -3,8 +3,8 @@
  */
 
 import { memo } from '../../cache/memo.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -26,10 +26,19 @@ export default rule({
     'Set gc_grace_seconds to at least max_hint_window, better to more than the interval of repairs; or repair after every outage.',
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],
   yieldsTo: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],
-  bad: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;\n--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h\n",
-  good: () =>
-    "#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\nCREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;\n",
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;
+--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
+`,
   *check(keyspace) {
     const { cluster, tables, name } = keyspace
     const window = cluster ? longestWindow(cluster).millis : undefined
@@ -50,8 +59,9 @@ export default rule({
                 'writes that a node misses come back only by repair.',
               )
             : sentences(
-                `Hints of ${full} are kept for ${sayMillis(seconds * 1000)} only, not for the ${sayMillis(window!)}`,
-                'of max_hint_window: what a node misses in between comes back only by repair.',
+                `Hints of ${full} are kept for ${formatDuration(seconds * 1000)} only,`,
+                `not for the ${formatDuration(window!)} of max_hint_window:`,
+                'what a node misses in between comes back only by repair.',
               ),
         about: [tableOf(keyspace, table)],
         concerns: [keyspace],

@@ -1,15 +1,13 @@
 /** Hints are kept for a while only. */
 
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say, sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const usualGrace = 864_000
 
 export default rule({
   id: 'hints/outlived-by-outage',
@@ -26,13 +24,17 @@ export default rule({
     'Apache Cassandra documentation: Hints',
     'cassandra.yaml: max_hint_window',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      '#- foretell.yaml\nlongestOutage: 6h\n#              ^^ warning[hints/outlived-by-outage]: 3 h\n',
-    ),
-  good: () => exampleCluster('2x3', {}, '#- foretell.yaml\nlongestOutage: 2h\n'),
+  bad: `
+#- cluster: 2x3
+#- foretell.yaml
+longestOutage: 6h
+#              ^^ warning[hints/outlived-by-outage]: 3 h
+`,
+  good: `
+#- cluster: 2x3
+#- foretell.yaml
+longestOutage: 2h
+`,
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return
@@ -47,12 +49,14 @@ export default rule({
     }
     if (window === undefined || !shortest) return
     const tables = cluster.keyspaces.filter(keyspace => !keyspace.isSystem).flatMap(keyspace => keyspace.tables)
-    const outlived = tables.filter(table => (knownValue(table.gcGraceSeconds) ?? usualGrace) * 1000 < outage.value)
+    const outlived = tables.filter(
+      table => (knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds) * 1000 < outage.value,
+    )
     const setting = numberSetting(shortest, 'max_hint_window')
     yield {
       at: outage.span,
       message: sentences(
-        `An outage may last ${sayMillis(outage.value)}, but hints are kept for ${sayMillis(window)} only`,
+        `An outage may last ${formatDuration(outage.value)}, but hints are kept for ${formatDuration(window)} only`,
         say`on ${shorter.length === cluster.nodes.length ? 'all nodes' : shorter}.`,
         'Repair the nodes that were down before they serve again,',
         `or raise ${writtenName(shortest, 'max_hint_window')}.`,
@@ -60,7 +64,7 @@ export default rule({
       ),
       see:
         setting.kind === 'known' && setting.span
-          ? [{ at: setting.span, message: `hints are kept for ${sayMillis(window)}` }]
+          ? [{ at: setting.span, message: `hints are kept for ${formatDuration(window)}` }]
           : [],
       about: [cluster],
       concerns: shorter.slice(0, 50).flatMap(node => [node, settingOf(node, 'max_hint_window')]),

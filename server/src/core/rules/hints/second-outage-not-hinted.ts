@@ -1,19 +1,10 @@
 /** From 4.1 on old hints that wait keep new ones from being stored. */
 import { linesSince } from '../../catalog/release.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import { lastingRefusal, lostDatacenters } from '../../simulation/time/hint-forecast.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const files = (writes: number) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-cassandra: "5.0"
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: ${writes}, meanWriteSize: 400B }
-`
 
 export default rule({
   id: 'hints/second-outage-not-hinted',
@@ -31,13 +22,27 @@ export default rule({
     'cassandra.yaml: hint_window_persistent_enabled, max_hint_window',
   ],
   yieldsTo: [{ rule: 'hints/slower-than-the-outage', sharing: 'cluster' }],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `${files(400)}longestOutage: 150m\n#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h\n`,
-    ),
-  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 400, meanWriteSize: 400B }
+longestOutage: 150m
+#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+cassandra: "5.0"
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
+longestOutage: 2h
+`,
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return
@@ -50,7 +55,7 @@ export default rule({
     yield {
       at: outage.span,
       message: sentences(
-        `Hints of ${sayMillis(outage.value)} without ${refused.lost} wait for longer than max_hint_window.`,
+        `Hints of ${formatDuration(outage.value)} without ${refused.lost} wait for longer than max_hint_window.`,
         `From ${sayTold({ value: from, unit: 's', relation: 'about' })}`,
         `to ${sayTold({ value: until, unit: 's', relation: 'atLeast' })} after the loss a second one is not hinted:`,
         'repair after it.',

@@ -1,20 +1,12 @@
 /** Hints that take longer to deliver than they took to gather. */
 
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import { numberSetting, writtenName } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
 import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const files = (writes: number) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: ${writes}, meanWriteSize: 400B }
-`
 
 export default rule({
   id: 'hints/slower-than-the-outage',
@@ -31,13 +23,25 @@ export default rule({
     'Cassandra: HintsDispatchExecutor.DispatchHintsTask',
     'cassandra.yaml: hinted_handoff_throttle, max_hints_delivery_threads',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `${files(5000)}longestOutage: 2h\n#              ^^ warning[hints/slower-than-the-outage]: at least 13 h\n`,
-    ),
-  good: () => exampleCluster('2x3', {}, `${files(50)}longestOutage: 2h\n`),
+  bad: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 5000, meanWriteSize: 400B }
+longestOutage: 2h
+#              ^^ warning[hints/slower-than-the-outage]: at least 13 h
+`,
+  good: `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
+longestOutage: 2h
+`,
   *check(cluster) {
     const outage = cluster.declared.longestOutageMillis
     if (!outage) return
@@ -48,7 +52,7 @@ export default rule({
     yield {
       at: outage.span,
       message: sentences(
-        `After ${sayMillis(outage.value)} without ${worst.lost} its hints take`,
+        `After ${formatDuration(outage.value)} without ${worst.lost} its hints take`,
         `${sayTold({ value: worst.backlog.deliverySeconds, unit: 's', relation: 'atLeast' })} to deliver,`,
         `for ${writtenName(node, 'hinted_handoff_throttle')} is divided by all other nodes.`,
         `Until then ${worst.lost} lacks writes: raise it before the nodes are back.`,

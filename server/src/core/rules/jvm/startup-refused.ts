@@ -1,12 +1,12 @@
 /** JVM options with which java, or cassandra-env.sh before it, stops. */
 
+import { addTo } from '../../collections/groups.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { settingIn } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
 import type { OptionRefusal } from '../../validation/java/java-option.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { insertAbove } from '../line-edits.ts'
 import { type Fix, type Report, rule } from '../rule.ts'
 import { sayNode } from '../words.ts'
@@ -33,11 +33,9 @@ export default rule({
     'Cassandra: DatabaseDescriptor.getReplaceAddress, StorageService.prepareForReplacement',
   ],
   yieldsTo: [{ rule: 'migration/version-contradicted', sharing: 'node' }],
-  bad: () =>
-    exampleCluster(
-      '1x1',
-      {},
-      `#- dc1/db1/jvm11-server.options
+  bad: `
+#- cluster: 1x1
+#- dc1/db1/jvm11-server.options
 -Xms8G
 -Xmx8GB
 #^^^^^^ 💡 error[jvm/startup-refused]: k, m or g
@@ -49,8 +47,12 @@ export default rule({
 #                           ^^ error[jvm/startup-refused]: ExitOnOutOfMemoryError
 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED
 `,
-    ),
-  good: () => exampleCluster('1x1', {}, '#- dc1/db1/jvm-server.options\n-Xms8G\n-Xmx8G\n'),
+  good: `
+#- cluster: 1x1
+#- dc1/db1/jvm-server.options
+-Xms8G
+-Xmx8G
+`,
   *check(node) {
     const { flags } = jvmFacts(node)
     for (const { at, message, see, fixes } of heapConflicts(node, flags))
@@ -83,9 +85,7 @@ function* refusedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Repor
       continue
     }
     const key = `${java} ${flag.file.path}`
-    const there = gone.get(key)
-    if (there) there.push(refused)
-    else gone.set(key, [refused])
+    addTo(gone, key, refused)
   }
   for (const there of gone.values()) {
     const { flag, java } = there[0]!

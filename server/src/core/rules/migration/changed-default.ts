@@ -3,15 +3,14 @@
 import { isBefore, linesSince } from '../../catalog/release.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { nameInLine, newestName } from '../../catalog/settings-catalogue.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Node } from '../../model/node/node.ts'
 import { judgementOf } from '../../model/node/settings-verdict.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defaultSetting, type SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
-import { exampleOfOldFile } from '../example-cluster.ts'
 import { appendLines } from '../line-edits.ts'
 import { type Report, rule } from '../rule.ts'
 
@@ -40,19 +39,27 @@ export default rule({
   why: 'What the file does not say is decided by the release. After the upgrade the node behaves differently, and nothing in the file has changed.',
   remedy: 'Write the old value into the file before the upgrade, or let the new one come.',
   sources: ['Cassandra: Config of each release', 'Apache Cassandra NEWS'],
-  bad: () => `#- foretell.yaml
+  bad: `
+#- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.0"
-${exampleOfOldFile({
-  cluster_name: [
-    'prod',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: compaction_throughput_mb_per_sec',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: enable_materialized_views',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: start_native_transport',
-    '#^^^^^^^^^^^ 💡 info[migration/changed-default]: cross_node_timeout',
-  ].join('\n'),
-})}`,
-  good: () => '#- cluster: 1x1',
+#- cassandra.yaml
+cluster_name: prod
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: compaction_throughput_mb_per_sec
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: enable_materialized_views
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: start_native_transport
+#^^^^^^^^^^^ 💡 info[migration/changed-default]: cross_node_timeout
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period_in_ms: 10000
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: 10.0.0.1
+`,
+  good: '#- cluster: 1x1',
   *check(cluster) {
     const target = cluster.declared.upgradeTo?.line
     if (target === undefined) return
@@ -107,7 +114,7 @@ function report(node: Node, at: Span, setting: string, { now, then, since }: Cha
 function sayValue(setting: string, value: SettingValue): string {
   if (typeof value !== 'number') return String(value)
   if (setting === 'compaction_throughput') return `${value / 1048576} MiB/s`
-  return /_(?:period|timeout)$/.test(setting) ? sayMillis(value) : String(value)
+  return /_(?:period|timeout)$/.test(setting) ? formatDuration(value) : String(value)
 }
 
 /** The value as this line writes it; undefined where its unit is not plain. */

@@ -1,27 +1,17 @@
 /** The time that a repair takes counts as well: a deletion may just have missed one. */
+
 import { cycleSeconds, repairMargin, validationRate } from '../../analysis/time/repair-cycle.ts'
+import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { formatDuration } from '../../format/duration.ts'
 import { say, sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { tableOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { rule } from '../rule.ts'
-
-const usualGrace = 864_000
-
-const files = (speed: string) => `#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 691200;
-#- foretell.yaml
-cassandra: "5.0"
-datacenters: { dc1: { load: 2TB } }
-repair: { interval: 7d, throughput: ${speed} }
-`
 
 export default rule({
   id: 'repair/cycle-beyond-gc-grace',
@@ -36,12 +26,29 @@ export default rule({
     'Repair more often or in smaller parts, or raise gc_grace_seconds above the interval and the length of a repair together.',
   sources: ['Cassandra: TableParams.gcGraceSeconds', 'Apache Cassandra documentation: Repair, and Tombstones'],
   yieldsTo: [{ rule: 'repair/interval-beyond-gc-grace', sharing: 'keyspace' }],
-  bad: () =>
-    exampleCluster('1x3', {}, files('10MB/s')).replace(
-      'gc_grace_seconds = 691200;\n',
-      'gc_grace_seconds = 691200;\n--                                                                   ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d\n',
-    ),
-  good: () => exampleCluster('1x3', {}, files('100MB/s')),
+  bad: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY)
+  WITH gc_grace_seconds = 691200;
+--                        ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d
+#- foretell.yaml
+cassandra: "5.0"
+datacenters: { dc1: { load: 2TB } }
+repair: { interval: 7d, throughput: 10MB/s }
+`,
+  good: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+CREATE TABLE shop.cart (id uuid PRIMARY KEY)
+  WITH gc_grace_seconds = 691200;
+#- foretell.yaml
+cassandra: "5.0"
+datacenters: { dc1: { load: 2TB } }
+repair: { interval: 7d, throughput: 100MB/s }
+`,
   *check(keyspace) {
     const { cluster } = keyspace
     const interval = cluster?.declared.repairIntervalMillis
@@ -49,7 +56,7 @@ export default rule({
     const cycle = longestCycle(cluster, keyspace)
     if (cycle === undefined) return
     const late = keyspace.tables.flatMap(table => {
-      const grace = knownValue(table.gcGraceSeconds) ?? usualGrace
+      const grace = knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds
       const { verdict, longestSeconds } = repairMargin(interval.value / 1000, grace, cycle)
       return grace > 0 && verdict === 'fails' ? [{ table, grace, longestSeconds }] : []
     })
@@ -62,8 +69,8 @@ export default rule({
       message: sentences(
         say`A deletion in ${late.map(each => `${keyspace.name}.${each.table.name.value}`)} may wait`,
         `${atLeast(longestSeconds)} for its repair:`,
-        `${sayMillis(interval.value)} between repairs, and ${atLeast(cycle)} for one.`,
-        `It is forgotten after ${sayMillis(grace * 1000)} (gc_grace_seconds): repair more often, or raise that.`,
+        `${formatDuration(interval.value)} between repairs, and ${atLeast(cycle)} for one.`,
+        `It is forgotten after ${formatDuration(grace * 1000)} (gc_grace_seconds): repair more often, or raise that.`,
       ),
       see: [{ at: interval.span, message: 'the interval' }],
       about: [keyspace],

@@ -1,12 +1,12 @@
 /** A rebuild or a replacement that cannot be through in the time that is given to it. */
 
+import { formatDuration } from '../../format/duration.ts'
 import { sentences } from '../../format/say.ts'
 import { sayTold } from '../../format/told-number.ts'
-import { count, sayMillis } from '../../format/words.ts'
+import { count } from '../../format/words.ts'
 import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { rebuildTime, replacementTime, type StreamingForecast } from '../../simulation/time/streaming-forecast.ts'
 import type { Located } from '../../source/span.ts'
-import { exampleCluster } from '../example-cluster.ts'
 import { type Report, rule } from '../rule.ts'
 
 export default rule({
@@ -23,26 +23,20 @@ export default rule({
     'Cassandra: StreamManager.StreamRateLimiter',
     'cassandra.yaml: stream_throughput_outbound, inter_dc_stream_throughput_outbound',
   ],
-  bad: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `#- foretell.yaml
+  bad: `
+#- cluster: 2x3
+#- foretell.yaml
 cassandra: "5.0"
 datacenters:
   dc2: { load: 2TB, windows: { rebuild: 6h } }
 #                                       ^^ warning[streaming/outlives-its-window]: at least 11 h
 `,
-    ),
-  good: () =>
-    exampleCluster(
-      '2x3',
-      {},
-      `#- foretell.yaml
+  good: `
+#- cluster: 2x3
+#- foretell.yaml
 cassandra: "5.0"
 datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }
 `,
-    ),
   *check(cluster) {
     for (const datacenter of cluster.datacenters) {
       const { rebuildMillis, replaceMillis } = datacenter.declared ?? {}
@@ -80,7 +74,7 @@ function* tooLong(datacenter: Datacenter, { what, window, time }: PlannedStreami
   yield {
     at: window.span,
     message: sentences(
-      `${what} takes ${told}, longer than the ${sayMillis(window.value)} that are planned:`,
+      `${what} takes ${told}, longer than the ${formatDuration(window.value)} that are planned:`,
       `${data} come from ${count(time.senders, 'node')} of ${time.from} at the most,`,
       `and ${limits[time.limitedBy]}.`,
       'Raise the limits while it lasts, or plan for longer.',

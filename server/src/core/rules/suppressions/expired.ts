@@ -15,15 +15,15 @@ export default rule({
   why: 'Somebody promised that the reason would be gone by then. What it hid shows again.',
   remedy: 'Mend what it hid and delete the suppression, or agree on a new date.',
   sources: ['Foretell: suppressions'],
-  bad: () => `
+  bad: `
 #- today: 2027-02-01
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
-#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[suppressions/expired]: Expired on 2027-01-31
+#^^^^^^^^^^^^^^^^^... warning[suppressions/expired]: Expired on 2027-01-31
 dc=dc1 # the first
 rack=r1
 `,
-  good: () => `
+  good: `
 #- today: 2027-01-31
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
@@ -35,11 +35,7 @@ rack=r1
 
 /** `shown`: how many findings show again. */
 export function expiredReport(at: Span, until: string, shown: number): Report {
-  const again =
-    shown === 0
-      ? 'and nothing is left to suppress: delete it'
-      : shown === 1
-        ? '1 finding shows again'
-        : `${shown} findings show again`
+  if (shown === 0) return { at, message: `Expired on ${until}; and nothing is left to suppress: delete it.` }
+  const again = shown === 1 ? '1 finding shows again' : `${shown} findings show again`
   return { at, message: `Expired on ${until}; ${again}.` }
 }

@@ -2,7 +2,6 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { hasTools } from '../../model/mesh/wireguard-keys.ts'
-import { exampleFile, exampleInterface, examplePeer } from '../example-mesh.ts'
 import { replace } from '../line-edits.ts'
 import { rule } from '../rule.ts'
 
@@ -30,14 +29,29 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured: 100, 500 and 1000 prefixes on one line take 0.07, 1.7 and 6.9 s',
   ],
-  bad: () =>
-    exampleFile(
-      exampleInterface(1),
-      examplePeer(2, {
-        AllowedIPs: `${manyPrefixes}\n#${'^'.repeat(12 + manyPrefixes.length)} 💡 warning[wireguard/slow-line]: 0.`,
-      }),
-    ),
-  good: () => exampleFile(exampleInterface(1)),
+  bad: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = ${manyPrefixes}
+#^^^^^^^^^... 💡 warning[wireguard/slow-line]: 0.
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  good: `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+`,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
     const newer = hasTools(wireguardTools, '1.0.20260223')
