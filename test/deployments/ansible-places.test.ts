@@ -1,6 +1,6 @@
 /** Where the texts of an inventory's nodes are written, and what an edit leaves as it was. */
 import { expect, test } from 'vitest'
-import { createRecall } from '../../server/src/core/cache/recall.ts'
+import { GenerationalCache } from '../../server/src/core/cache/generational-cache.ts'
 import { ansibleDeployments } from '../../server/src/core/deployments/ansible/ansible-deployments.ts'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
 import { positionAt } from '../../server/src/core/source/line-index.ts'
@@ -28,10 +28,10 @@ dc=east
 rack={{ rack }}
 `
 
-function nodesOf(files: readonly SourceFile[], memory = createRecall<unknown>()): readonly DeployedNode[] {
+function nodesOf(files: readonly SourceFile[], cache = new GenerationalCache()): readonly DeployedNode[] {
   const byPath = new Map(files.map(file => [file.path, file]))
-  const nodes = ansibleDeployments({ byPath, below: () => [], recall: memory.recall }).flatMap(one => one.nodes)
-  memory.settle()
+  const nodes = ansibleDeployments({ byPath, below: () => [], cache }).flatMap(one => one.nodes)
+  cache.endGeneration()
   return nodes
 }
 
@@ -77,12 +77,12 @@ test('a place of an inventory is found in the files that are made of it', () => 
 
 test('an edit leaves the nodes that it does not concern the same, at their new places', () => {
   const { files } = parseFixture(site)
-  const memory = createRecall<unknown>()
-  const before = nodesOf(files, memory)
+  const cache = new GenerationalCache()
+  const before = nodesOf(files, cache)
   const edited = (change: (text: string) => string) =>
     nodesOf(
       files.map(file => (file.path === 'hosts' ? { ...file, text: change(file.text) } : file)),
-      memory,
+      cache,
     )
   const moved = edited(text => `# a note\n\n${text}`)
   expect(moved).toEqual(before)

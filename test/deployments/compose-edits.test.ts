@@ -63,6 +63,18 @@ test('a line above, another value, a shared value: each as if read at once', () 
   expect(ofThird?.name).toBe('db3')
 })
 
+test('undoing an edit restores the positions of findings', () => {
+  // The language server passes the same object again when a document returns to its text on disk.
+  const original = { path, text }
+  const workspace = createWorkspace()
+  workspace.apply({ set: [original] })
+  const expected = answers(workspace)
+  workspace.apply({ set: [{ path, text: `# a comment\n\n${text}` }] })
+  expect(answers(workspace)).not.toEqual(expected)
+  workspace.apply({ set: [original] })
+  expect(answers(workspace)).toEqual(expected)
+})
+
 test('an edit of one service leaves the nodes of others the same', () => {
   const workspace = createWorkspace()
   workspace.apply({ set: [{ path, text }] })

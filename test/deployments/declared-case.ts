@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { createRecall } from '../../server/src/core/cache/recall.ts'
+import { GenerationalCache } from '../../server/src/core/cache/generational-cache.ts'
 import { parseRelease } from '../../server/src/core/catalog/release.ts'
 import { newestStableLine } from '../../server/src/core/catalog/releases/release-lines.ts'
 import type { DeployedNode, Deployment } from '../../server/src/core/deployments/deployment.ts'
@@ -41,7 +41,7 @@ interface ExpectedClusters {
 }
 
 export function deploymentsOf(files: readonly SourceFile[]): readonly Deployment[] {
-  const deployments = gatherDeployments(files, createRecall())
+  const deployments = gatherDeployments(files, new GenerationalCache())
   for (const { failure } of deployments) if (failure) throw failure.error
   return deployments
 }

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { noBlocks, readByBlocks } from '../../server/src/core/syntax/yaml/known-blocks.ts'
+import { createBlockCache, readByBlocks } from '../../server/src/core/syntax/yaml/known-blocks.ts'
 import { readCorpus } from '../read-corpus.ts'
 
 const yamls = readCorpus('.').filter(({ path }) => /cassandra[\w-]*\.ya?ml/.test(path))
@@ -10,7 +10,7 @@ const plain = (value: unknown) =>
   JSON.stringify(value, (key, inner) => (key === 'file' && inner ? (inner as { path: string }).path : inner))
 
 test('real files are the same read by blocks', () => {
-  const known = noBlocks(100)
+  const known = createBlockCache(100)
   const different = yamls.filter(file => plain(parseCassandraYaml(file, known)) !== plain(parseCassandraYaml(file)))
   expect(different.map(({ path }) => path)).toEqual([])
   expect(yamls.length).toBeGreaterThan(20)
@@ -18,7 +18,7 @@ test('real files are the same read by blocks', () => {
 
 test('the files of releases are read by blocks', () => {
   const stock = readCorpus('stock').filter(({ path }) => path.endsWith('cassandra.yaml'))
-  const known = noBlocks(100)
+  const known = createBlockCache(100)
   expect(stock.filter(file => !readByBlocks(file, known)).map(({ path }) => path)).toEqual([])
 })
 
@@ -66,7 +66,7 @@ test('so are lines in any order', () => {
     '{% if x %}',
     '{% endif %}',
   ]
-  const known = noBlocks(100)
+  const known = createBlockCache(100)
   const texts = fc.array(fc.constantFrom(...lines), { maxLength: 9 }).map(some => some.join('\n'))
   fc.assert(
     fc.property(texts, fc.boolean(), (written, ends) => {

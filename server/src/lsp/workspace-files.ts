@@ -2,14 +2,14 @@
  * What is on disk and what is open, as one set of files: an open document hides its file on disk, closing it shows the
  * disk again. What changed is collected until it is taken, so that many edits are judged once.
  */
-import { type SharedTexts, sharedTexts } from '../core/source/shared-texts.ts'
+import { createFileInterner, type FileInterner } from '../core/source/shared-texts.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { FileText } from './host.ts'
 
 export interface WorkspaceFiles {
   /** What is on disk by path. */
   readonly disk: Map<string, SourceFile>
-  readonly texts: SharedTexts
+  readonly intern: FileInterner
   /** Texts of open documents by path. */
   readonly documents: Map<string, string>
   /** Addresses by path, as the client or the host wrote them. */
@@ -28,7 +28,7 @@ export interface FilesChange {
 export function noFiles(): WorkspaceFiles {
   return {
     disk: new Map(),
-    texts: sharedTexts(),
+    intern: createFileInterner(),
     documents: new Map(),
     addresses: new Map(),
     taken: new Map(),
@@ -51,7 +51,7 @@ export function closeDocument(files: WorkspaceFiles, path: string): void {
 export function setOnDisk(files: WorkspaceFiles, path: string, uri: string, found: FileText | undefined): void {
   if (!files.documents.has(path)) files.addresses.set(path, uri)
   if (found === undefined) files.disk.delete(path)
-  else files.disk.set(path, files.texts.keep({ path, ...found }))
+  else files.disk.set(path, files.intern({ path, ...found }))
   files.touched.add(path)
 }
 

@@ -1,6 +1,6 @@
 /** The files that a drawn repository gives each host, beside what Ansible made of it. */
 
-import { createRecall } from '../../../server/src/core/cache/recall.ts'
+import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
 import { gatherDeployments } from '../../../server/src/core/deployments/gather-deployments.ts'
 import { differenceOf, type MeasuredText } from './compare-text.ts'
 import { randomSite } from './random-site.ts'
@@ -19,7 +19,7 @@ export interface Comparison {
 export function compareSite(seed: number, measured: Measured): Comparison {
   const site = randomSite(seed)
   const files = [...site.files(undefined)].map(([path, text]) => ({ path, text }))
-  const nodes = gatherDeployments(files, createRecall()).flatMap(deployment => deployment.nodes)
+  const nodes = gatherDeployments(files, new GenerationalCache()).flatMap(deployment => deployment.nodes)
   const texts = site.hosts.flatMap(host => {
     const node = nodes.find(({ name }) => name === host)
     return [node?.cassandraYaml, node?.rackdc].map((file, i) => {

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
 import { composeProjects, filesOfProject } from '../../../server/src/core/deployments/compose/compose-projects.ts'
 import { scalarOf, servicesOf } from '../../../server/src/core/deployments/compose/compose-service.ts'
 import { wordsOf } from '../../../server/src/core/deployments/compose/service-nodes.ts'
@@ -28,7 +29,7 @@ function ours(files: readonly SourceFile[]): Readonly<Record<string, Service>> {
   const sources = {
     byPath,
     below,
-    recall: (_key: string, _inputs: unknown, make: (before: unknown) => unknown) => make(undefined),
+    cache: new GenerationalCache(),
   }
   const [project] = composeProjects(sources)
   if (!project) return {}

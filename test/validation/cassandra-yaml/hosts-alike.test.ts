@@ -1,9 +1,9 @@
-/** What is known from the host before spares work, and changes no verdict. */
+/** Sharing parsed blocks with other hosts changes no validation result. */
 import { expect, test } from 'vitest'
 import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { topKeys } from '../../../server/src/core/catalog/settings-catalogue.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { type KnownBlocks, noBlocks } from '../../../server/src/core/syntax/yaml/known-blocks.ts'
+import { type BlockCache, createBlockCache } from '../../../server/src/core/syntax/yaml/known-blocks.ts'
 import { refusalsOfLoading } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
 import { validateStart } from '../../../server/src/core/validation/cassandra-yaml/start/start-validation.ts'
 
@@ -17,19 +17,17 @@ seed_provider:
       - seeds: 10.0.0.1
 `
 
-function refusals(text: string, line: ReleaseLine, known?: KnownBlocks): string[] {
+function refusals(text: string, line: ReleaseLine, known?: BlockCache): string[] {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text }, known)
   return [...refusalsOfLoading(yaml, line), ...validateStart(yaml, line)].map(({ kind, at }) => `${kind} ${at.start}`)
 }
 
 test.each(releaseLines)('%s refuses a setting behind a healthy host as it refuses it alone', line => {
-  const known = noBlocks(2)
+  const known = createBlockCache(2)
   expect(refusals(healthy, line)).toEqual([])
   for (const key of topKeys(line))
     for (const value of ['-7', 'true', '0ms']) {
       const text = `${healthy}${key}: ${value}\n`
-      // Nothing is taken over from a file that cannot be read.
-      refusals(`${healthy}a: b: c`, line)
       const alone = refusals(text, line)
       refusals(healthy, line, known)
       expect([refusals(text, line, known), refusals(text, line, known)], `${key}: ${value}`).toEqual([alone, alone])

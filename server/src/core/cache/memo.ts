@@ -1,36 +1,86 @@
-/** Remember by identity: a function's answer lives exactly as long as the object it was asked about. */
+/**
+ * Memoization by object identity. A result lives as long as the objects that it is keyed by. Those objects are
+ * immutable, so a result is never invalidated.
+ */
 
+/** Memoizes a function of one object. */
 export function memo<K extends WeakKey, V>(compute: (key: K) => V): (key: K) => V {
-  const answers = new WeakMap<K, V>()
+  const results = new WeakMap<K, V>()
   return key => {
-    const known = answers.get(key)
-    if (known !== undefined || answers.has(key)) return known as V
-    const answer = compute(key)
-    answers.set(key, answer)
-    return answer
+    const cached = results.get(key)
+    if (cached !== undefined || results.has(key)) return cached as V
+    const result = compute(key)
+    results.set(key, result)
+    return result
   }
 }
 
-/** As `memo`, of several questions to one object: answers live as long as the object, whatever was asked. */
-export function memoByKey<K extends WeakKey, N extends string, V>(
+/** Memoizes a function of an object and a primitive. All results live as long as the object. */
+export function memoByKey<K extends WeakKey, N extends string | number | undefined, V>(
   compute: (owner: K, key: N) => V,
 ): (owner: K, key: N) => V {
-  const answersOf = memo((_owner: K) => new Map<N, V>())
+  const getResults = memo((_owner: K) => new Map<N, V>())
   return (owner, key) => {
-    const answers = answersOf(owner)
-    const known = answers.get(key)
-    if (known !== undefined || answers.has(key)) return known as V
-    const answer = compute(owner, key)
-    answers.set(key, answer)
-    return answer
+    const results = getResults(owner)
+    const cached = results.get(key)
+    if (cached !== undefined || results.has(key)) return cached as V
+    const result = compute(owner, key)
+    results.set(key, result)
+    return result
   }
 }
 
-/** The answer of a question without a subject, worked out when it is first asked. */
+/** An object first, then any objects and primitives. */
+type CacheKey = readonly [WeakKey, ...unknown[]]
+
+interface TrieNode {
+  objects?: WeakMap<WeakKey, TrieNode>
+  primitives?: Map<unknown, TrieNode>
+  result?: unknown
+}
+
+/**
+ * Memoizes a function of several arguments under the key that `getKey` derives from them. The key must determine the
+ * result. A result is released when any object in its key is.
+ */
+export function memoizeWithKey<Args extends readonly unknown[], V>(
+  compute: (...args: Args) => V,
+  getKey: (...args: Args) => CacheKey,
+): (...args: Args) => V {
+  const root: TrieNode = {}
+  return (...args) => {
+    const node = getKey(...args).reduce(getChild, root)
+    if (!('result' in node)) node.result = compute(...args)
+    return node.result as V
+  }
+}
+
+function getChild(parent: TrieNode, key: unknown): TrieNode {
+  const isObject = typeof key === 'object' && key !== null
+  if (isObject) parent.objects ??= new WeakMap()
+  else parent.primitives ??= new Map()
+  const children = (isObject ? parent.objects : parent.primitives) as Map<unknown, TrieNode>
+  if (!children.has(key)) children.set(key, {})
+  return children.get(key)!
+}
+
+/** Memoizes the return value of a generator. Once a run has completed, later runs return it without yielding. */
+export function memoizeGenerator<K extends WeakKey, Step, V extends object>(
+  compute: (key: K) => Generator<Step, V, void>,
+): (key: K) => Generator<Step, V, void> {
+  const results = new WeakMap<K, V>()
+  return function* (key) {
+    const result = results.get(key) ?? (yield* compute(key))
+    results.set(key, result)
+    return result
+  }
+}
+
+/** Memoizes a function without arguments. */
 export function once<T>(compute: () => T): () => T {
-  let answer: { readonly value: T } | undefined
+  let result: { readonly value: T } | undefined
   return () => {
-    answer ??= { value: compute() }
-    return answer.value
+    result ??= { value: compute() }
+    return result.value
   }
 }

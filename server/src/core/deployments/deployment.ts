@@ -2,7 +2,7 @@
  * What a compose file, a manifest, an operator's resource or an inventory declares: nodes with the files that they will
  * start with. Readers of each form answer with these; whoever goes on from here does not ask which form it was.
  */
-import type { Recall } from '../cache/recall.ts'
+import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
@@ -167,6 +167,6 @@ export interface DeploymentSources {
   readonly byPath: ReadonlyMap<string, SourceFile>
   /** Paths below a folder, or of all files for the empty one, in path order. */
   readonly below: (folder: string) => readonly string[]
-  /** Gives what was made before, when every input is the very same: one answer for one project, resource or host. */
-  readonly recall: Recall<unknown>['recall']
+  /** Keeps the results for each project, resource or host while its inputs are unchanged. */
+  readonly cache: GenerationalCache
 }

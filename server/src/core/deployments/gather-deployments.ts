@@ -1,6 +1,6 @@
 /** All deployments that files declare, whatever their form. */
 
-import type { Recall } from '../cache/recall.ts'
+import type { GenerationalCache } from '../cache/generational-cache.ts'
 import { isInFolder, type SourceFile } from '../source/source-file.ts'
 import { spanOf } from '../source/span.ts'
 import { ansibleDeployments } from './ansible/ansible-deployments.ts'
@@ -20,8 +20,8 @@ const readers = [
 ] as const
 
 /** A reader that throws costs its own deployments, and leaves one with its `failure`. */
-export function gatherDeployments(files: readonly SourceFile[], memory: Recall<unknown>): readonly Deployment[] {
-  const sources = deploymentSources(files, memory)
+export function gatherDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
+  const sources = deploymentSources(files, cache)
   return readers.flatMap(({ form, scope, read }): readonly Deployment[] => {
     try {
       return read(sources)
@@ -32,8 +32,8 @@ export function gatherDeployments(files: readonly SourceFile[], memory: Recall<u
   })
 }
 
-function deploymentSources(files: readonly SourceFile[], { recall }: Recall<unknown>): DeploymentSources {
+function deploymentSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {
   const byPath = new Map(files.map(file => [file.path, file]))
   const paths = [...byPath.keys()].sort()
-  return { byPath, recall, below: folder => paths.filter(path => isInFolder(path, folder)) }
+  return { byPath, cache, below: folder => paths.filter(path => isInFolder(path, folder)) }
 }

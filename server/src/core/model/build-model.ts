@@ -1,8 +1,7 @@
 /** Parsed files become nodes, clusters, keyspaces and meshes. What did not change stays the same object. */
 
-import { takePlaceOf } from '../cache/lasting-answers.ts'
-import { memo } from '../cache/memo.ts'
-import { createRecall, type Recall } from '../cache/recall.ts'
+import { GenerationalCache } from '../cache/generational-cache.ts'
+import { memo, memoizeWithKey } from '../cache/memo.ts'
 import { parseRelease, type Release } from '../catalog/release.ts'
 import { newestStableLine, releaseLines } from '../catalog/releases/release-lines.ts'
 import type { Deployment } from '../deployments/deployment.ts'
@@ -22,7 +21,6 @@ import { gatherClusters } from './cluster/gather-clusters.ts'
 import type { ForetellSubject } from './foretell-subject.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import type { Keyspace } from './keyspace/keyspace.ts'
-import { keyspaceSettingsOfNode } from './keyspace/keyspace-settings.ts'
 import {
   mergeSchemaAssignments,
   type SchemaAssignment,
@@ -70,38 +68,38 @@ export interface Model {
   releaseOfOthers(path: string): Release
 }
 
-export interface ModelMemory {
-  readonly nodes: Recall<Node>
-  readonly clusters: Recall<Cluster>
-  readonly meshes: Recall<readonly Mesh[]>
-  readonly foretells: Recall<ForetellSubject>
-  readonly deployments: Recall<unknown>
-  readonly lists: Recall<readonly Node[]>
+export interface ModelCaches {
+  readonly nodes: GenerationalCache
+  readonly clusters: GenerationalCache
+  readonly meshes: GenerationalCache
+  readonly foretells: GenerationalCache
+  readonly deployments: GenerationalCache
+  readonly lists: GenerationalCache
 }
 
-export function emptyModelMemory(): ModelMemory {
+export function createModelCaches(): ModelCaches {
   return {
-    nodes: createRecall(),
-    clusters: createRecall(),
-    meshes: createRecall(),
-    foretells: createRecall(),
-    deployments: createRecall(),
-    lists: createRecall(),
+    nodes: new GenerationalCache(),
+    clusters: new GenerationalCache(),
+    meshes: new GenerationalCache(),
+    foretells: new GenerationalCache(),
+    deployments: new GenerationalCache(),
+    lists: new GenerationalCache(),
   }
 }
 
-/** Begins with the same; what is built with it leaves the other as it is. `changed`: paths that have other texts there. */
-export function copyOfMemory(
-  { nodes, clusters, meshes, foretells, deployments, lists }: ModelMemory,
+/** Independent caches for a hypothetical snapshot, in which the files at the `changed` paths have other texts. */
+export function forkModelCaches(
+  { nodes, clusters, meshes, foretells, deployments, lists }: ModelCaches,
   changed: ReadonlySet<string>,
-): ModelMemory {
+): ModelCaches {
   return {
-    nodes: nodes.copy(),
-    clusters: clusters.copy(),
-    meshes: meshes.copy(),
-    foretells: foretells.copy(),
-    deployments: deployments.copy(key => !isExcerptOf(key, changed)),
-    lists: lists.copy(),
+    nodes: nodes.fork(),
+    clusters: clusters.fork(),
+    meshes: meshes.fork(),
+    foretells: foretells.fork(),
+    deployments: deployments.fork(key => !isExcerptOf(key, changed)),
+    lists: lists.fork(),
   }
 }
 
@@ -126,27 +124,27 @@ export function buildModel(
   files: readonly ParsedFile[],
   declared: DeclaredFolders,
   stated: StatedRelease,
-  memory: ModelMemory,
+  caches: ModelCaches,
 ): Model {
-  const { parts, unusedFiles } = nameDrafts(partsOf(files, declared, memory), stated, memory)
-  const provisional = parts.map(part => provisionalNodes(part, stated, memory))
+  const { parts, unusedFiles } = nameDrafts(partsOf(files, declared, caches), stated, caches)
+  const provisional = parts.map(part => provisionalNodes(part, stated, caches))
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
   const models = provisional.map(one => {
     const before = provisional.slice(0, provisional.indexOf(one)).reduce((sum, { groups }) => sum + groups.length, 0)
-    return modelOfPart(one, names.slice(before, before + one.groups.length), stated, memory)
+    return modelOfPart(one, names.slice(before, before + one.groups.length), stated, caches)
   })
-  const foretells = models.flatMap(model => foretellOf(model, memory) ?? [])
+  const foretells = models.flatMap(model => foretellOf(model, caches) ?? [])
   const nodes = sameList(
     'nodes',
     models.flatMap(model => model.nodes),
-    memory,
+    caches,
   )
   const templates = sameList(
     'templates',
     models.flatMap(model => model.templates),
-    memory,
+    caches,
   )
-  for (const recall of Object.values(memory)) recall.settle()
+  for (const cache of Object.values(caches)) cache.endGeneration()
   const byDeclared = new Map(models.map(model => [model.declared, model]))
   return {
     clusters: models.flatMap(model => model.clusters),
@@ -168,20 +166,17 @@ export function buildModel(
   }
 }
 
-/** The same list for the same nodes; another one takes the place of the last of its name. */
-function sameList(name: string, nodes: readonly Node[], { lists }: ModelMemory): readonly Node[] {
-  return lists.recall(name, nodes, before => {
-    takePlaceOf(nodes, before)
-    return nodes
-  })
+/** The same array for the same nodes. */
+function sameList(name: string, nodes: readonly Node[], { lists }: ModelCaches): readonly Node[] {
+  return lists.getOrCompute(name, nodes, () => nodes)
 }
 
-function foretellOf({ declared, clusters }: ForetellSubject, memory: ModelMemory): ForetellSubject | undefined {
+function foretellOf({ declared, clusters }: ForetellSubject, caches: ModelCaches): ForetellSubject | undefined {
   if (!declared.file) return undefined
-  return memory.foretells.recall(declared.file.path, [declared, ...clusters], () => ({ declared, clusters }))
+  return caches.foretells.getOrCompute(declared.file.path, [declared, ...clusters], () => ({ declared, clusters }))
 }
 
-function partsOf(files: readonly ParsedFile[], declared: DeclaredFolders, memory: ModelMemory): readonly Part[] {
+function partsOf(files: readonly ParsedFile[], declared: DeclaredFolders, caches: ModelCaches): readonly Part[] {
   const filesOf = new Map<Declared, ParsedFile[]>()
   for (const file of files) {
     const governing = declared.declaredFor(file.file.path)
@@ -192,7 +187,7 @@ function partsOf(files: readonly ParsedFile[], declared: DeclaredFolders, memory
   return [...filesOf].map(([governing, own]) => {
     const deployments = gatherDeployments(
       own.map(({ file }) => file),
-      memory.deployments,
+      caches.deployments,
     )
     const uses = new Set(deployments.flatMap(deployment => [...deployment.uses]))
     const parsed = new Map(own.map(file => [file.file, file]))
@@ -220,7 +215,7 @@ function renderedFiles(deployments: readonly Deployment[], drafts: readonly Node
 }
 
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */
-function nameDrafts(allParts: readonly Part[], stated: StatedRelease, memory: ModelMemory) {
+function nameDrafts(allParts: readonly Part[], stated: StatedRelease, caches: ModelCaches) {
   const listCounted = ({ drafts }: Part) => drafts.filter(draft => draft.standing === 'node')
   nameUnnamed(allParts.flatMap(part => part.drafts))
   const shortNames = new Map(allParts.flatMap(listCounted).map(draft => [draft, draft.name]))
@@ -228,7 +223,7 @@ function nameDrafts(allParts: readonly Part[], stated: StatedRelease, memory: Mo
   const unusedFiles: UnusedFile[] = []
   const parts = allParts.map(part => {
     const counted = listCounted(part)
-    const nodes = counted.map(draft => nodeOf(draft, releaseOfDraft(draft, part.declared, stated), memory))
+    const nodes = counted.map(draft => nodeOf(draft, releaseOfDraft(draft, part.declared, stated), caches))
     const unused = findUnusedFiles(nodes)
     for (const file of unused.values()) unusedFiles.push(file)
     const removed = new Set(counted.filter((_, i) => unused.has(nodes[i]!)))
@@ -249,9 +244,9 @@ interface ProvisionalPart extends Part {
   readonly draftOf: ReadonlyMap<Node, NodeDraft>
 }
 
-function provisionalNodes(part: Part, stated: StatedRelease, memory: ModelMemory): ProvisionalPart {
+function provisionalNodes(part: Part, stated: StatedRelease, caches: ModelCaches): ProvisionalPart {
   const draftOf = new Map<Node, NodeDraft>()
-  const understood = (draft: NodeDraft) => nodeOf(draft, releaseOfDraft(draft, part.declared, stated), memory)
+  const understood = (draft: NodeDraft) => nodeOf(draft, releaseOfDraft(draft, part.declared, stated), caches)
   const first = part.drafts.map(understood)
   const noNodes = noNodesAmong(first)
   const nodes = first.map((node, i) => {
@@ -266,27 +261,22 @@ function provisionalNodes(part: Part, stated: StatedRelease, memory: ModelMemory
   return { ...part, nodes, groups, draftOf }
 }
 
-function nodeOf(draft: NodeDraft, release: Release, memory: ModelMemory): Node {
-  return memory.nodes.recall(nodeKey(draft, release), nodeInputs(draft), () => {
-    const node = nodeOfDraft(draft, release)
-    // Its keyspaces will ask, when its settings are no longer at hand.
-    keyspaceSettingsOfNode(node)
-    return node
-  })
+function nodeOf(draft: NodeDraft, release: Release, caches: ModelCaches): Node {
+  return caches.nodes.getOrCompute(nodeKey(draft, release), nodeInputs(draft), () => nodeOfDraft(draft, release))
 }
 
 function modelOfPart(
   { declared, files, groups, nodes: provisional, draftOf }: ProvisionalPart,
   names: readonly string[],
   stated: StatedRelease,
-  memory: ModelMemory,
+  caches: ModelCaches,
 ) {
   const settled = groups.map((group, i) => {
     const said =
       stated(placeOfDraft(draftOf.get(group[0]!)!)) ?? declared.clusters.get(names[i]!)?.release ?? declared.release
     const release = said ?? narrowRelease(group.map(node => node.release)) ?? unstatedRelease
     return group.map(node =>
-      nodeOf(draftOf.get(node)!, node.declared.release ?? (node.release.stated ? node.release : release), memory),
+      nodeOf(draftOf.get(node)!, node.declared.release ?? (node.release.stated ? node.release : release), caches),
     )
   })
   const nodes = settled.flat()
@@ -297,7 +287,7 @@ function modelOfPart(
     (file): file is ParsedWireGuard =>
       file.kind === 'wireguard' && !file.isPeersOnly && !isTestResource(file.file.path, base),
   )
-  const meshes = memory.meshes.recall(`meshes ${declared.file?.path ?? ''}`, [declared, ...ends, ...nodes], () =>
+  const meshes = caches.meshes.getOrCompute(`meshes ${declared.file?.path ?? ''}`, [declared, ...ends, ...nodes], () =>
     buildMeshes(ends, nodes, declared),
   )
   const assignment = schemasByCluster(files, settled, base)
@@ -308,11 +298,9 @@ function modelOfPart(
     const name = names[i]!
     const inputs = [...group, 'templates', ...own, 'schemas', ...schemas, meshes, declared, settled.length]
     const isOnlyOne = settled.length === 1
-    return memory.clusters.recall(name, inputs, before => {
-      const cluster = assembleCluster({ name, nodes: group, templates: own, schemas, meshes, declared, isOnlyOne })
-      takePlaceOf(cluster, before)
-      return cluster
-    })
+    return caches.clusters.getOrCompute(name, inputs, () =>
+      assembleCluster({ name, nodes: group, templates: own, schemas, meshes, declared, isOnlyOne }),
+    )
   })
   const rest = stated(homeless[0]?.file.path ?? '') ?? declared.release ?? unstatedRelease
   return {
@@ -359,26 +347,21 @@ function releaseOfImage({ deployed }: NodeDraft): Release | undefined {
   return deployed?.release && parseRelease(deployed.release.value)
 }
 
-const inferredReleases = memo((_yaml: ParsedCassandraYaml) => new Map<string, Release>())
+const inferReleaseOfYaml = memoizeWithKey(
+  (yaml: ParsedCassandraYaml, paths: readonly string[]) => inferRelease(yaml, paths),
+  (yaml, paths) => [yaml, paths.join('\n')],
+)
 
 /** The same object for the same files. */
 function inferredRelease({ yaml, jvmOptions }: NodeDraft): Release {
   const paths = jvmOptions.map(file => file.file.path)
-  if (!yaml) return inferRelease(undefined, paths)
-  const answers = inferredReleases(yaml)
-  const question = paths.join('\n')
-  let release = answers.get(question)
-  if (!release) {
-    release = inferRelease(yaml, paths)
-    answers.set(question, release)
-  }
-  return release
+  return yaml ? inferReleaseOfYaml(yaml, paths) : inferRelease(undefined, paths)
 }
 
-const releaseText = memo((release: Release) => JSON.stringify(release))
+export const serializeRelease = memo((release: Release) => JSON.stringify(release))
 
 function nodeKey(draft: NodeDraft, release: Release): string {
-  return `${draft.name} ${draft.yaml?.file.path ?? ''} ${draft.rackdc?.file.path ?? ''} ${releaseText(release)}`
+  return `${draft.name} ${draft.yaml?.file.path ?? ''} ${draft.rackdc?.file.path ?? ''} ${serializeRelease(release)}`
 }
 
 function nodeInputs(draft: NodeDraft): readonly unknown[] {

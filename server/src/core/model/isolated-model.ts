@@ -5,14 +5,14 @@
 
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { buildModel, emptyModelMemory, type Model, type StatedRelease, unstatedRelease } from './build-model.ts'
+import { buildModel, createModelCaches, type Model, type StatedRelease, unstatedRelease } from './build-model.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import type { Declared } from './project-config/declared.ts'
 import { declaredEverywhere } from './project-config/declared-folders.ts'
 
 export function isolatedModel(files: readonly ParsedFile[], declared: Declared, stated: StatedRelease): Model {
   const folders = declaredEverywhere(declared)
-  const alone = files.map(file => buildModel([file], folders, stated, emptyModelMemory()))
+  const alone = files.map(file => buildModel([file], folders, stated, createModelCaches()))
   const releaseOfOthers = (path: string) => stated(path) ?? declared.release ?? unstatedRelease
   const rendered = alone.flatMap(model => model.rendered)
   return {

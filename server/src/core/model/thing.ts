@@ -4,7 +4,7 @@
  * of the other.
  */
 
-import { memo, memoByKey } from '../cache/memo.ts'
+import { memo, memoByKey, memoizeWithKey } from '../cache/memo.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { ParsedWireGuard, WireGuardPeer } from '../syntax/wireguard/file.ts'
@@ -176,15 +176,10 @@ export function tunnelOfEnds(a: MeshEnd, b: MeshEnd): Tunnel {
   return tunnelBetween(hostOf(a), hostOf(b))
 }
 
-const missingOf = memo((_cluster: Cluster) => new Map<string, Missing>())
-
-export function missingIn(cluster: Cluster, of: Missing['of'], name: string): Missing {
-  const known = missingOf(cluster)
-  const key = `${of} ${name}`
-  const missing = known.get(key) ?? { kind: 'missing', of, name, cluster }
-  known.set(key, missing)
-  return missing
-}
+export const missingIn = memoizeWithKey(
+  (cluster: Cluster, of: Missing['of'], name: string): Missing => ({ kind: 'missing', of, name, cluster }),
+  (cluster, of, name) => [cluster, `${of} ${name}`],
+)
 
 /** The cluster's datacenter of a name, whether or not a node is in it. */
 export function datacenterNamed(cluster: Cluster, name: string): Datacenter | Missing {

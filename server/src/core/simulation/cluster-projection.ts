@@ -14,15 +14,15 @@ import {
 } from '../analysis/ring/cluster-shape.ts'
 import type { RingAllocation } from '../analysis/ring/drawn-rings.ts'
 import { tokenRing } from '../analysis/ring/token-ring.ts'
-import { memoOfData } from '../cache/lasting-answers.ts'
+import { LruCache } from '../cache/lru-cache.ts'
 import { memo } from '../cache/memo.ts'
+import { isDeepEqual } from '../collections/deep-equal.ts'
 import { say } from '../format/say.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import { networkOf } from '../model/mesh/mesh-network.ts'
 import { isWhollyKnown } from '../model/mesh/network-notes.ts'
-import { factOfNode } from '../model/node/fact-of-node.ts'
 import type { Node } from '../model/node/node.ts'
 import { numberSetting, textSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
@@ -66,7 +66,20 @@ function placeNodes({ nodes, datacenters }: Cluster): ReadonlyMap<Node, string> 
   return new Map(nodes.flatMap(node => (names.has(node) ? [[node, names.get(node)!] as const] : [])))
 }
 
-const analysedCluster: (cluster: Cluster) => AnalysedCluster = memoOfData(cluster => {
+/** By cluster name. Only the clusters that are being edited need an entry. */
+const recentInputs = new LruCache<string, AnalysedCluster>(4)
+
+/**
+ * Most edits create a new Cluster with the same topology. Returning the previous, equal input keeps the placements and
+ * cut sets that are memoized on it.
+ */
+function internAnalysisInput(cluster: Cluster): AnalysedCluster {
+  const input = createAnalysisInput(cluster)
+  const previous = recentInputs.get(cluster.name)
+  return previous && isDeepEqual(previous, input) ? previous : recentInputs.set(cluster.name, input)
+}
+
+function createAnalysisInput(cluster: Cluster): AnalysedCluster {
   const datacenterOf = placeNodes(cluster)
   const nodes = [...datacenterOf.keys()]
   const joining = joiningNodes(cluster)
@@ -84,7 +97,7 @@ const analysedCluster: (cluster: Cluster) => AnalysedCluster = memoOfData(cluste
     network,
     networkIsKnown: mesh !== undefined && isWhollyKnown(mesh.notes),
   }
-})
+}
 
 /** A cluster's facts for the analysis; the same object for the same cluster. */
 export const projectCluster: (cluster: Cluster) => ClusterProjection = memo(cluster => {
@@ -92,7 +105,7 @@ export const projectCluster: (cluster: Cluster) => ClusterProjection = memo(clus
   const { keyspaces, unread } = viewsOfKeyspaces(cluster)
   const joining = joiningNodes(cluster)
   return {
-    ...analysedCluster(cluster),
+    ...internAnalysisInput(cluster),
     nodes,
     keyspaces,
     assuming: assumptionsOf(nodes, joining, keyspaces),
@@ -245,11 +258,11 @@ function partitionerOf(nodes: readonly Node[]): Partitioner {
   return names.has('RandomPartitioner') ? 'random' : 'other'
 }
 
-const hasSecondPaxos: (node: Node) => boolean = factOfNode(node =>
+const hasSecondPaxos: (node: Node) => boolean = memo(node =>
   /^v2/i.test(knownValue(textSetting(node, 'paxos_variant')) ?? ''),
 )
 
-const allocationFactor: (node: Node) => number | undefined = factOfNode(node =>
+const allocationFactor: (node: Node) => number | undefined = memo(node =>
   knownValue(numberSetting(node, 'allocate_tokens_for_local_replication_factor')),
 )
 

@@ -3,27 +3,27 @@
  * inventory, a variable, a service. What is made from an excerpt is remembered by it, and its places lead to where the
  * part stands now. So nobody may remember these places from one reading of the file to the next.
  */
+
+import type { GenerationalCache } from '../cache/generational-cache.ts'
 import { memo } from '../cache/memo.ts'
-import type { Recall } from '../cache/recall.ts'
 import type { RenderedFile } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 import { type Span, spanOf } from './span.ts'
 
 interface Excerpt extends RenderedFile {
+  readonly isExcerpt: true
   pieces: RenderedFile['pieces']
   declaration: Span
 }
 
-const excerpts = new WeakSet<SourceFile>()
-
 export function isExcerpt(file: SourceFile): boolean {
-  return excerpts.has(file)
+  return 'isExcerpt' in file
 }
 
 const keyStart = 'excerpt of '
 
 /**
- * Whether a key of a memory is that of an excerpt of one of these files. Who reads other texts of them apart may not
+ * Whether a cache key is that of an excerpt of one of these files. Who reads other texts of them apart may not
  * share their excerpts: these would tell the places of that reading from then on.
  */
 export function isExcerptOf(key: string, paths: ReadonlySet<string>): boolean {
@@ -36,14 +36,14 @@ export type Excerpts = (start: number, end: number) => RenderedFile
  * Gives excerpts of one reading of a file; several of equal text are told apart by their order. The file may be an
  * excerpt itself: then `owner` tells its parts from equal ones elsewhere.
  */
-export function excerptsOf(file: SourceFile, { recall }: Pick<Recall<unknown>, 'recall'>, owner = ''): Excerpts {
+export function excerptsOf(file: SourceFile, cache: GenerationalCache, owner = ''): Excerpts {
   const seen = new Map<string, number>()
   return (start, end) => {
     const text = file.text.slice(start, end)
     const count = seen.get(text) ?? 0
     seen.set(text, count + 1)
     const key = `${keyStart}${file.path}\n${count} ${owner}\n${text}`
-    const excerpt = recall(key, [], () => empty(file, text)) as Excerpt
+    const excerpt = cache.getOrCompute(key, [], () => empty(file, text))
     excerpt.declaration = spanOf(file, start, end)
     excerpt.pieces = [{ end: text.length, kind: 'verbatim', from: [excerpt.declaration] }]
     return excerpt
@@ -51,9 +51,7 @@ export function excerptsOf(file: SourceFile, { recall }: Pick<Recall<unknown>, '
 }
 
 function empty({ path }: SourceFile, text: string): Excerpt {
-  const excerpt: Excerpt = { path, text, pieces: [], declaration: spanOf({ path, text }, 0, 0) }
-  excerpts.add(excerpt)
-  return excerpt
+  return { path, text, isExcerpt: true, pieces: [], declaration: spanOf({ path, text }, 0, 0) }
 }
 
 /** All of an excerpt, as one place that stays the same object. */

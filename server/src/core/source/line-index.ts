@@ -2,7 +2,7 @@
  * Offset to line and column and back. Lines and columns count from 0 here (UTF-16 units, as LSP does); printers add
  * one.
  */
-import { recentAnswers } from '../cache/recent.ts'
+import { memo } from '../cache/memo.ts'
 import { withoutEnding } from '../strings/text-ends.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -11,13 +11,8 @@ export interface Position {
   readonly column: number
 }
 
-/** The lines of a file weigh as much as a fifth of its text, and most are asked for once. */
-const remembered = recentAnswers(200, findLineStarts)
-
 /** Offsets at which lines start; the first is 0. `\r\n`, `\n` and lone `\r` end a line. */
-export function lineStarts(file: SourceFile): readonly number[] {
-  return remembered.ask(file)
-}
+export const lineStarts: (file: SourceFile) => readonly number[] = memo(findLineStarts)
 
 function findLineStarts({ text }: SourceFile): readonly number[] {
   const starts = [0]

@@ -1,46 +1,30 @@
 /**
- * Texts of many files, each part kept once: a thousand hosts have the same comments. A text is put together again when
- * somebody reads it, and of the last ones that were read there is a copy.
+ * String interning for file contents. The files of many hosts repeat the same comments and settings, so each piece is
+ * stored once, and a file's text is joined again when it is read.
  */
-import { answersByText, recentAnswers } from '../cache/recent.ts'
-import { baseName, type SourceFile } from './source-file.ts'
+import { LruCache, memoizeByText } from '../cache/lru-cache.ts'
+import type { SourceFile } from './source-file.ts'
 import { piecesOf } from './text-pieces.ts'
 
-export interface SharedTexts {
-  /** The same file; its text is not held by the object itself. */
-  keep(file: SourceFile): SourceFile
-}
+/** Returns an equal file that holds shared pieces instead of its own text. */
+export type FileInterner = (file: SourceFile) => SourceFile
 
-/** Shorter ones weigh less than what would have to be remembered of their parts. */
-const worthSharing = 1000
-const mostWhole = 12
-/** More than one host has files; names come and go. */
-const mostNames = 100
-/** Parts that no file has any more are forgotten together with all others: then files share from there on. */
-const mostCharacters = 1_500_000
+/** A shorter text is smaller than the list of its pieces. */
+const minTextLength = 1000
+const maxJoinedTexts = 12
+const maxInternedCharacters = 1_500_000
 
-export function sharedTexts(): SharedTexts {
-  /** Of the last file of each name: the next one most likely has the same, which is told sooner than by searching. */
-  const before = new Map<string, readonly string[]>()
-  const whole = recentAnswers(mostWhole, (pieces: readonly string[]) => pieces.join(''))
-  const keepPart = answersByText(mostCharacters, part => part)
-  return {
-    keep(file) {
-      const { text, ...others } = file
-      if (text.length < worthSharing) return file
-      const name = baseName(file.path)
-      const last = before.get(name) ?? []
-      const pieces = piecesOf(text).map((piece, i) => (last[i] === piece ? last[i] : keepPart(piece)))
-      if (before.size > mostNames) before.clear()
-      before.set(name, pieces)
-      // Whoever reads files parses them next.
-      whole.know(pieces, text)
-      return {
-        ...others,
-        get text() {
-          return whole.ask(pieces)
-        },
-      }
-    },
+export function createFileInterner(): FileInterner {
+  const intern = memoizeByText(maxInternedCharacters, piece => piece)
+  const joinedTexts = new LruCache<readonly string[], string>(maxJoinedTexts)
+  return ({ text, ...metadata }) => {
+    if (text.length < minTextLength) return { ...metadata, text }
+    const pieces = piecesOf(text).map(intern)
+    return {
+      ...metadata,
+      get text() {
+        return joinedTexts.get(pieces) ?? joinedTexts.set(pieces, pieces.join(''))
+      },
+    }
   }
 }

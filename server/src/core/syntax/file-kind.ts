@@ -19,7 +19,7 @@ import { parseWireGuard } from './wireguard/parser.ts'
 import { looksLikeWireGuard } from './wireguard/recognition.ts'
 import { parseCassandraYaml, parseForetellYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-recognition.ts'
-import type { KnownBlocks } from './yaml/known-blocks.ts'
+import type { BlockCache } from './yaml/known-blocks.ts'
 
 export { candidatePrefixLength, mentionsSchema }
 
@@ -79,7 +79,7 @@ export function isNameOfConfiguration(path: string): boolean {
 }
 
 /** Parses a file as what it is. Always answers. */
-export function parseFile(file: SourceFile, known?: KnownBlocks): ParsedFile {
+export function parseFile(file: SourceFile, known?: BlockCache): ParsedFile {
   const encryption = encryptionOf(file.text)
   return encryption ? parseEncrypted(file, encryption) : parseReadable(file, known)
 }
@@ -113,7 +113,7 @@ function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
   }
 }
 
-function parseReadable(file: SourceFile, known: KnownBlocks | undefined): ParsedFile {
+function parseReadable(file: SourceFile, known: BlockCache | undefined): ParsedFile {
   switch (kindByName(file.path)) {
     case 'foretell-yaml':
       return parseForetellYaml(file)

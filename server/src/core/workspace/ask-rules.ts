@@ -3,7 +3,7 @@
  * of the same thing.
  */
 
-import { memo, once } from '../cache/memo.ts'
+import { memo, memoizeGenerator, once } from '../cache/memo.ts'
 import type { Release } from '../catalog/release.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import type { Pair } from '../changes/pair-up.ts'
@@ -90,12 +90,9 @@ export const checkForetell = memo((subject: ForetellSubject) => check('foretell'
 export const checkKeyspace = memo((keyspace: Keyspace) => check('keyspace', keyspace, keyspace.release))
 export const checkChange = memo((change: ChangedCluster) => check('change', change, change.after.release))
 const checkDatacenter = memo((datacenter: Datacenter) => check('datacenter', datacenter, datacenter.cluster.release))
-const clustersChecked = new WeakMap<Cluster, readonly UnnamedFinding[]>()
 
 /** In slices: rules about a cluster ask all of its nodes, and what each of its keyspaces survives. */
-export function* checkCluster(cluster: Cluster): Slices<readonly UnnamedFinding[]> {
-  const known = clustersChecked.get(cluster)
-  if (known) return known
+export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Slices<readonly UnnamedFinding[]> {
   const found: UnnamedFinding[] = []
   const asked: Asked<'cluster'> = {
     scope: 'cluster',
@@ -115,10 +112,8 @@ export function* checkCluster(cluster: Cluster): Slices<readonly UnnamedFinding[
     found.push(...checkKeyspace(keyspace))
     yield `judging keyspace ${keyspace.name}`
   }
-  const checked = cluster.nodes.every(isForeign) ? withoutSettings(found) : found
-  clustersChecked.set(cluster, checked)
-  return checked
-}
+  return cluster.nodes.every(isForeign) ? withoutSettings(found) : found
+})
 
 const nothingFound: readonly UnnamedFinding[] = []
 

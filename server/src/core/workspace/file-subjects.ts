@@ -1,25 +1,24 @@
 /** Every file of a model as rules about files are shown it. */
 
+import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { Release } from '../catalog/release.ts'
-import type { Model } from '../model/build-model.ts'
+import { type Model, serializeRelease } from '../model/build-model.ts'
 import type { FileSubject, UnreadFile } from '../model/file-subject.ts'
-import { type Node, nodesByFile } from '../model/node/node.ts'
+import { nodesByFile } from '../model/node/node.ts'
 import { declarationsOf } from '../model/project-config/foretell-yaml.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
-const remembered = new WeakMap<ParsedFile, FileSubject>()
-
-/** A file as rules are shown it, and the node that it belongs to. */
-export interface OwnedFile {
-  readonly subject: FileSubject
-  readonly owner: Node | undefined
-}
-
 /**
- * Every file with the release and tools of the node or cluster that it belongs to; the same facts give the same subject
- * again.
+ * Pairs each file with the version and tools of the node or cluster that it belongs to. While these are unchanged the
+ * subject keeps its identity, so its findings stay memoized.
  */
-export function* fileSubjects(model: Model, files: readonly ParsedFile[], isolated: boolean): Generator<OwnedFile> {
+export function createFileSubjects(
+  model: Model,
+  files: readonly ParsedFile[],
+  isolated: boolean,
+  cache: GenerationalCache,
+): ReadonlyMap<ParsedFile, FileSubject> {
+  const subjects = new Map<ParsedFile, FileSubject>()
   const [nodesOf, templatesOf] = [nodesByFile(model.nodes), nodesByFile(model.templates)]
   const releases = new Map<string, Release>()
   for (const keyspace of model.keyspaces)
@@ -35,33 +34,19 @@ export function* fileSubjects(model: Model, files: readonly ParsedFile[], isolat
     const release = owner?.release ?? releases.get(path) ?? model.releaseOfOthers(path)
     const wireguardTools = owner?.declared.wireguardTools ?? declared.wireguardTools
     const isCassandraNodes = isolated ? undefined : owner !== undefined
-    const old = remembered.get(parsed)
-    if (
-      old &&
-      sameRelease(old.release, release) &&
-      old.wireguardTools === wireguardTools &&
-      old.isCassandraNodes === isCassandraNodes &&
-      old.underlayMtu === underlayMtu &&
-      whysOf(old) === whysOf({ unread })
-    ) {
-      yield { subject: old, owner }
-      continue
-    }
-    const subject: FileSubject = { parsed, release, wireguardTools, isCassandraNodes, underlayMtu, unread }
-    remembered.set(parsed, subject)
-    yield { subject, owner }
+    const reasons = unread.map(({ why }) => why).join()
+    const inputs = [parsed, serializeRelease(release), wireguardTools, isCassandraNodes, underlayMtu, reasons]
+    const create = (): FileSubject => ({ parsed, release, wireguardTools, isCassandraNodes, underlayMtu, unread })
+    subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
+  cache.endGeneration()
+  return subjects
 }
 
-/** The subject of a file that is edited, where nothing that is known of it changes. */
-export function subjectWith(before: ParsedFile, after: ParsedFile): FileSubject | undefined {
-  const old = remembered.get(before)
-  if (!old || before === after) return old
-  // Their places are those of the text before.
-  if (old.unread && old.unread.length > 0) return undefined
-  const subject = { ...old, parsed: after }
-  remembered.set(after, subject)
-  return subject
+/** The subject for an edited version of its file. Undefined if the subject has spans in the old text. */
+export function withParsedFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
+  if (subject.parsed === parsed) return subject
+  return subject.unread?.length ? undefined : { ...subject, parsed }
 }
 
 const noFiles: readonly UnreadFile[] = []
@@ -72,10 +57,4 @@ function unreadFilesOf(parsed: ParsedFile, whyUnread: ReadonlyMap<string, string
     const why = whyUnread.get(one.path)
     return why === undefined ? [] : [{ ...one, why }]
   })
-}
-
-const whysOf = ({ unread = noFiles }: Pick<FileSubject, 'unread'>) => unread.map(({ why }) => why).join()
-
-function sameRelease(a: Release, b: Release): boolean {
-  return a === b || JSON.stringify(a) === JSON.stringify(b)
 }

@@ -18,7 +18,7 @@ import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { checkFile, checkNode, checkTemplate } from './ask-rules.ts'
 import { conclude } from './conclude.ts'
-import { subjectWith } from './file-subjects.ts'
+import { withParsedFile } from './file-subjects.ts'
 import type { JudgedModel } from './run-rules.ts'
 import type { WorkspaceOptions } from './workspace.ts'
 
@@ -70,7 +70,8 @@ export function judgeEdit(
   })
   const own = [
     ...files.flatMap(file => {
-      const subject = subjectWith(edited.find(({ after }) => after === file)?.before ?? file, file)
+      const before = last.judged.subjects.get(edited.find(({ after }) => after === file)?.before ?? file)
+      const subject = before && withParsedFile(before, file)
       return subject ? checkFile(subject) : []
     }),
     ...pairs.flatMap(({ now }) => [...checkNode(now!), ...checkTemplate(now!)]),

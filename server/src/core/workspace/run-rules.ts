@@ -1,13 +1,13 @@
 /** All that rules report of a model, and what is shown of it: in slices, as many nodes take long. */
 
+import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { Slices } from '../control-flow/in-slices.ts'
 import type { UnnamedFinding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { namesOfModel, type ThingNames } from '../findings/thing-names.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { answerForOthers } from '../model/node/fact-of-node.ts'
-import type { Node } from '../model/node/node.ts'
+import type { FileSubject } from '../model/file-subject.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import {
   checkCluster,
@@ -20,11 +20,12 @@ import {
 } from './ask-rules.ts'
 import { conclude, type Judgement } from './conclude.ts'
 import { failedDeployments, failedReaders } from './failed-rule.ts'
-import { fileSubjects, type OwnedFile } from './file-subjects.ts'
+import { createFileSubjects } from './file-subjects.ts'
 import type { WorkspaceOptions } from './workspace.ts'
 
 export interface JudgedModel extends Judgement {
   readonly names: ThingNames
+  readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
   /** What was reported of more than one file or node. */
   readonly ofMany: readonly UnnamedFinding[]
 }
@@ -37,6 +38,7 @@ export function* judgeModel(
   model: Model,
   files: readonly ParsedFile[],
   options: WorkspaceOptions,
+  subjectCache: GenerationalCache,
 ): Slices<JudgedModel> {
   const isolated = options.isolated === true
   const found: UnnamedFinding[] = []
@@ -48,8 +50,9 @@ export function* judgeModel(
   }
   const all = model.rendered.length === 0 ? files : [...files, ...model.rendered]
   add([...failedReaders(files), ...failedDeployments(model.deployments)])
-  for (const ofFile of judgeFiles(fileSubjects(model, all, isolated))) if (add(ofFile)) yield 'judging files'
-  for (const node of model.nodes) if (add(judgeNode(node))) yield 'judging nodes'
+  const subjects = createFileSubjects(model, all, isolated, subjectCache)
+  for (const subject of subjects.values()) if (add(checkFile(subject))) yield 'judging files'
+  for (const node of model.nodes) if (add(checkNode(node))) yield 'judging nodes'
   for (const node of model.templates) add([...checkNode(node), ...checkTemplate(node)])
   const ofOne = found.length
   const findingsByCluster: [Cluster, readonly UnnamedFinding[]][] = []
@@ -74,23 +77,9 @@ export function* judgeModel(
   return {
     ...conclude(found, circumstances),
     names,
+    subjects,
     ofMany: found.slice(ofOne),
   }
-}
-
-/** Nodes are judged with their files, while what was read of these is at hand; who asks again is answered at once. */
-function* judgeFiles(files: Iterable<OwnedFile>): Generator<readonly UnnamedFinding[]> {
-  let last: Node | undefined
-  for (const { subject, owner } of files) {
-    if (last && last !== owner) judgeNode(last)
-    last = owner
-    yield checkFile(subject)
-  }
-}
-
-function judgeNode(node: Node): readonly UnnamedFinding[] {
-  answerForOthers(node)
-  return checkNode(node)
 }
 
 function assumedFilesOf({ nodes }: Model): ReadonlySet<string> {

@@ -3,21 +3,21 @@
  * all else follows by identity.
  */
 
+import { GenerationalCache } from '../cache/generational-cache.ts'
 import { memo, once } from '../cache/memo.ts'
 import type { Release } from '../catalog/release.ts'
 import { type Slices, withoutPause } from '../control-flow/in-slices.ts'
 import { type Finding, type FindingHere, placeByPlace } from '../findings/finding.ts'
 import {
   buildModel,
-  copyOfMemory,
-  emptyModelMemory,
+  createModelCaches,
+  forkModelCaches,
   type Model,
-  type ModelMemory,
+  type ModelCaches,
   type StatedRelease,
 } from '../model/build-model.ts'
 import { isolatedModel } from '../model/isolated-model.ts'
 import { leftOutOf } from '../model/left-out.ts'
-import { lookAt } from '../model/look-at.ts'
 import type { Declared } from '../model/project-config/declared.ts'
 import { type DeclaredFolders, declaredEverywhere, declaredFolders } from '../model/project-config/declared-folders.ts'
 import { declarationsOf, nothingDeclared } from '../model/project-config/foretell-yaml.ts'
@@ -26,7 +26,7 @@ import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { isIdle, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
-import { type KnownBlocks, noBlocks } from '../syntax/yaml/known-blocks.ts'
+import { type BlockCache, createBlockCache } from '../syntax/yaml/known-blocks.ts'
 import { isExcludedBy, namedFiles } from './declared-file.ts'
 import { withImageScripts } from './files-of-images.ts'
 import { withoutForeignJvmOptions } from './foreign-jvm-options.ts'
@@ -75,16 +75,17 @@ const undeclared = nothingDeclared()
 /** `isFrugal`: for a process that stays and shares its machine. It keeps the places of few files. */
 export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false): Workspace {
   const files = new Map<string, SourceFile>()
-  const known = noBlocks(isFrugal ? 8 : 1500)
-  const memory: Memory = {
-    parse: memo(file => parseSafely(file, known)),
-    model: emptyModelMemory(),
+  const blocks = createBlockCache(isFrugal ? 8 : 1500)
+  const caches: WorkspaceCaches = {
+    parse: memo(file => parseSafely(file, blocks)),
+    model: createModelCaches(),
+    subjects: new GenerationalCache(),
   }
   let options = initial
   let current: JudgedSnapshot | undefined
   const sinceLastPass = editsSinceLastPass()
   const snapshot = () => {
-    current ??= takeSnapshot([...files.values()], options, memory, sinceLastPass.whenJudged())
+    current ??= takeSnapshot([...files.values()], options, caches, sinceLastPass.whenJudged())
     return current
   }
   return {
@@ -93,11 +94,7 @@ export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false
       if (change.options) options = change.options
       for (const file of change.set ?? []) {
         if (isIdle(file) && !options.neverExcluded?.has(file.path) && !mayBeTokenFile(file)) files.delete(file.path)
-        else {
-          files.set(file.path, file)
-          // While its text is at hand: of many files it is put together anew when it is read again.
-          lookAt(memory.parse(file))
-        }
+        else files.set(file.path, file)
       }
       current = undefined
       sinceLastPass.changed(change)
@@ -107,10 +104,10 @@ export function createWorkspace(initial: WorkspaceOptions = {}, isFrugal = false
       const asked = snapshot()
       yield* asked.judge()
       // Few of them are asked for again, and they are most of what a large workspace weighs.
-      known.trees.forget()
+      blocks.locatedEntries.clear()
       return asked
     },
-    judgeEdits: () => sinceLastPass.judge(memory.parse),
+    judgeEdits: () => sinceLastPass.judge(caches.parse),
   }
 }
 
@@ -143,7 +140,7 @@ function editsSinceLastPass() {
       if (options || remove.length > 0 || !set.every(({ path }) => last?.parsed.has(path))) last = undefined
       for (const file of set) edited.set(file.path, file)
     },
-    judge(parse: Memory['parse']): ReadonlyMap<string, readonly FindingHere[]> | undefined {
+    judge(parse: WorkspaceCaches['parse']): ReadonlyMap<string, readonly FindingHere[]> | undefined {
       if (!last) return undefined
       const { parsed } = last
       return judgeEdit(
@@ -159,9 +156,10 @@ interface JudgedSnapshot extends Snapshot {
   judge(): Slices<void>
 }
 
-interface Memory {
+interface WorkspaceCaches {
   readonly parse: (file: SourceFile) => ParsedFile
-  readonly model: ModelMemory
+  readonly model: ModelCaches
+  readonly subjects: GenerationalCache
 }
 
 function statedBy({ statedRelease, statedReleases = new Map() }: WorkspaceOptions): StatedRelease {
@@ -174,11 +172,11 @@ function statedBy({ statedRelease, statedReleases = new Map() }: WorkspaceOption
 function takeSnapshot(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
-  memory: Memory,
+  caches: WorkspaceCaches,
   tellJudged: (pass: LastPass) => void,
 ): JudgedSnapshot {
   const inOrder = [...files].sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0))
-  const parsed = inOrder.map(memory.parse)
+  const parsed = inOrder.map(caches.parse)
   const config = options.foretellFile && parseForetellYaml(options.foretellFile)
   const declared = foldersOf(parsed, config, options)
   const present = keptFiles(parsed, declared, options)
@@ -186,14 +184,14 @@ function takeSnapshot(
   const judged = config ? [...kept, config] : kept
   const model: Model = options.isolated
     ? isolatedModel(judged, declared.declaredFor(''), statedBy(options))
-    : buildModel(judged, declared, statedBy(options), memory.model)
+    : buildModel(judged, declared, statedBy(options), caches.model)
   let known: JudgedModel | undefined
   const findingsByPath = once(() => byPath(judgement().findings))
   const findingsOf = (path: string) => findingsByPath().get(path) ?? []
   const byPathOfFile = new Map(kept.map(parsed => [parsed.file.path, parsed]))
   function* judge(): Slices<JudgedModel> {
     if (known) return known
-    known = yield* judgeModel(model, judged, options)
+    known = yield* judgeModel(model, judged, options, caches.subjects)
     yield 'sorting findings by file'
     findingsByPath()
     tellJudged({ model, judged: known, parsed: byPathOfFile, options, findingsOf })
@@ -234,12 +232,12 @@ function takeSnapshot(
     },
     findingsOf,
     *withEdits(edits) {
-      const after = snapshotApart(files, editedFiles(files, edits), options, memory)
+      const after = snapshotApart(files, editedFiles(files, edits), options, caches)
       yield* after.judge()
       return after
     },
-    withTexts: texts => snapshotApart(files, writtenFiles(files, texts), options, memory),
-    withPaths: pathAfter => snapshotApart(files, movedFiles(files, pathAfter), options, memory),
+    withTexts: texts => snapshotApart(files, writtenFiles(files, texts), options, caches),
+    withPaths: pathAfter => snapshotApart(files, movedFiles(files, pathAfter), options, caches),
     *judge() {
       yield* judge()
     },
@@ -256,11 +254,12 @@ function snapshotApart(
   before: readonly SourceFile[],
   files: readonly SourceFile[],
   options: WorkspaceOptions,
-  memory: Memory,
+  caches: WorkspaceCaches,
 ): JudgedSnapshot {
   const there = new Set(before)
   const changed = new Set(files.flatMap(file => (there.has(file) ? [] : file.path)))
-  return takeSnapshot(files, options, { ...memory, model: copyOfMemory(memory.model, changed) }, () => undefined)
+  const fork = { ...caches, model: forkModelCaches(caches.model, changed), subjects: caches.subjects.fork() }
+  return takeSnapshot(files, options, fork, () => undefined)
 }
 
 function writtenFiles(
@@ -284,7 +283,7 @@ function editedFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): 
 }
 
 /** A reader that throws is a fault of Foretell: it costs this one file, and it is said. */
-function parseSafely(file: SourceFile, known: KnownBlocks): ParsedFile {
+function parseSafely(file: SourceFile, known: BlockCache): ParsedFile {
   try {
     return parseFile(file, known)
   } catch (failure) {

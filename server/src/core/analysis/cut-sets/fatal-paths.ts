@@ -4,6 +4,7 @@
  * once for each kind of replica set that the network tells apart; the sets of all alike ones follow by exchange.
  */
 
+import { memo } from '../../cache/memo.ts'
 import type { ClusterView } from '../failure/cluster-view.ts'
 import { coordinatorsAfter } from '../failure/coordinators-after-loss.ts'
 import { judgedForSure, requestJudge } from '../failure/request-judge.ts'
@@ -105,21 +106,15 @@ function searchedPaths(question: FatalQuestion, kind: UnitKind, atMost: FatalSet
     : range
 }
 
-const atRestOf = new WeakMap<FatalQuestion, 'yes' | 'no' | 'unknown'>()
-
 /** Whether every range is served with nothing lost; without tokens, for every assignment of them or for none. */
-function servedAtRest(question: FatalQuestion): 'yes' | 'no' | 'unknown' {
-  const known = atRestOf.get(question)
-  if (known) return known
+const servedAtRest = memo((question: FatalQuestion): 'yes' | 'no' | 'unknown' => {
   const { cluster, replication, client, checks, operation } = question
   const groups = coordinatorsAfter(cluster, nothingLost, client)
   const request = { operation, checks, copies: replication }
   const judged = groups.length > 0 ? judgedForSure(cluster, requestJudge(cluster), groups, request) : undefined
-  let answer: 'yes' | 'no' | 'unknown' = 'unknown'
-  if (judged) answer = judged.verdict === 'survives' ? 'yes' : 'no'
-  atRestOf.set(question, answer)
-  return answer
-}
+  if (!judged) return 'unknown'
+  return judged.verdict === 'survives' ? 'yes' : 'no'
+})
 
 interface PatternResult {
   readonly pattern: Pattern

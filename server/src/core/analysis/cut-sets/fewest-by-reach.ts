@@ -3,6 +3,7 @@
  * the nodes of a mesh with gaps differ too much. A coordinator that misses so many nodes misses no more copies of any
  * range, and each lost unit takes no more than it can hold.
  */
+import { memoizeWithKey } from '../../cache/memo.ts'
 import type { ClusterView } from '../failure/cluster-view.ts'
 import { coordinatorsAfter } from '../failure/coordinators-after-loss.ts'
 import { copiesByRack } from '../failure/token-free-bounds.ts'
@@ -64,40 +65,34 @@ const least = (numbers: readonly number[]) => numbers.reduce((a, b) => Math.min(
 
 const ownersIn = ({ ownersOfDatacenter }: ClusterShape, datacenter: number) => ownersOfDatacenter[datacenter]!.length
 
-const known = new WeakMap<readonly CoordinatorClass[], readonly Int32Array[]>()
-
 /** By group and datacenter: token owners that the coordinators do not reach. */
-function nodesMissed(shape: ClusterShape, groups: readonly CoordinatorClass[]): readonly Int32Array[] {
-  const before = known.get(groups)
-  if (before) return before
-  const made = groups.map(({ reaches }) =>
-    Int32Array.from(shape.ownersOfDatacenter, owners => owners.reduce((sum, node) => sum + 1 - reaches[node]!, 0)),
-  )
-  known.set(groups, made)
-  return made
-}
-
-const knownWithin = new WeakMap<readonly CoordinatorClass[], Int32Array>()
+const nodesMissed = memoizeWithKey(
+  (shape: ClusterShape, groups: readonly CoordinatorClass[]): readonly Int32Array[] => {
+    return groups.map(({ reaches }) =>
+      Int32Array.from(shape.ownersOfDatacenter, owners => owners.reduce((sum, node) => sum + 1 - reaches[node]!, 0)),
+    )
+  },
+  (_shape, groups) => [groups],
+)
 
 /** By datacenter: how many of it a node there misses at most that passes a write on. */
-function missedWithin(shape: ClusterShape, groups: readonly CoordinatorClass[]): Int32Array {
-  const before = knownWithin.get(groups)
-  if (before) return before
-  const passesOn = groups[0]!.passesOn
-  const made = Int32Array.from(shape.ownersOfDatacenter, owners =>
-    owners.reduce((most, first) => {
-      const reach = passesOn?.get(first)
-      return reach
-        ? Math.max(
-            most,
-            owners.reduce((sum, node) => sum + 1 - reach[node]!, 0),
-          )
-        : most
-    }, 0),
-  )
-  knownWithin.set(groups, made)
-  return made
-}
+const missedWithin = memoizeWithKey(
+  (shape: ClusterShape, groups: readonly CoordinatorClass[]): Int32Array => {
+    const passesOn = groups[0]!.passesOn
+    return Int32Array.from(shape.ownersOfDatacenter, owners =>
+      owners.reduce((most, first) => {
+        const reach = passesOn?.get(first)
+        return reach
+          ? Math.max(
+              most,
+              owners.reduce((sum, node) => sum + 1 - reach[node]!, 0),
+            )
+          : most
+      }, 0),
+    )
+  },
+  (_shape, groups) => [groups],
+)
 
 /** Copies of one range that each rack or datacenter can hold at most. */
 function heldByUnits(

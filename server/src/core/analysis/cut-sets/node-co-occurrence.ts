@@ -3,6 +3,7 @@
  * replicas are fatal, and only counting them and finding the first by name takes thought. Same answers as
  * co-occurrence.ts, for hundreds of thousands of ranges.
  */
+import { memo, memoizeWithKey } from '../../cache/memo.ts'
 import { type FatalRows, type SmallestSets, shownSets, type UnitRows, type UnitSource } from './co-occurrence.ts'
 import { countLimit, distinctCounter, setNumbers } from './distinct-sets.ts'
 
@@ -15,16 +16,7 @@ export function smallestNodeSets(fatal: readonly FatalRows[]): SmallestSets {
   if (size === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [] }
   if (size === 0) return { size: 0, count: 1, sets: [[]] }
   const chosen = withoutContained(sized.filter(each => each.size === size).map(each => each.rows))
-  const units = chosen[0]!.unitOf
-  const known = setsOfUnits.get(units) ?? new Map<string, SmallestSets>()
-  setsOfUnits.set(units, known)
-  const keyOf = (rows: UnitRows) => rows.sources.map(each => `${numberOf(rows, each)}/${keptOf(each)}`).join('+')
-  const key = `${size}: ${chosen.map(keyOf).join()}`
-  const before = known.get(key)
-  if (before) return before
-  const made = { size, count: countOf(chosen, size), sets: firstOf(chosen, size) }
-  known.set(key, made)
-  return made
+  return listSets(chosen, size)
 }
 
 /** The size alone, of the same rows. */
@@ -33,20 +25,28 @@ export function smallestNodeSetSize(fatal: readonly FatalRows[]): number | null 
   return size === Number.POSITIVE_INFINITY ? null : size
 }
 
-/**
- * Answers by what they were counted over: QUORUM is the same from every datacenter, and many keyspaces are placed
- * alike.
- */
-const setsOfUnits = new WeakMap<Int32Array, Map<string, SmallestSets>>()
-const numbersOfUnits = new WeakMap<Int32Array, Map<Int32Array, number>>()
+/** Memoized by the rows that count: QUORUM is the same from every datacenter, and many keyspaces are placed alike. */
+const listSets = memoizeWithKey(
+  (chosen: readonly UnitRows[], size: number): SmallestSets => ({
+    size,
+    count: countOf(chosen, size),
+    sets: firstOf(chosen, size),
+  }),
+  (chosen, size) => {
+    const keyOf = (rows: UnitRows) =>
+      rows.sources.map(source => `${numberOf(rows, source)}/${keptOf(source)}`).join('+')
+    return [chosen[0]!.unitOf, `${size}: ${chosen.map(keyOf).join()}`]
+  },
+)
+
+const createSourceNumbering = memo((_unitOf: Int32Array) => {
+  let count = 0
+  return memo((_elements: Int32Array) => count++)
+})
 
 /** Tells the sources of one cluster's units apart, for as long as the units are known. */
 export function numberOf({ unitOf }: Pick<UnitRows, 'unitOf'>, { elements }: UnitSource): number {
-  const numbers = numbersOfUnits.get(unitOf) ?? new Map<Int32Array, number>()
-  numbersOfUnits.set(unitOf, numbers)
-  const number = numbers.get(elements) ?? numbers.size
-  numbers.set(elements, number)
-  return number
+  return createSourceNumbering(unitOf)(elements)
 }
 
 const keptOf = (source: UnitSource) => source.until ?? source.width
@@ -91,26 +91,20 @@ function countRows(rows: UnitRows, size: number): number {
   return distinctOf([rows], size)
 }
 
-const subsetCounts = new WeakMap<Int32Array, Map<string, number>>()
-
 /**
  * Different subsets of so many nodes in the rows of one source; counting stops above the limit. Kept for the life of
  * the placement.
  */
-function subsetsOf(rows: UnitRows, source: UnitSource, size: number): number {
-  const known = subsetCounts.get(source.elements) ?? new Map<string, number>()
-  subsetCounts.set(source.elements, known)
-  const key = `${size} ${keptOf(source)}`
-  const before = known.get(key)
-  if (before !== undefined) return before
-  const own: UnitSource = { elements: source.elements, width: source.width, until: keptOf(source) }
-  const count = distinctOf(
-    [{ rows: source.elements.length / source.width, sources: [own], unitOf: rows.unitOf, units: rows.units }],
-    size,
-  )
-  known.set(key, count)
-  return count
-}
+const subsetsOf = memoizeWithKey(
+  (rows: UnitRows, source: UnitSource, size: number): number => {
+    const own: UnitSource = { elements: source.elements, width: source.width, until: keptOf(source) }
+    return distinctOf(
+      [{ rows: source.elements.length / source.width, sources: [own], unitOf: rows.unitOf, units: rows.units }],
+      size,
+    )
+  },
+  (_rows, source, size) => [source.elements, `${size} ${keptOf(source)}`],
+)
 
 /** Different subsets in all rows; stops above the limit. */
 function distinctOf(all: readonly UnitRows[], size: number): number {
@@ -259,21 +253,18 @@ interface Occurrences {
   readonly rows: Int32Array
 }
 
-const occurrencesOf = new WeakMap<Int32Array, Occurrences>()
-
-function occurrences(rows: UnitRows, source: UnitSource): Occurrences {
-  const known = occurrencesOf.get(source.elements)
-  if (known) return known
-  const { elements, width } = source
-  const starts = new Int32Array(rows.units + 2)
-  for (let i = 0; i < elements.length; i++) starts[rows.unitOf[elements[i]!]! + 2]!++
-  for (let unit = 2; unit < starts.length; unit++) starts[unit]! += starts[unit - 1]!
-  const list = new Int32Array(elements.length)
-  for (let i = 0; i < elements.length; i++) list[starts[rows.unitOf[elements[i]!]! + 1]!++] = Math.floor(i / width)
-  const made = { starts: starts.subarray(0, rows.units + 1), rows: list }
-  occurrencesOf.set(elements, made)
-  return made
-}
+const occurrences = memoizeWithKey(
+  (rows: UnitRows, source: UnitSource): Occurrences => {
+    const { elements, width } = source
+    const starts = new Int32Array(rows.units + 2)
+    for (let i = 0; i < elements.length; i++) starts[rows.unitOf[elements[i]!]! + 2]!++
+    for (let unit = 2; unit < starts.length; unit++) starts[unit]! += starts[unit - 1]!
+    const list = new Int32Array(elements.length)
+    for (let i = 0; i < elements.length; i++) list[starts[rows.unitOf[elements[i]!]! + 1]!++] = Math.floor(i / width)
+    return { starts: starts.subarray(0, rows.units + 1), rows: list }
+  },
+  (_rows, source) => [source.elements],
+)
 
 /** Rows in which the unit occurs in some source. */
 export function* rowsWith(rows: UnitRows, unit: number): Generator<number> {

@@ -3,6 +3,7 @@
  * those that occur; without tokens those that some assignment of tokens could make.
  */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import { copiesByRack } from '../failure/token-free-bounds.ts'
 import { refine } from '../replicas/range-states.ts'
 import type { PlacementPart } from '../replicas/replica-placement.ts'
@@ -25,20 +26,8 @@ export interface NodeClasses {
 /** More patterns than these are not looked at one by one: hardly two nodes are alike. */
 const mostPatternsOfRing = 3_000
 
-const known = new WeakMap<readonly PlacementPart[], WeakMap<Int32Array, { patterns: readonly Pattern[] | undefined }>>()
-
 /** Undefined where they are too many. Kept for as long as the placement: every request asks for the same. */
-export function patternsOfRing(
-  ring: TokenRing,
-  parts: readonly PlacementPart[],
-  told: NodeClasses,
-): readonly Pattern[] | undefined {
-  const ofParts = known.get(parts) ?? new WeakMap<Int32Array, { patterns: readonly Pattern[] | undefined }>()
-  known.set(parts, ofParts)
-  const made = ofParts.get(told.classOf) ?? { patterns: occurringPatterns(ring, parts, told) }
-  ofParts.set(told.classOf, made)
-  return made.patterns
-}
+export const patternsOfRing = memoizeWithKey(occurringPatterns, (_ring, parts, { classOf }) => [parts, classOf])
 
 function occurringPatterns(
   ring: TokenRing,
@@ -99,24 +88,14 @@ export function membersAt(parts: readonly PlacementPart[], position: number): Me
 
 const mostPatterns = 300
 
-const possible = new WeakMap<Int32Array, Map<string, { readonly patterns: readonly Pattern[] | undefined }>>()
-
 /**
  * Every pattern that some assignment of tokens makes; undefined where they are too many, or transient copies leave open
  * which node is full. Kept for as long as the classes: every request asks for the same.
  */
-export function possiblePatterns(
-  shape: ClusterShape,
-  replication: PlacedReplication,
-  classOf: Int32Array,
-): readonly Pattern[] | undefined {
-  const ofClasses = possible.get(classOf) ?? new Map<string, { readonly patterns: readonly Pattern[] | undefined }>()
-  possible.set(classOf, ofClasses)
-  const key = replicationKey(replication)
-  const made = ofClasses.get(key) ?? { patterns: patternsWithoutTokens(shape, replication, classOf) }
-  ofClasses.set(key, made)
-  return made.patterns
-}
+export const possiblePatterns = memoizeWithKey(patternsWithoutTokens, (_shape, replication, classOf) => [
+  classOf,
+  replicationKey(replication),
+])
 
 function patternsWithoutTokens(
   shape: ClusterShape,

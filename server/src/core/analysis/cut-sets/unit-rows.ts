@@ -1,5 +1,6 @@
 /** Units by name, and rows of units for each range of a known ring: what the counting of fatal sets works on. */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import { refine } from '../replicas/range-states.ts'
 import { type PlacementPart, placementParts } from '../replicas/replica-placement.ts'
 import { neededOf } from '../requests/request-answer.ts'
@@ -89,26 +90,20 @@ export interface Units {
   readonly of: Int32Array
 }
 
-const unitsOfShape = new WeakMap<ClusterShape, Map<string, Units>>()
-
 /** Units of a kind, numbered in the order of their names. */
-export function unitsOf(shape: ClusterShape, kind: HostUnitKind, client: string): Units {
-  const known = unitsOfShape.get(shape) ?? new Map<string, Units>()
-  unitsOfShape.set(shape, known)
-  const key = kind === 'datacenters' ? `datacenters ${client}` : kind
-  const before = known.get(key)
-  if (before) return before
-  const nameOf = (node: number): string => {
-    const { name, datacenter, rack } = shape.nodes[node]!
-    return { nodes: name, racks: `${datacenter}/${rack}`, datacenters: datacenter }[kind]
-  }
-  const all = shape.nodes.map((_, node) => nameOf(node))
-  const names = [...new Set(all)].filter(name => kind !== 'datacenters' || name !== client).sort(byCodeUnit)
-  const rank = new Map(names.map((name, i) => [name, i]))
-  const made = { names, of: Int32Array.from(all, name => rank.get(name) ?? -1) }
-  known.set(key, made)
-  return made
-}
+export const unitsOf = memoizeWithKey(
+  (shape: ClusterShape, kind: HostUnitKind, client: string): Units => {
+    const nameOf = (node: number): string => {
+      const { name, datacenter, rack } = shape.nodes[node]!
+      return { nodes: name, racks: `${datacenter}/${rack}`, datacenters: datacenter }[kind]
+    }
+    const all = shape.nodes.map((_, node) => nameOf(node))
+    const names = [...new Set(all)].filter(name => kind !== 'datacenters' || name !== client).sort(byCodeUnit)
+    const rank = new Map(names.map((name, i) => [name, i]))
+    return { names, of: Int32Array.from(all, name => rank.get(name) ?? -1) }
+  },
+  (shape, kind, client) => [shape, kind === 'datacenters' ? `datacenters ${client}` : kind],
+)
 
 /** Sets of unit numbers by their names. */
 export function named({ shape, kind, client }: UnitQuestion, sets: SmallestSets): FatalSets {
@@ -169,26 +164,12 @@ export function fatalRows({ shape, ring, replication, kind, client }: RingQuesti
   return { rows, needed: elements => (placed === undefined ? 1 : neededOf(placed, elements)) }
 }
 
-const partsByNeed = new WeakMap<readonly PlacementPart[], Map<string, readonly PlacementPart[]>>()
-
 /** The parts that count; the same array each time. */
-function countedParts(
-  { datacenters }: ClusterShape,
-  all: readonly PlacementPart[],
-  need: Need,
-): readonly PlacementPart[] {
-  const known = partsByNeed.get(all) ?? new Map<string, readonly PlacementPart[]>()
-  partsByNeed.set(all, known)
-  const key = JSON.stringify([need.datacenter, need.empty])
-  const parts =
-    known.get(key) ??
-    all.filter(({ datacenter }) => datacenter === undefined || countsIn(need, datacenters[datacenter]!))
-  known.set(key, parts)
-  return parts
-}
-
-const distinctOfPart = new WeakMap<PlacementPart, Map<string, { codes: Int32Array; count: number }>>()
-const examplesOfParts = new WeakMap<readonly PlacementPart[], Map<string, Int32Array>>()
+const countedParts = memoizeWithKey(
+  ({ datacenters }: ClusterShape, all: readonly PlacementPart[], need: Need): readonly PlacementPart[] =>
+    all.filter(({ datacenter }) => datacenter === undefined || countsIn(need, datacenters[datacenter]!)),
+  (_shape, all, need) => [all, JSON.stringify([need.datacenter, need.empty])],
+)
 
 interface PlacedUnits {
   readonly ring: TokenRing
@@ -228,30 +209,17 @@ function rowsOf({ ring, parts, kind, units }: PlacedUnits, fullOnly: boolean): P
 }
 
 /** One ring position for each different row of racks (or datacenters). */
-function examplesOf(
-  ring: TokenRing,
-  parts: readonly PlacementPart[],
-  kind: 'racks' | 'datacenters',
-  units: Units,
-): Int32Array {
-  const known = examplesOfParts.get(parts) ?? new Map<string, Int32Array>()
-  examplesOfParts.set(parts, known)
-  const key = keyOf(kind, units)
-  const before = known.get(key)
-  if (before) return before
-  const coded = parts.map(part => distinctRows(part, kind, units))
-  let examples: Int32Array
-  if (parts.length === 1) {
-    examples = firstOfEach(coded[0]!).map(own => parts[0]!.at[own]!)
-  } else {
-    examples = firstOfEachCombination(
+const examplesOf = memoizeWithKey(
+  (ring: TokenRing, parts: readonly PlacementPart[], kind: 'racks' | 'datacenters', units: Units): Int32Array => {
+    const coded = parts.map(part => distinctRows(part, kind, units))
+    if (parts.length === 1) return firstOfEach(coded[0]!).map(own => parts[0]!.at[own]!)
+    return firstOfEachCombination(
       ring.owners.length,
       parts.map((part, p) => ({ indexOf: part.indexOf, ...coded[p]! })),
     )
-  }
-  known.set(key, examples)
-  return examples
-}
+  },
+  (_ring, parts, kind, units) => [parts, keyOf(kind, units)],
+)
 
 function keyOf(kind: 'racks' | 'datacenters', units: Units): string {
   return kind === 'racks' ? kind : `${kind} ${units.names.join(' ')}`
@@ -296,38 +264,30 @@ function firstOfEachCombination(
   return Int32Array.from(first)
 }
 
-function distinctRows(
-  part: PlacementPart,
-  kind: 'racks' | 'datacenters',
-  units: Units,
-): { codes: Int32Array; count: number } {
-  const known = distinctOfPart.get(part) ?? new Map<string, { codes: Int32Array; count: number }>()
-  distinctOfPart.set(part, known)
-  const key = keyOf(kind, units)
-  const before = known.get(key)
-  if (before) return before
-  let codes: Int32Array | undefined
-  let count = 1
-  // In the order of units, so that rows with the same units are the same row whatever the order of replicas; transient
-  // ones apart.
-  const columns = Array.from({ length: part.copies }, () => new Int32Array(part.at.length))
-  for (let i = 0; i < part.at.length; i++) {
-    for (let c = 0; c < part.copies; c++) {
-      const unit = units.of[part.members[i * part.copies + c]!]! + 1
-      let place = c
-      while (place > (c >= part.full ? part.full : 0) && columns[place - 1]![i]! > unit) {
-        columns[place]![i] = columns[place - 1]![i]!
-        place--
+const distinctRows = memoizeWithKey(
+  (part: PlacementPart, _kind: 'racks' | 'datacenters', units: Units): { codes: Int32Array; count: number } => {
+    let codes: Int32Array | undefined
+    let count = 1
+    // In the order of units, so that rows with the same units are the same row whatever the order of replicas; transient
+    // ones apart.
+    const columns = Array.from({ length: part.copies }, () => new Int32Array(part.at.length))
+    for (let i = 0; i < part.at.length; i++) {
+      for (let c = 0; c < part.copies; c++) {
+        const unit = units.of[part.members[i * part.copies + c]!]! + 1
+        let place = c
+        while (place > (c >= part.full ? part.full : 0) && columns[place - 1]![i]! > unit) {
+          columns[place]![i] = columns[place - 1]![i]!
+          place--
+        }
+        columns[place]![i] = unit
       }
-      columns[place]![i] = unit
     }
-  }
-  for (const values of columns) {
-    const next = refine(codes, count, values, units.names.length + 1)
-    codes = next.codes
-    count = next.count
-  }
-  const made = { codes: codes!, count }
-  known.set(key, made)
-  return made
-}
+    for (const values of columns) {
+      const next = refine(codes, count, values, units.names.length + 1)
+      codes = next.codes
+      count = next.count
+    }
+    return { codes: codes!, count }
+  },
+  (part, kind, units) => [part, keyOf(kind, units)],
+)

@@ -1,12 +1,11 @@
 /** Who is left to coordinate in a datacenter after a loss, and what they see. */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import { reachWithinOthers } from '../network/passed-on-writes.ts'
 import { coordinatorGroups } from '../network/reach-after-loss.ts'
-import type { Loss, Network } from '../network/reachability.ts'
+import type { Loss } from '../network/reachability.ts'
 import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
 import type { ClusterView } from './cluster-view.ts'
-
-const known = new WeakMap<Network, WeakMap<Loss, Map<number, readonly CoordinatorClass[]>>>()
 
 /** Live coordinators by what they reach; none when nobody is left, or the datacenter has no node. */
 export function coordinatorsAfter(
@@ -16,15 +15,10 @@ export function coordinatorsAfter(
 ): readonly CoordinatorClass[] {
   const index = shape.datacenters.indexOf(datacenter)
   if (index < 0) return []
-  if (!network) return classesAfter({ shape }, loss, index)
-  const byLoss = known.get(network) ?? new WeakMap<Loss, Map<number, readonly CoordinatorClass[]>>()
-  known.set(network, byLoss)
-  const byDatacenter = byLoss.get(loss) ?? new Map<number, readonly CoordinatorClass[]>()
-  byLoss.set(loss, byDatacenter)
-  const classes = byDatacenter.get(index) ?? classesAfter({ shape, network }, loss, index)
-  byDatacenter.set(index, classes)
-  return classes
+  return network ? memoizedClassesAfter({ shape, network }, loss, index) : classesAfter({ shape }, loss, index)
 }
+
+const memoizedClassesAfter = memoizeWithKey(classesAfter, ({ network }, loss, index) => [network!, loss, index])
 
 function classesAfter(
   { shape, network }: Pick<ClusterView, 'shape' | 'network'>,

@@ -1,5 +1,6 @@
 /** How much of a known ring hangs on single units: racks or nodes that hold several copies of a range. */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import { type PlacementPart, placementParts } from '../replicas/replica-placement.ts'
 import type { PlacedReplication } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
@@ -30,18 +31,16 @@ export function countUnits(
   return { units: sorted.map(([unit]) => unit), lost: worst?.lost ?? 0, share: ring.shares ? worst?.share : undefined }
 }
 
-const sharesOfPart = new WeakMap<PlacementPart, Float64Array>()
-
 /** Share of the ring, 0 to 1, of each position of a part; of ranges, where the ring's width is unknown. */
-export function shareOfPositions(ring: TokenRing, part: PlacementPart): Float64Array {
-  const before = sharesOfPart.get(part)
-  if (before) return before
-  const shares = new Float64Array(part.at.length)
-  const size = ring.owners.length
-  for (let i = 0; i < size; i++) shares[part.indexOf[i]!]! += ring.shares ? ring.shares[i]! : 1 / size
-  sharesOfPart.set(part, shares)
-  return shares
-}
+export const shareOfPositions = memoizeWithKey(
+  (ring: TokenRing, part: PlacementPart): Float64Array => {
+    const shares = new Float64Array(part.at.length)
+    const size = ring.owners.length
+    for (let i = 0; i < size; i++) shares[part.indexOf[i]!]! += ring.shares ? ring.shares[i]! : 1 / size
+    return shares
+  },
+  (_ring, part) => [part],
+)
 
 /**
  * Racks that alone hold every copy of some range, those with most of the ring first, and the share of the ring that any

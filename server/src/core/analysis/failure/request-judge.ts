@@ -3,6 +3,7 @@
  * bounds that hold for every assignment, else on rings drawn from a seed.
  */
 
+import { memo } from '../../cache/memo.ts'
 import type { ReachWithin } from '../network/passed-on-writes.ts'
 import { nothingLost } from '../network/reachability.ts'
 import {
@@ -85,14 +86,10 @@ function askedBy(groups: readonly CoordinatorClass[], { checks }: RequestOnCopie
   return !groups[0]?.passesOn || isPassedOn(checks) ? groups : directly(groups)
 }
 
-const directGroups = new WeakMap<readonly CoordinatorClass[], readonly CoordinatorClass[]>()
-
 /** The same coordinators, as they ask every replica themselves. */
-function directly(groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] {
-  const asked = directGroups.get(groups) ?? groups.map(({ passesOn: _, ...group }) => group)
-  directGroups.set(groups, asked)
-  return asked
-}
+const directly = memo((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] =>
+  groups.map(({ passesOn: _, ...group }) => group),
+)
 
 /** Who coordinates in their datacenter with nothing lost, seen the same way; undefined where few do. */
 function coordinatorsAtRest(
@@ -175,22 +172,19 @@ function asWrite(request: RequestOnCopies): RequestOnCopies {
   return request.operation === 'counter' ? { ...request, operation: 'write' } : request
 }
 
-const viewsOfLeaders = new WeakMap<readonly CoordinatorClass[], readonly CoordinatorClass[]>()
-
 /** What tells ranges apart: for counters also which coordinators hold them. */
 function viewsFor({ operation }: RequestOnCopies, groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] {
-  if (operation !== 'counter' || groups.length === 1) return groups
-  const known = viewsOfLeaders.get(groups)
-  if (known) return known
+  return operation !== 'counter' || groups.length === 1 ? groups : withLeaderViews(groups)
+}
+
+const withLeaderViews = memo((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] => {
   const leaders = groups.map(({ passesOn: _, ...group }) => {
     const reaches = new Uint8Array(group.reaches.length)
     for (const node of group.coordinators) reaches[node] = 1
     return { ...group, reaches }
   })
-  const views = [...groups, ...leaders]
-  viewsOfLeaders.set(groups, views)
-  return views
-}
+  return [...groups, ...leaders]
+})
 
 /** Rings that many coordinators are asked about: fewer, as each costs more. */
 const ringsOfMany = 20
@@ -295,20 +289,16 @@ interface KnownRangeStates {
 function knownRangeStates(): KnownRangeStates {
   const byView = new Map<string, KnownStates>()
   const known = new Map<string, readonly RangeState[]>()
-  const keys = new WeakMap<readonly CoordinatorClass[], string>()
   const passing = new Map<ReachWithin, number>()
   const passingKey = (passesOn: ReachWithin | undefined) => {
     if (!passesOn) return ''
     if (!passing.has(passesOn)) passing.set(passesOn, passing.size)
     return ` passed on ${passing.get(passesOn)}`
   }
-  const viewsKey = (groups: readonly CoordinatorClass[]) => {
-    const key =
-      keys.get(groups) ??
-      `${groups.map(({ reaches }) => missingFrom(reaches)).join(';')}${passingKey(groups[0]?.passesOn)}`
-    keys.set(groups, key)
-    return key
-  }
+  const viewsKey = memo(
+    (groups: readonly CoordinatorClass[]) =>
+      `${groups.map(({ reaches }) => missingFrom(reaches)).join(';')}${passingKey(groups[0]?.passesOn)}`,
+  )
   const statesOf = (ring: TokenRing, copies: PlacedReplication, groups: readonly CoordinatorClass[]) => {
     const seen = viewsKey(groups)
     const key = `${replicationKey(copies)} ${seen}`

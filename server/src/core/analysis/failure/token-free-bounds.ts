@@ -5,6 +5,7 @@
  * racks + 1).
  */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import type { Operation } from '../requests/consistency-level.ts'
 import { answerTo, type CoordinatorView } from '../requests/request-answer.ts'
 import type { Check } from '../requests/request-checks.ts'
@@ -156,23 +157,21 @@ function isWhole(groups: readonly CoordinatorClass[]): boolean {
 
 type ViewsByGroup = readonly (readonly CoordinatorView[])[]
 
-const knownViews = new WeakMap<readonly CoordinatorClass[], Map<string, ViewsByGroup>>()
-
 /** Kept where coordinators are many: every level asks for the same. */
 function viewsByGroup(
   shape: ClusterShape,
   replication: PlacedReplication,
   groups: readonly CoordinatorClass[],
 ): ViewsByGroup {
-  const viewsOf = () => groups.map(group => possibleViews(shape, replication, group))
-  if (groups.length === 1) return viewsOf()
-  const known = knownViews.get(groups) ?? new Map<string, ViewsByGroup>()
-  knownViews.set(groups, known)
-  const key = replicationKey(replication)
-  const views = known.get(key) ?? viewsOf()
-  known.set(key, views)
-  return views
+  if (groups.length === 1) return [possibleViews(shape, replication, groups[0]!)]
+  return memoizedViews(shape, replication, groups)
 }
+
+const memoizedViews = memoizeWithKey(
+  (shape: ClusterShape, replication: PlacedReplication, groups: readonly CoordinatorClass[]): ViewsByGroup =>
+    groups.map(group => possibleViews(shape, replication, group)),
+  (_shape, replication, groups) => [groups, replicationKey(replication)],
+)
 
 /**
  * Views that some range under some assignment could give, from the worst on: with NetworkTopologyStrategy the worst and

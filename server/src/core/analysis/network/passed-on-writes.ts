@@ -6,6 +6,7 @@
  * every replica directly (StorageProxy.commitPaxos, PaxosCommit.isSelfOrSend).
  */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import type { ClusterShape } from '../ring/cluster-shape.ts'
 import { type CoordinatorGroup, coordinatorGroups } from './reach-after-loss.ts'
 import type { Loss, Network } from './reachability.ts'
@@ -23,8 +24,6 @@ export interface SeenNodes {
   readonly passesOn?: ReachWithin
 }
 
-const known = new WeakMap<Network, WeakMap<Loss, Map<number, readonly CoordinatorGroup[] | undefined>>>()
-
 /** For the coordinators of a datacenter: the nodes of all others that are parted; undefined where none is. */
 export function reachWithinOthers(
   { shape, network }: { readonly shape: ClusterShape; readonly network?: Network | undefined },
@@ -32,30 +31,23 @@ export function reachWithinOthers(
   client: number,
 ): ReachWithin | undefined {
   if (!network) return undefined
-  const byLoss = known.get(network) ?? new WeakMap<Loss, Map<number, readonly CoordinatorGroup[] | undefined>>()
-  known.set(network, byLoss)
-  const byDatacenter = byLoss.get(loss) ?? new Map<number, readonly CoordinatorGroup[] | undefined>()
-  byLoss.set(loss, byDatacenter)
   const found = new Map<number, Uint8Array>()
   for (let datacenter = 0; datacenter < shape.datacenters.length; datacenter++) {
     if (datacenter === client) continue
-    if (!byDatacenter.has(datacenter)) byDatacenter.set(datacenter, partedGroups(shape, network, loss, datacenter))
-    for (const { coordinators, reaches } of byDatacenter.get(datacenter) ?? [])
+    for (const { coordinators, reaches } of partedGroups(shape, network, loss, datacenter) ?? [])
       for (const node of coordinators) found.set(node, reaches)
   }
   return found.size > 0 ? found : undefined
 }
 
-function partedGroups(
-  shape: ClusterShape,
-  network: Network,
-  loss: Loss,
-  datacenter: number,
-): readonly CoordinatorGroup[] | undefined {
-  const live = shape.ownersOfDatacenter[datacenter]!.filter(node => !loss.hosts.has(node))
-  const groups = coordinatorGroups(shape, network, loss, datacenter)
-  return groups.some(({ reaches }) => live.some(node => !reaches[node])) ? groups : undefined
-}
+const partedGroups = memoizeWithKey(
+  (shape: ClusterShape, network: Network, loss: Loss, datacenter: number): readonly CoordinatorGroup[] | undefined => {
+    const live = shape.ownersOfDatacenter[datacenter]!.filter(node => !loss.hosts.has(node))
+    const groups = coordinatorGroups(shape, network, loss, datacenter)
+    return groups.some(({ reaches }) => live.some(node => !reaches[node])) ? groups : undefined
+  },
+  (_shape, network, loss, datacenter) => [network, loss, datacenter],
+)
 
 /** How many of these replicas, of any datacenters, take a write from the coordinator. */
 export function replicasTaking(replicas: readonly number[], seen: SeenNodes, datacenterOf: Int32Array): number {

@@ -1,5 +1,6 @@
 /** Who reaches whom after a loss, and which coordinators see the same. */
 
+import { memo } from '../../cache/memo.ts'
 import type { ClusterShape } from '../ring/cluster-shape.ts'
 import { type Loss, type Network, route, tunnelEnds, tunnelKey } from './reachability.ts'
 import { wayBetween } from './routes.ts'
@@ -124,11 +125,7 @@ interface TalksBefore {
   readonly classOf: readonly (number | undefined)[]
 }
 
-const talksOfNetwork = new WeakMap<Network, TalksBefore>()
-
-function talksBefore(network: Network): TalksBefore {
-  const known = talksOfNetwork.get(network)
-  if (known) return known
+const talksBefore = memo((network: Network): TalksBefore => {
   const { groups, ways } = network.routes
   const size = groups.length
   const talks = new Uint8Array(size * size).fill(1)
@@ -148,10 +145,8 @@ function talksBefore(network: Network): TalksBefore {
     if (like === undefined) candidates.push(group)
     return like ?? group
   })
-  const made = { talks, classOf }
-  talksOfNetwork.set(network, made)
-  return made
-}
+  return { talks, classOf }
+})
 
 /** Of each node the others that it talked to through a tunnel that is lost, in a network without chains. */
 function tunnelPartners({ hosts, routes }: Network, loss: Loss): ReadonlyMap<number, readonly number[]> {

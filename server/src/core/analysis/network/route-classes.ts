@@ -2,6 +2,7 @@
  * Nodes that a network treats alike: exchanging two of a class changes no way between any nodes, so what holds for one
  * replica set holds for its like.
  */
+import { memoizeWithKey } from '../../cache/memo.ts'
 import type { ClusterShape } from '../ring/cluster-shape.ts'
 import { gatewaysOf, type Network, route, tunnelsOf } from './reachability.ts'
 import { type Routes, usedWays, waysTaken } from './routes.ts'
@@ -23,22 +24,12 @@ export interface RouteClasses {
   readonly direct: readonly boolean[]
 }
 
-const known = {
-  byRack: new WeakMap<Network, WeakMap<ClusterShape, RouteClasses>>(),
-  byDatacenter: new WeakMap<Network, WeakMap<ClusterShape, RouteClasses>>(),
-} as const
-
 /** `byRack` keeps racks apart, for whoever loses racks. */
-export function routeClasses(shape: ClusterShape, network: Network, byRack = false): RouteClasses {
-  const memo = known[byRack ? 'byRack' : 'byDatacenter']
-  const ofNetwork = memo.get(network) ?? new WeakMap<ClusterShape, RouteClasses>()
-  memo.set(network, ofNetwork)
-  const before = ofNetwork.get(shape)
-  if (before) return before
-  const made = classesOf(shape, withOneNumberPerChain(network), byRack)
-  ofNetwork.set(shape, made)
-  return made
-}
+export const routeClasses = memoizeWithKey(
+  (shape: ClusterShape, network: Network, byRack: boolean = false): RouteClasses =>
+    classesOf(shape, withOneNumberPerChain(network), byRack),
+  (shape, network, byRack = false) => [network, shape, byRack],
+)
 
 /** Chains of the same hosts and tunnels get the same number. */
 function withOneNumberPerChain(network: Network): Network {

@@ -2,6 +2,7 @@
  * How each node sends to each other one. Behind a gateway all hosts are treated alike: ways are kept between groups of
  * such nodes, so that a cluster of thousands costs as much as its datacenters.
  */
+import { memo } from '../../cache/memo.ts'
 
 export interface Routes {
   /** By node. */
@@ -44,19 +45,14 @@ export function* usedWays({ groups, ways }: Routes, isAsked: (way: number) => bo
     }
 }
 
-const waysOfRoutes = new WeakMap<Routes, ReadonlySet<number>>()
-
 /** Every way that some node takes to another one. */
-export function waysTaken(routes: Routes): ReadonlySet<number> {
-  const known = waysOfRoutes.get(routes)
-  if (known) return known
+export const waysTaken = memo((routes: Routes): ReadonlySet<number> => {
   const { groups, ways } = routes
   const taken = new Set<number>()
   for (let from = 0, at = 0; from < groups.length; from++)
     for (let to = 0; to < groups.length; to++, at++) if (from !== to || groups[from]!.length > 1) taken.add(ways[at]!)
-  waysOfRoutes.set(routes, taken)
   return taken
-}
+})
 
 /** The same with some nodes that nobody sends to, and that send to nobody. */
 export function withoutNodes({ groupOf, groups, ways }: Routes, cutOff: readonly number[], none: number): Routes {

@@ -6,6 +6,7 @@
  * factor - racks repeats were taken; until min(factor, nodes) are taken. Rings are walked once, backwards, keeping
  * racks in the order in which they come next (move to front), so that a far-away rack costs nothing.
  */
+import { memoByKey, memoizeWithKey } from '../../cache/memo.ts'
 import {
   type ClusterShape,
   type PlacedReplication,
@@ -50,10 +51,6 @@ interface PartPositions {
   readonly indexOf: Int32Array
 }
 
-const partsOfRing = new WeakMap<TokenRing, Map<string, PlacementPart>>()
-const positionsOfRing = new WeakMap<TokenRing, Map<number | undefined, PartPositions>>()
-const placementsOfRing = new WeakMap<TokenRing, Map<string, PlacementPart[]>>()
-
 /**
  * Places the replicas of every range. A datacenter without nodes adds nothing; a factor above the number of nodes takes
  * every node.
@@ -66,27 +63,24 @@ export function placeReplicas(ring: TokenRing, replication: PlacedReplication): 
  * The parts of a placement, one for each datacenter that holds replicas. The same array for the same ring and
  * replication.
  */
-export function placementParts(ring: TokenRing, replication: PlacedReplication): readonly PlacementPart[] {
-  const known = placementsOfRing.get(ring) ?? new Map<string, PlacementPart[]>()
-  placementsOfRing.set(ring, known)
-  const key = replicationKey(replication)
-  const before = known.get(key)
-  if (before) return before
-  const { shape } = ring
-  const parts: PlacementPart[] = []
-  known.set(key, parts)
-  if (replication.kind === 'simple') {
-    const part = partPlacement(ring, undefined, replication.factor)
-    if (part) parts.push(part)
-  } else {
-    shape.datacenters.forEach((name, datacenter) => {
-      const factor = replication.factors.get(name)
-      const part = factor && partPlacement(ring, datacenter, factor)
+export const placementParts = memoizeWithKey(
+  (ring: TokenRing, replication: PlacedReplication): readonly PlacementPart[] => {
+    const { shape } = ring
+    const parts: PlacementPart[] = []
+    if (replication.kind === 'simple') {
+      const part = partPlacement(ring, undefined, replication.factor)
       if (part) parts.push(part)
-    })
-  }
-  return parts
-}
+    } else {
+      shape.datacenters.forEach((name, datacenter) => {
+        const factor = replication.factors.get(name)
+        const part = factor && partPlacement(ring, datacenter, factor)
+        if (part) parts.push(part)
+      })
+    }
+    return parts
+  },
+  (ring, replication) => [ring, replicationKey(replication)],
+)
 
 /**
  * As `placementParts`, for who asks hundreds of rings and needs no names. Any nodes of a datacenter stand for its
@@ -136,20 +130,11 @@ const fullCopies = ({ all, transient }: ReplicationFactor, copies: number) =>
   copies - Math.max(transient - (all - copies), 0)
 
 /** Kept for the life of the ring. */
-function partPlacement(
-  ring: TokenRing,
-  datacenter: number | undefined,
-  factor: ReplicationFactor,
-): PlacementPart | undefined {
-  const known = partsOfRing.get(ring) ?? new Map<string, PlacementPart>()
-  partsOfRing.set(ring, known)
-  const key = `${datacenter}:${factor.all}/${factor.transient}`
-  const before = known.get(key)
-  if (before) return before
-  const made = walk(ring, datacenter, factor, knownPositions(ring, datacenter))
-  if (made) known.set(key, made)
-  return made
-}
+const partPlacement = memoizeWithKey(
+  (ring: TokenRing, datacenter: number | undefined, factor: ReplicationFactor): PlacementPart | undefined =>
+    walk(ring, datacenter, factor, knownPositions(ring, datacenter)),
+  (ring, datacenter, { all, transient }) => [ring, `${datacenter}:${all}/${transient}`],
+)
 
 /** Positions of one part, as the walk needs them: who owns each, and of which group that is. */
 interface WalkedPart {
@@ -276,13 +261,7 @@ function countOwners(shape: ClusterShape): number {
 }
 
 /** The same for all factors of a datacenter. */
-function knownPositions(ring: TokenRing, datacenter: number | undefined): PartPositions {
-  const known = positionsOfRing.get(ring) ?? new Map<number | undefined, PartPositions>()
-  positionsOfRing.set(ring, known)
-  const made = known.get(datacenter) ?? positionsOf(ring, datacenter)
-  known.set(datacenter, made)
-  return made
-}
+const knownPositions = memoByKey(positionsOf)
 
 function positionsOf(ring: TokenRing, datacenter: number | undefined): PartPositions {
   const { owners, shape } = ring

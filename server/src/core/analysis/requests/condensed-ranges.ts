@@ -4,6 +4,7 @@
  * sees. So ranges with the same set of counts are one state, and a few coordinators stand for all.
  */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import { type ReachWithin, replicasMissed } from '../network/passed-on-writes.ts'
 import type { RangeState } from '../replicas/range-states.ts'
 import type { PlacementPart } from '../replicas/replica-placement.ts'
@@ -25,10 +26,6 @@ export interface CondensedRanges {
 /** As many coordinators as this are asked one by one. */
 export const fewCoordinators = 12
 
-/** By the coordinators; of writes that are passed on, by who passes them on, which is their own. */
-type KnownRanges = WeakMap<readonly CoordinatorClass[] | ReachWithin, CondensedRanges>
-const known = new WeakMap<readonly PlacementPart[], KnownRanges>()
-
 /**
  * Undefined where it gains nothing, and where one coordinator must serve the whole ring: then each is asked by itself.
  */
@@ -40,17 +37,24 @@ export function condensedRanges(
 ): CondensedRanges | undefined {
   const { operation, checks } = request
   if (groups.length <= fewCoordinators || operation === 'scan' || operation === 'truncate') return undefined
-  const ofParts: KnownRanges = known.get(parts) ?? new WeakMap()
-  known.set(parts, ofParts)
   const passesOn = isPassedOn(checks) ? groups[0]!.passesOn : undefined
-  const before = ofParts.get(passesOn ?? groups)
-  if (before) return before
-  const healthy = atRest && atRest !== groups ? condensedRanges(ring, parts, { groups: atRest }, request) : undefined
-  const touched = healthy && touchedByLoss(ring, parts, groups, atRest!)
-  const made = condense(ring, parts, groups, { passesOn, ...(touched ? { healthy, touched } : {}) })
-  if (made) ofParts.set(passesOn ?? groups, made)
-  return made
+  return condenseAfterFailure(ring, parts, { groups, atRest, passesOn }, request)
 }
+
+/** Keyed by the coordinators or, for forwarded writes, by their forwarders. `atRest` only saves time. */
+const condenseAfterFailure = memoizeWithKey(
+  (
+    ring: TokenRing,
+    parts: readonly PlacementPart[],
+    { groups, atRest, passesOn }: Coordinators & Pick<Condensing, 'passesOn'>,
+    request: JudgedRequest,
+  ): CondensedRanges | undefined => {
+    const healthy = atRest && atRest !== groups ? condensedRanges(ring, parts, { groups: atRest }, request) : undefined
+    const touched = healthy && touchedByLoss(ring, parts, groups, atRest!)
+    return condense(ring, parts, groups, { passesOn, ...(touched ? { healthy, touched } : {}) })
+  },
+  (_ring, parts, { groups, passesOn }) => [parts, passesOn ?? groups],
+)
 
 /** Who is left to coordinate, and who does with nothing lost, where that is known. */
 export interface Coordinators {

@@ -3,13 +3,12 @@
  * is what they saw before, and is not looked at again.
  */
 
+import { memoizeWithKey } from '../../cache/memo.ts'
 import type { ReachWithin } from '../network/passed-on-writes.ts'
 import type { CoordinatorClass } from './verdict-of-ranges.ts'
 
 /** 1 for each node that some coordinator, or some node that passes a write on, reaches otherwise than before. */
 export type TouchedNodes = Uint8Array
-
-const known = new WeakMap<readonly CoordinatorClass[], WeakMap<readonly CoordinatorClass[], TouchedNodes>>()
 
 /**
  * `usual`: 1 for nodes that most coordinators reach with nothing lost. Undefined where the loss changes more than who
@@ -22,36 +21,31 @@ export function touchedNodes(
 ): TouchedNodes | undefined {
   const findsBatchlog = ({ localAlive, localNodes }: CoordinatorClass) => localAlive >= Math.min(2, localNodes)
   if (!atRest.every(findsBatchlog) || !groups.every(findsBatchlog)) return undefined
-  const ofRest = known.get(atRest) ?? new WeakMap<readonly CoordinatorClass[], TouchedNodes>()
-  known.set(atRest, ofRest)
-  const touched = ofRest.get(groups) ?? compared(atRest, groups, usual)
-  ofRest.set(groups, touched)
-  return touched
+  return compared(atRest, groups, usual)
 }
 
-function compared(
-  atRest: readonly CoordinatorClass[],
-  groups: readonly CoordinatorClass[],
-  usual: Uint8Array,
-): TouchedNodes {
-  const touched = new Uint8Array(usual.length)
-  const compare = (a: Uint8Array, b: Uint8Array) => {
-    for (let node = 0; node < touched.length; node++) if (a[node] !== b[node]) touched[node] = 1
-  }
-  const before = new Map(atRest.flatMap(({ coordinators, reaches }) => coordinators.map(node => [node, reaches])))
-  for (const { coordinators, reaches } of groups)
-    for (const node of coordinators) {
-      compare(before.get(node) ?? usual, reaches)
-      before.delete(node)
+const compared = memoizeWithKey(
+  (atRest: readonly CoordinatorClass[], groups: readonly CoordinatorClass[], usual: Uint8Array): TouchedNodes => {
+    const touched = new Uint8Array(usual.length)
+    const compare = (a: Uint8Array, b: Uint8Array) => {
+      for (let node = 0; node < touched.length; node++) if (a[node] !== b[node]) touched[node] = 1
     }
-  // Whoever coordinates no longer saw what most see of the others, and most still do.
-  for (const [node, reaches] of before) {
-    compare(reaches, usual)
-    touched[node] = 1
-  }
-  comparePassing(atRest[0]!.passesOn, groups[0]!.passesOn, { touched, compare })
-  return touched
-}
+    const before = new Map(atRest.flatMap(({ coordinators, reaches }) => coordinators.map(node => [node, reaches])))
+    for (const { coordinators, reaches } of groups)
+      for (const node of coordinators) {
+        compare(before.get(node) ?? usual, reaches)
+        before.delete(node)
+      }
+    // Whoever coordinates no longer saw what most see of the others, and most still do.
+    for (const [node, reaches] of before) {
+      compare(reaches, usual)
+      touched[node] = 1
+    }
+    comparePassing(atRest[0]!.passesOn, groups[0]!.passesOn, { touched, compare })
+    return touched
+  },
+  (atRest, groups) => [atRest, groups],
+)
 
 function comparePassing(
   before: ReachWithin = new Map(),

@@ -15,6 +15,7 @@
  * - rings as nodes allocate them: `allocateTokens`; when what happens: `timelineOf`
  * - how long and how much: `requestTime`, `hintBacklog`, `streamingTime`, `readLoad`, `cycleSeconds`
  */
+import { memo } from '../../cache/memo.ts'
 
 /** The placeholder datacenter of nodes that no file places. */
 export const unknownDatacenter = '(unknown)'
@@ -165,16 +166,8 @@ export function totalFactor(replication: PlacedReplication): number {
   return sum
 }
 
-const keys = new WeakMap<Replication, string>()
-
 /** Two replications with the same text place and require the same. */
-export function replicationKey(replication: Replication): string {
-  const key = keys.get(replication) ?? keyOf(replication)
-  keys.set(replication, key)
-  return key
-}
-
-function keyOf(replication: Replication): string {
+export const replicationKey = memo((replication: Replication): string => {
   switch (replication.kind) {
     case 'simple':
       return `simple ${replication.factor.all}/${replication.factor.transient}`
@@ -187,4 +180,4 @@ function keyOf(replication: Replication): string {
     case 'unrecognised':
       return `unrecognised ${replication.name}`
   }
-}
+})

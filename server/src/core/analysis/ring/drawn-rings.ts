@@ -2,6 +2,7 @@
  * Rings drawn from a seed for nodes whose tokens are not known, as their release would give them out. The same seed
  * draws the same rings.
  */
+import { memoizeWithKey } from '../../cache/memo.ts'
 import { type ClusterShape, interchangeableRacks, type RingNode } from './cluster-shape.ts'
 import { allocateTokens } from './token-allocation.ts'
 import { type ClaimedTokens, type Halves, halvesOf, ringOf, type TokenRing } from './token-ring.ts'
@@ -25,35 +26,25 @@ const mostPositionsOfRing = 10_000
  */
 const mostAllocatedPositions = 1_000
 
-const drawnOfShape = new WeakMap<ClusterShape, Map<string, readonly TokenRing[]>>()
-
-export function drawnRings(
-  shape: ClusterShape,
-  allocation: RingAllocation | undefined,
-  seed: number,
-): readonly TokenRing[] {
-  const known = drawnOfShape.get(shape) ?? new Map<string, readonly TokenRing[]>()
-  drawnOfShape.set(shape, known)
-  const key = `${JSON.stringify(allocation ?? null)} ${seed}`
-  const before = known.get(key)
-  if (before) return before
-  const all = shape.nodes.reduce((sum, node) => sum + (node.tokens?.length ?? node.tokenCount), 0)
-  // Fewer tokens make uneven rings: intervals come out wider than they are, never narrower.
-  const share = Math.min(1, mostPositionsOfRing / Math.max(1, all))
-  const positions = Math.ceil(all * share)
-  const count = Math.max(20, Math.min(usualNumberOfRings, Math.floor(mostPositions / Math.max(1, positions))))
-  const next = splitMix64(BigInt(seed))
-  const aware =
-    allocation?.kind === 'replicationAware' &&
-    shape.nodes.every(node => !node.tokens) &&
-    positions <= mostAllocatedPositions
-  const draw = aware
-    ? allocatedRings(shape, allocation.localReplicationFactor, next)
-    : randomTokens(shape.nodes, share, splitMix64Halves(seed))
-  const rings = Array.from({ length: count }, () => ringOf(shape, 'murmur3', draw()))
-  known.set(key, rings)
-  return rings
-}
+export const drawnRings = memoizeWithKey(
+  (shape: ClusterShape, allocation: RingAllocation | undefined, seed: number): readonly TokenRing[] => {
+    const all = shape.nodes.reduce((sum, node) => sum + (node.tokens?.length ?? node.tokenCount), 0)
+    // Fewer tokens make uneven rings: intervals come out wider than they are, never narrower.
+    const share = Math.min(1, mostPositionsOfRing / Math.max(1, all))
+    const positions = Math.ceil(all * share)
+    const count = Math.max(20, Math.min(usualNumberOfRings, Math.floor(mostPositions / Math.max(1, positions))))
+    const next = splitMix64(BigInt(seed))
+    const aware =
+      allocation?.kind === 'replicationAware' &&
+      shape.nodes.every(node => !node.tokens) &&
+      positions <= mostAllocatedPositions
+    const draw = aware
+      ? allocatedRings(shape, allocation.localReplicationFactor, next)
+      : randomTokens(shape.nodes, share, splitMix64Halves(seed))
+    return Array.from({ length: count }, () => ringOf(shape, 'murmur3', draw()))
+  },
+  (shape, allocation, seed) => [shape, `${JSON.stringify(allocation ?? null)} ${seed}`],
+)
 
 /**
  * Rings from the replication-aware allocator, for an unknown join order. A few orders are allocated in full. Any node

@@ -20,14 +20,14 @@ import { filesWrittenBy, type WrittenFile } from './plays/written-files.ts'
 export function ansibleDeployments(sources: DeploymentSources): readonly Deployment[] {
   const files = gatherAnsibleFiles(sources)
   if (!files || files.inventories.length === 0) return []
-  return sources.recall('inventories of Ansible', files.all, () => {
-    const repository: Repository = { ...files, byPath: sources.byPath, recall: sources.recall }
+  return sources.cache.getOrCompute('inventories of Ansible', files.all, () => {
+    const repository: Repository = { ...files, byPath: sources.byPath, cache: sources.cache }
     const plans = files.playbooks
       .flatMap(playsOf)
       .map(play => ({ play, written: filesWrittenBy(play, repository) }))
       .filter(({ written }) => written.length > 0)
     return readWithinLimit(inventorySources(files.inventories), source => deploymentOf(source, plans, repository))
-  }) as readonly Deployment[]
+  })
 }
 
 /** What a play writes for its hosts. */
@@ -45,7 +45,7 @@ interface Work {
 }
 
 function deploymentOf(source: InventorySource, plans: readonly Plan[], repository: Repository): Deployment | undefined {
-  const inventory = readInventory(source, repository)
+  const inventory = readInventory(source, repository.cache)
   if (inventory.hosts.size === 0) return undefined
   const sites = new Map<string, Site>()
   const siteFor = (playbookFolder: string): Site => {
@@ -54,7 +54,7 @@ function deploymentOf(source: InventorySource, plans: readonly Plan[], repositor
     const folders = [...new Set([source.folder, playbookFolder])].map(
       folder => (kind: string, name: string) => repository.variables.get(`${folder}/${kind}/${name}`) ?? [],
     )
-    const site = makeSite(source.path, inventory, folders, repository)
+    const site = makeSite(source.path, inventory, folders, repository.cache)
     sites.set(playbookFolder, site)
     return site
   }

@@ -22,11 +22,6 @@ interface Made<T> {
   readonly written: WrittenFile
 }
 
-/** What was made for a host at the last reading. */
-interface HostMemory {
-  readonly made: Map<string, Made<unknown>>
-}
-
 export interface HostQuestion {
   readonly site: Site
   readonly host: InventoryHost
@@ -44,21 +39,20 @@ export function nodeOfHost(
 ): DeployedNode | undefined {
   const { site, host, repository } = question
   const key = `${host.name} of ${site.path}`
-  const memory = repository.recall(`made for ${key}`, [], () => ({ made: new Map() })) as HostMemory
   let files: readonly WrittenHostFile[] = []
   for (const [i, written] of playbooks.entries()) {
-    const own = filesOfPlaybook(question, memory, written, i)
+    const own = filesOfPlaybook(question, written, i)
     const isWhole = own.some(({ target }) => target.kind === 'yaml')
     files = [...(isWhole ? files.filter(({ target }) => target.kind === 'wireguard') : files), ...own]
   }
   const ofYaml = files.find(({ target }) => target.kind === 'yaml')?.written
   if (!ofYaml) return undefined
-  const facts = remembered<HostFacts>(question, { memory, key: 'facts', written: ofYaml }, (view, _, before) =>
+  const facts = computeForHost<HostFacts>(question, { key: 'facts', written: ofYaml }, (view, _, before) =>
     settledFacts(factsOf(view), before),
   )
   const all = files.flatMap(({ target, file }) => (file ? [{ kind: target.kind, file }] : []))
   const inputs = [host.span, facts, ...all.map(({ file }) => file), ...host.groups.map(({ span }) => span)]
-  return repository.recall(`node ${key}`, inputs, () => nodeOf(host, facts, all)) as DeployedNode
+  return repository.cache.getOrCompute(`node ${key}`, inputs, () => nodeOf(host, facts, all))
 }
 
 type WrittenHostFile = HostFile & { readonly written: WrittenFile }
@@ -66,15 +60,14 @@ type WrittenHostFile = HostFile & { readonly written: WrittenFile }
 /** The last of each name. */
 function filesOfPlaybook(
   question: HostQuestion,
-  memory: HostMemory,
   written: readonly WrittenFile[],
   at: number,
 ): readonly WrittenHostFile[] {
   const { byPath, templates } = question.repository
   const files = new Map<string, WrittenHostFile>()
   for (const [i, one] of written.entries()) {
-    const source = { memory, key: `file ${i} of playbook ${at}`, written: one }
-    const made = remembered<readonly HostFile[]>(question, source, (view, looked, before) =>
+    const source = { key: `file ${i} of playbook ${at}`, written: one }
+    const made = computeForHost<readonly HostFile[]>(question, source, (view, looked, before) =>
       settledFiles(filesOfTask(one, view, { byPath, templates, looked }), before),
     )
     for (const file of made) files.set(file.target.name, { ...file, written: one })
@@ -120,27 +113,25 @@ function factsOf(view: HostView): HostFacts {
   }
 }
 
-/** What was made before, when everything that it read is the very same. */
-function remembered<T>(
+/** Reuses the cached value while the task, and every variable and file that it read, are unchanged. */
+function computeForHost<T>(
   { site, host, playHosts, repository }: HostQuestion,
-  {
-    memory: { made },
-    key,
-    written,
-  }: { readonly memory: HostMemory; readonly key: string; readonly written: WrittenFile },
+  { key, written }: { readonly key: string; readonly written: WrittenFile },
   make: (view: HostView, looked: Map<string, SourceFile | undefined>, before: T | undefined) => T,
 ): T {
   const { play } = written
-  const before = made.get(key) as Made<T> | undefined
-  if (before && isSameTask(before.written, written) && isUnchanged(before.reads, { site, host, play })) {
-    if ([...before.looked].every(([path, file]) => repository.byPath.get(path) === file)) return before.value
+  const isValid = (cached: Made<T>) =>
+    isSameTask(cached.written, written) &&
+    isUnchanged(cached.reads, { site, host, play }) &&
+    [...cached.looked].every(([path, file]) => repository.byPath.get(path) === file)
+  const compute = (outdated: Made<T> | undefined): Made<T> => {
+    const reads: Reads = { own: new Map(), ofAll: new Map() }
+    const looked = new Map<string, SourceFile | undefined>()
+    const steps = Math.min(stepsOfHost(site.inventory.hosts.size), Math.ceil(stepsOfAll / site.inventory.hosts.size))
+    const value = make({ site, host, play, playHosts, reads, budget: { steps, depth: 0 } }, looked, outdated?.value)
+    return { value, reads, looked, written }
   }
-  const reads: Reads = { own: new Map(), ofAll: new Map() }
-  const looked = new Map<string, SourceFile | undefined>()
-  const steps = Math.min(stepsOfHost(site.inventory.hosts.size), Math.ceil(stepsOfAll / site.inventory.hosts.size))
-  const value = make({ site, host, play, playHosts, reads, budget: { steps, depth: 0 } }, looked, before?.value)
-  made.set(key, { value, reads, looked, written })
-  return value
+  return repository.cache.getOrCompute(`${key} for ${host.name} of ${site.path}`, [], compute, isValid).value
 }
 
 const isSameTask = (a: WrittenFile, b: WrittenFile): boolean =>

@@ -8,7 +8,7 @@ import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } fro
 import { readWithinLimit } from '../node-limit.ts'
 import { type ComposeProject, composeProjects, filesOfProject } from './compose-projects.ts'
 import { servicesOf } from './compose-service.ts'
-import { type FilesAround, recallWhileSame } from './files-around.ts'
+import { cacheWithFileReads, type FilesAround } from './files-around.ts'
 import { imageDeployments } from './image-deployments.ts'
 import { linksOf } from './service-networks.ts'
 import { declaredService } from './service-nodes.ts'
@@ -16,7 +16,7 @@ import { declaredService } from './service-nodes.ts'
 export function composeDeployments(sources: DeploymentSources): readonly Deployment[] {
   const projects = readWithinLimit(composeProjects(sources), project => {
     const paths = project.files.map(({ path }) => path).join(' ')
-    return recallWhileSame(sources, { key: `compose ${paths}` }, files => readProject(files, project))
+    return cacheWithFileReads(sources, { key: `compose ${paths}` }, files => readProject(files, project))
   })
   return [...projects, ...imageDeployments(sources)]
 }
@@ -39,7 +39,9 @@ function readProject(sources: FilesAround, project: ComposeProject): Deployment 
         isSeed,
       ],
     }
-    return recallWhileSame(sources, question, around => declaredService(around, { service, files, linkedAs, isSeed }))
+    return cacheWithFileReads(sources, question, around =>
+      declaredService(around, { service, files, linkedAs, isSeed }),
+    )
   })
   const nodes = withoutRepeatedFaults(declared.flatMap(one => one.nodes))
   const cql: readonly PlacedText[] = declared.flatMap(one => one.cql)

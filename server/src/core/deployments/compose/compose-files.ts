@@ -8,7 +8,7 @@ import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml
 import { environmentFile } from './environment-file.ts'
 import type { FilesAround } from './files-around.ts'
 import type { Environment } from './interpolation.ts'
-import { type SettledTree, settledTree } from './settled-tree.ts'
+import { settledTree } from './settled-tree.ts'
 
 export interface ComposeFile {
   readonly root: YamlMapping
@@ -30,22 +30,15 @@ export const composeRoot: (file: SourceFile) => YamlMapping | undefined = memo(f
 
 /** A compose file of the workspace, each service of which stays the same object while its text does. */
 export function composeFile(
-  { byPath, recall }: FilesAround,
+  { byPath, cache }: FilesAround,
   path: string,
   { folder, environment }: Pick<ComposeFile, 'folder' | 'environment'>,
 ): ComposeFile | undefined {
   const file = byPath.get(path)
   const root = file && composeRoot(file)
-  return file && root && { ...settledOnce(file, () => settledTree(file, root, { recall })), file, folder, environment }
-}
-
-/** Many services may extend one file. */
-const settled = new WeakMap<SourceFile, SettledTree>()
-
-function settledOnce(file: SourceFile, make: () => SettledTree): SettledTree {
-  const tree = settled.get(file) ?? make()
-  settled.set(file, tree)
-  return tree
+  if (!file || !root) return undefined
+  const tree = cache.getOrCompute(`tree of ${path}`, [file], () => settledTree(file, root, cache))
+  return { ...tree, file, folder, environment }
 }
 
 export function blockAt(mapping: YamlMapping | undefined, key: string): YamlMapping | undefined {

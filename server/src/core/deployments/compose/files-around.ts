@@ -5,12 +5,11 @@ import type { DeploymentSources } from '../deployment.ts'
 export interface FilesAround {
   readonly byPath: Pick<DeploymentSources['byPath'], 'get'>
   readonly below: DeploymentSources['below']
-  readonly recall: DeploymentSources['recall']
+  readonly cache: DeploymentSources['cache']
 }
 
-interface Answer {
-  /** Another object when it is to be made anew. */
-  version: object | undefined
+/** What a computation read: files by path, and the joined paths below each folder. */
+interface Reads {
   readonly files: Map<string, SourceFile | undefined>
   readonly folders: Map<string, string>
 }
@@ -21,30 +20,25 @@ export interface Question {
   readonly inputs?: readonly unknown[]
 }
 
-/** `read` is asked again only when an input, or a file or folder that it looked at, is another one. */
-export function recallWhileSame<T>(
+/** Calls `read` again only when an input has changed, or a file or folder that it read. */
+export function cacheWithFileReads<T>(
   sources: FilesAround,
   { key, inputs = [] }: Question,
   read: (files: FilesAround) => T,
 ): T {
-  const empty = (): Answer => ({ version: undefined, files: new Map(), folders: new Map() })
-  const answer = sources.recall(key, inputs, empty) as Answer
-  const pathsIn = (folder: string) => sources.below(folder).join('\n')
-  const isSame =
-    answer.version !== undefined &&
-    [...answer.files].every(([path, file]) => sources.byPath.get(path) === file) &&
-    [...answer.folders].every(([folder, paths]) => pathsIn(folder) === paths)
-  if (!isSame) {
-    answer.version = {}
-    answer.files.clear()
-    answer.folders.clear()
+  const compute = () => {
+    const reads: Reads = { files: new Map(), folders: new Map() }
+    return { ...reads, value: read(watched(sources, reads)) }
   }
-  return sources.recall(`answer to ${key}`, [answer.version], () => read(watched(sources, answer))) as T
+  const isValid = ({ files, folders }: Reads) =>
+    [...files].every(([path, file]) => sources.byPath.get(path) === file) &&
+    [...folders].every(([folder, paths]) => sources.below(folder).join('\n') === paths)
+  return sources.cache.getOrCompute(key, inputs, compute, isValid).value
 }
 
-function watched({ byPath, below, recall }: FilesAround, { files, folders }: Answer): FilesAround {
+function watched({ byPath, below, cache }: FilesAround, { files, folders }: Reads): FilesAround {
   return {
-    recall,
+    cache,
     byPath: {
       get(path) {
         const file = byPath.get(path)

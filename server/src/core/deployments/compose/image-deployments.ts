@@ -5,7 +5,7 @@
 import { baseName, folderOf, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { startCommandOf } from '../image/start-command.ts'
-import { type FilesAround, recallWhileSame } from './files-around.ts'
+import { cacheWithFileReads, type FilesAround } from './files-around.ts'
 import { type BuiltImage, builtImage } from './image-build.ts'
 
 const isDockerfile = (path: string): boolean =>
@@ -17,7 +17,7 @@ const ofCassandra =
 export function imageDeployments(sources: DeploymentSources): readonly Deployment[] {
   return [...sources.byPath.values()].flatMap(file => {
     if (!isDockerfile(file.path) || !/cassandra/i.test(file.text)) return []
-    return recallWhileSame(sources, { key: `image ${file.path}` }, files => readImage(files, file.path)) ?? []
+    return cacheWithFileReads(sources, { key: `image ${file.path}` }, files => readImage(files, file.path)) ?? []
   })
 }
 

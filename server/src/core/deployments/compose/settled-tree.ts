@@ -3,7 +3,7 @@
  * moves it: its places lie in excerpts. So a keystroke makes the nodes of one service anew, and not those of all.
  */
 
-import type { Recall } from '../../cache/recall.ts'
+import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { excerptsOf } from '../../source/excerpt.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { type Span, spanOf } from '../../source/span.ts'
@@ -23,8 +23,8 @@ interface Part {
   readonly excerpt: SourceFile
 }
 
-export function settledTree(file: SourceFile, root: YamlMapping, memory: Pick<Recall<unknown>, 'recall'>): SettledTree {
-  const excerpt = excerptsOf(file, memory)
+export function settledTree(file: SourceFile, root: YamlMapping, cache: GenerationalCache): SettledTree {
+  const excerpt = excerptsOf(file, cache)
   const partOf = (entry: YamlEntry): Part => {
     const { start, end } = entry.span
     return { entry, start, end, excerpt: excerpt(start, end) }
@@ -37,11 +37,11 @@ export function settledTree(file: SourceFile, root: YamlMapping, memory: Pick<Re
   const parts = [...services, ...others].sort((a, b) => a.start - b.start)
   const placed = placing(parts)
   const sameWhile = (name: string, same: readonly Part[]) =>
-    memory.recall(
+    cache.getOrCompute(
       `${name} ${file.path}`,
       same.map(part => part.excerpt),
       () => ({}),
-    ) as object
+    )
   const anchors = sameWhile(
     'anchors of',
     parts.filter(part => /&\w/.test(part.excerpt.text)),
@@ -49,7 +49,7 @@ export function settledTree(file: SourceFile, root: YamlMapping, memory: Pick<Re
   const settled = (part: Part): YamlEntry => {
     const inputs = part.excerpt.text.includes('*') ? [part.excerpt, anchors] : [part.excerpt]
     const key = `part ${part.entry.key.text} of ${file.path}`
-    return memory.recall(key, inputs, () => movedEntry(part.entry, placed)) as YamlEntry
+    return cache.getOrCompute(key, inputs, () => movedEntry(part.entry, placed))
   }
   const byEntry = new Map(others.map(part => [part.entry, part]))
   const settledServices = services.map(settled)

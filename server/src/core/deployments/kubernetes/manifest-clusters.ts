@@ -5,7 +5,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { textAt } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { mapWithinLimit } from '../node-limit.ts'
-import { type ConfigMaps, configMapsFor } from './config-maps.ts'
+import { configMapsFor } from './config-maps.ts'
 import { environmentsOf } from './environments.ts'
 import { blockOf } from './fields.ts'
 import { generatedMaps } from './kustomize/generated-maps.ts'
@@ -23,13 +23,13 @@ const manifestsBeside = memo((file: SourceFile): readonly Manifest[] =>
 )
 
 /** The same list as long as none of its files is edited. */
-function allBeside({ byPath, recall }: DeploymentSources): readonly Manifest[] {
+function allBeside({ byPath, cache }: DeploymentSources): readonly Manifest[] {
   const lists: (readonly Manifest[])[] = []
   for (const file of byPath.values()) {
     const beside = manifestsBeside(file)
     if (beside.length > 0) lists.push(beside)
   }
-  return recall('manifests beside pods', lists, () => lists.flat()) as readonly Manifest[]
+  return cache.getOrCompute('manifests beside pods', lists, () => lists.flat())
 }
 
 /** `ofCassandra`: documents that speak of it. */
@@ -45,11 +45,11 @@ export function manifestClusters(ofCassandra: readonly Manifest[], sources: Depl
   )
   const nodes = workloads.flatMap(({ workload }) => workload.nodes)
   const findServices = () => servicesFor(nodes, manifests)
-  const services = sources.recall('services for Cassandra', [...objects, manifests], findServices)
-  const namesOf = hostNamesIn(nodes, services as readonly KubernetesObject[])
+  const services = sources.cache.getOrCompute('services for Cassandra', [...objects, manifests], findServices)
+  const namesOf = hostNamesIn(nodes, services)
   const reachOf = (one: WorkloadNode): Reach => ({
     hostNames: namesOf(one),
-    ...(isInside(one, services as readonly KubernetesObject[]) ? { clientsFrom: 'network' } : {}),
+    ...(isInside(one, services) ? { clientsFrom: 'network' } : {}),
   })
   const named = new Map(nodes.map(one => [one, withReach(one, reachOf(one), sources)]))
   const environmentOf = environmentsOf(
@@ -79,9 +79,9 @@ export function manifestClusters(ofCassandra: readonly Manifest[], sources: Depl
 
 type Reach = Pick<DeployedNode, 'hostNames' | 'clientsFrom'>
 
-function withReach({ node, object }: WorkloadNode, reach: Reach, { recall }: DeploymentSources): DeployedNode {
+function withReach({ node, object }: WorkloadNode, reach: Reach, { cache }: DeploymentSources): DeployedNode {
   const key = `pod:${object.file.path}:${object.namespace ?? ''}:${node.name}`
-  return recall(key, [node, reach.hostNames?.join(), reach.clientsFrom], () => ({ ...node, ...reach })) as DeployedNode
+  return cache.getOrCompute(key, [node, reach.hostNames?.join(), reach.clientsFrom], () => ({ ...node, ...reach }))
 }
 
 /** A service finds pods by their labels; one without a word of them is not read. */
@@ -102,10 +102,10 @@ function recalledWorkload(
     manifests,
     generated,
   }: { readonly manifests: readonly Manifest[]; readonly generated: readonly KubernetesObject[] },
-  { recall }: DeploymentSources,
+  { cache }: DeploymentSources,
 ): Workload {
   const key = `workload:${object.file.path}:${object.kind}/${object.name.value}`
   const findMaps = () => configMapsFor(object, manifests, generated)
-  const configMaps = recall(`maps of ${key}`, [object, manifests, ...generated], findMaps) as ConfigMaps
-  return recall(key, [object, ...configMaps.values()], () => workloadOf(object, configMaps)) as Workload
+  const configMaps = cache.getOrCompute(`maps of ${key}`, [object, manifests, ...generated], findMaps)
+  return cache.getOrCompute(key, [object, ...configMaps.values()], () => workloadOf(object, configMaps))
 }

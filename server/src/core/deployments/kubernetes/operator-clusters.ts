@@ -24,7 +24,7 @@ interface OperatedCluster {
 
 export function operatorClusters(
   objects: readonly KubernetesObject[],
-  { recall }: DeploymentSources,
+  { cache }: DeploymentSources,
 ): readonly Deployment[] {
   const operated = objects.filter(({ kind, group }) => kindsOf[kind] === group)
   const environmentOf = environmentsOf(
@@ -40,7 +40,7 @@ export function operatorClusters(
   )
   const namesByScope = firstNames(clusters)
   return [
-    ...readWithinLimit(clusters, cluster => deploymentOf(cluster, namesByScope.get(cluster.scope), recall)),
+    ...readWithinLimit(clusters, cluster => deploymentOf(cluster, namesByScope.get(cluster.scope), cache)),
     ...others.map(deploymentOfOthers),
   ]
 }
@@ -94,7 +94,7 @@ function firstNames(clusters: readonly OperatedCluster[]): ReadonlyMap<string, D
 function deploymentOf(
   cluster: OperatedCluster,
   first: Datacenter['clusterName'] | undefined,
-  recall: DeploymentSources['recall'],
+  cache: DeploymentSources['cache'],
 ): Deployment {
   const { form, scope, datacenters, otherDatacenters, object } = cluster
   const seedNames = seedNamesOf(datacenters)
@@ -102,7 +102,7 @@ function deploymentOf(
     const { file, objectName, clusterName } = datacenter
     const key = `kubernetes:${file.path}:${objectName.value}:${clusterName.value}`
     const make = () => datacenterNodes(datacenter, seedNames)
-    return recall(key, [objectName.span, seedNames.join()], make) as readonly DeployedNode[]
+    return cache.getOrCompute(key, [objectName.span, seedNames.join()], make)
   }
   const nodes = mapWithinLimit(datacenters, nodesOf, made => made).flat()
   return {

@@ -1,5 +1,6 @@
 /** Which settings differ between nodes that should agree: effective values, those that no file writes included. */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memo, memoByKey } from '../../cache/memo.ts'
 import { newestName } from '../../catalog/settings-catalogue.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
@@ -10,7 +11,6 @@ import { refusalsOfLoading } from '../../validation/cassandra-yaml/load/load-set
 import { classDefault } from '../../validation/cassandra-yaml/setting/as-started.ts'
 import { defaultAsWritten } from '../../validation/cassandra-yaml/setting/as-written.ts'
 import { groupByValue, type NodeWithValue, type ValueGroup } from './agreement.ts'
-import { factOfNode } from './fact-of-node.ts'
 import type { Node } from './node.ts'
 import { classSetting, setting } from './setting.ts'
 
@@ -40,7 +40,7 @@ const comparedValue = memoByKey((node: Node, name: string): Fact<string> => {
   return known(JSON.stringify(fact.value), fact.span)
 })
 
-const hasRefusedLines: (node: Node) => boolean = factOfNode(node => {
+const hasRefusedLines: (node: Node) => boolean = memo(node => {
   const { yaml } = node
   return yaml !== undefined && node.release.candidates.some(line => refusalsOfLoading(yaml, line).length > 0)
 })
@@ -57,14 +57,13 @@ export interface ComparedSettings {
   readonly concerns: (name: string) => boolean
   /** Dotted names of single nested settings. */
   readonly nested: readonly string[]
-  /**
-   * The lines of a node's file that write them. Nodes with the same lines agree on all of them, and most have those of
-   * the node before, of which one text is kept.
-   */
+  /** The lines of a node's file that set them. Nodes with the same lines agree on all of them. */
   readonly linesOf: (node: Node) => string
 }
 
-/** For the top of a module, as `factOfNode`. */
+/** Most nodes have the same lines, so one copy of them is stored. */
+const intern = memoizeByText(100_000, lines => lines)
+
 export function comparedSettings(concerns: (name: string) => boolean, nested: readonly string[]): ComparedSettings {
   const tops = new Set(nested.map(topOf))
   const indexesOf = memo(({ texts }: MappingKeys) => {
@@ -72,15 +71,13 @@ export function comparedSettings(concerns: (name: string) => boolean, nested: re
     const indexes = [...names.keys()].filter(at => tops.has(names[at]!) || concerns(names[at]!))
     return indexes.sort((a, b) => compareTexts(names[a]!, names[b]!))
   })
-  let before: { readonly entries: readonly YamlEntry[]; readonly lines: string } = { entries: [], lines: '' }
-  const linesOf = factOfNode((node: Node) => {
+  const linesOf = memo((node: Node) => {
     const { keys, unplaced } = tableOf(node.yaml?.root)
-    const entries = indexesOf(keys).map(at => unplaced[at]!)
-    if (entries.length !== before.entries.length || entries.some((entry, at) => entry !== before.entries[at])) {
-      const lines = entries.map(linesOfEntry).join('')
-      before = { entries, lines: lines === before.lines ? before.lines : lines }
-    }
-    return before.lines
+    return intern(
+      indexesOf(keys)
+        .map(at => linesOfEntry(unplaced[at]!))
+        .join(''),
+    )
   })
   return { concerns, nested, linesOf }
 }

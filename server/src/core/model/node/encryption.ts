@@ -3,16 +3,16 @@
  * every node after each edit.
  */
 
+import { memo } from '../../cache/memo.ts'
 import { isCertainlySince } from '../../catalog/release.ts'
 import { type Fact, known, knownValue } from '../../source/fact.ts'
-import { factOfNode } from './fact-of-node.ts'
 import type { Node } from './node.ts'
 import { booleanSetting, numberSetting, textSetting } from './setting.ts'
 
 export type InternodeEncryption = 'none' | 'dc' | 'rack' | 'all'
 
 /** What the node sends; `none` when nothing is written. Unknown words are unknown. */
-export const internodeEncryption: (node: Node) => Fact<InternodeEncryption> = factOfNode(node => {
+export const internodeEncryption: (node: Node) => Fact<InternodeEncryption> = memo(node => {
   const written = textSetting(node, 'server_encryption_options.internode_encryption', 'none')
   if (written.kind !== 'known') return written
   const word = written.value.toLowerCase()
@@ -23,7 +23,7 @@ export const internodeEncryption: (node: Node) => Fact<InternodeEncryption> = fa
 export type ClientEncryption = 'off' | 'optional' | 'on'
 
 /** Whether clients may, or must, use TLS. */
-export const clientEncryption: (node: Node) => Fact<ClientEncryption> = factOfNode(node => {
+export const clientEncryption: (node: Node) => Fact<ClientEncryption> = memo(node => {
   const enabled = booleanSetting(node, 'client_encryption_options.enabled', false)
   if (enabled.kind !== 'known') return enabled
   const optional = booleanSetting(node, 'client_encryption_options.optional', false)

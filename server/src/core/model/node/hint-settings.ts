@@ -1,12 +1,12 @@
 /** For which datacenters a node keeps no hints. */
 
+import { memo } from '../../cache/memo.ts'
 import type { Located } from '../../source/span.ts'
 import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { factOfNode } from './fact-of-node.ts'
 import type { Node } from './node.ts'
 
 /** Entries of hinted_handoff_disabled_datacenters, placeholders left out. */
-export const disabledHintDatacenters: (node: Node) => readonly Located<string>[] = factOfNode(node => {
+export const disabledHintDatacenters: (node: Node) => readonly Located<string>[] = memo(node => {
   const value = entryOf(node.yaml?.root, 'hinted_handoff_disabled_datacenters')?.value
   if (value?.kind !== 'sequence') return []
   return value.items.flatMap(item =>

@@ -1,6 +1,6 @@
 /** The settings of cassandra.yaml that say who a node is: as written, which is the same in every release. */
 
-import { answersByText } from '../../cache/recent.ts'
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { normaliseAddress } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { holdsPlaceholder } from '../../source/placeholder.ts'
@@ -57,7 +57,7 @@ function splitSeeds(scalar: YamlScalar): Located<SeedEntry>[] {
 }
 
 /** Each with its offset in the list. */
-const entriesOfList = answersByText(100_000, list => {
+const entriesOfList = memoizeByText(100_000, list => {
   let offset = 0
   return list.split(',').flatMap(part => {
     const text = part.trim()

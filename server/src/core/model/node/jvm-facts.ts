@@ -1,7 +1,7 @@
 /** What a node's JVM files come to: the flags Java is started with, heap, collector and system properties. */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memo } from '../../cache/memo.ts'
-import { answersByText } from '../../cache/recent.ts'
 import { releaseLines } from '../../catalog/releases/release-lines.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import { withoutTemplateSuffix } from '../../source/placeholder.ts'
@@ -48,7 +48,7 @@ const collectorFlags: Readonly<Record<string, Collector>> = {
   UseZGC: 'ZGC',
 }
 
-const propertyOf = answersByText(100_000, text => {
+const propertyOf = memoizeByText(100_000, text => {
   const cut = /^-D([^=]+)(?:=([\s\S]*))?$/.exec(text)
   return cut && { name: cut[1]!, value: cut[2] ?? '' }
 })
@@ -115,7 +115,7 @@ function serverFlags(node: Node): JvmFlag[] {
   return flags
 }
 
-const wordsBeforeComment = answersByText(100_000, line => {
+const wordsBeforeComment = memoizeByText(100_000, line => {
   const words = Array.from(line.matchAll(/\S+/g), word => ({ text: word[0], from: word.index }))
   const comment = words.findIndex(({ text }) => text.startsWith('#'))
   return comment < 0 ? words : words.slice(0, comment)

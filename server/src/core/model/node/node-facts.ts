@@ -20,28 +20,18 @@ import type { NodeDraft } from './node-draft.ts'
 import { tokensOf } from './node-tokens.ts'
 import { type NodeSettings, numberSetting, writtenClass, writtenSetting } from './setting.ts'
 
-const draftsOfNodes = new WeakMap<Node, NodeDraft>()
-
-/** A node from its gathered files, judged as the given release. */
-export function nodeOfDraft(draft: NodeDraft, release: Release): Node {
-  const node = understood(draft, release)
-  draftsOfNodes.set(node, draft)
-  return node
-}
-
 /** The node as it is with another text of one of its files, where nothing else changes. */
-export function nodeWith(node: Node, before: ParsedFile, after: ParsedFile): Node | undefined {
-  const draft = draftsOfNodes.get(node)
-  if (!draft) return undefined
+export function nodeWith(node: Node, before: ParsedFile, after: ParsedFile): Node {
   const exchanged = (part: unknown): unknown => {
     if (Array.isArray(part)) return part.map(exchanged)
     return part === before ? after : part
   }
-  const parts = Object.entries(draft).map(([name, part]) => [name, exchanged(part)])
+  const parts = Object.entries(node.draft).map(([name, part]) => [name, exchanged(part)])
   return nodeOfDraft(Object.fromEntries(parts) as NodeDraft, node.release)
 }
 
-function understood(draft: NodeDraft, release: Release): Node {
+/** A node from its gathered files, judged as the given release. */
+export function nodeOfDraft(draft: NodeDraft, release: Release): Node {
   const { yaml, declared } = draft
   const settings: NodeSettings = { yaml, release }
   const addresses = addressesOf(settings, draft.wireguard)
@@ -54,6 +44,7 @@ function understood(draft: NodeDraft, release: Release): Node {
   const tokens = tokensOf(draft, release, new Set([...knownAs, draft.name]))
   return {
     kind: 'node',
+    draft,
     name: nodeName(draft.name),
     deployed: draft.deployed,
     deployment: draft.deployment,

@@ -3,8 +3,9 @@
  * nodes and is not counted.
  */
 
-import { findingByName } from '../../cache/lasting-answers.ts'
+import { memo } from '../../cache/memo.ts'
 import type { Release } from '../../catalog/release.ts'
+import { addTo } from '../../collections/groups.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -15,6 +16,7 @@ import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
 import type { DeclaredNode } from '../project-config/declared.ts'
+import type { NodeDraft } from './node-draft.ts'
 import type { Standing } from './standing.ts'
 
 export interface SeedEntry {
@@ -95,6 +97,8 @@ export interface Node {
   readonly declared: DeclaredNode
   /** Where findings about the node as a whole are put: its cluster_name or first key, else its first file's start. */
   readonly span: Span
+  /** The gathered files and declarations that the node was built from. */
+  readonly draft: NodeDraft
 }
 
 /** Paths of the files that it starts with, rendered ones among them. */
@@ -112,6 +116,8 @@ export function pathsOfNode({
 }
 
 /** Those of some nodes that start with a file, by its path. */
-export const nodesByFile: (nodes: readonly Node[]) => (path: string) => readonly Node[] = findingByName(node => [
-  ...pathsOfNode(node),
-])
+export const nodesByFile: (nodes: readonly Node[]) => (path: string) => readonly Node[] = memo(nodes => {
+  const byPath = new Map<string, Node[]>()
+  for (const node of nodes) for (const path of pathsOfNode(node)) addTo(byPath, path, node)
+  return path => byPath.get(path) ?? []
+})

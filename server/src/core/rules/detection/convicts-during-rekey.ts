@@ -1,9 +1,9 @@
 /** A tunnel that was restarted is silent for up to sixteen seconds. */
 
+import { memo } from '../../cache/memo.ts'
 import { say, sentences } from '../../format/say.ts'
 import { trimNumber } from '../../format/words.ts'
 import { placeOf } from '../../model/node/agreement.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -78,6 +78,6 @@ export default rule({
   },
 })
 
-const isHasty: (node: Node) => boolean = factOfNode(
+const isHasty: (node: Node) => boolean = memo(
   node => (knownValue(numberSetting(node, 'phi_convict_threshold')) ?? 8) < 7,
 )

@@ -1,10 +1,10 @@
 /** Over a WAN, silence of some seconds is ordinary. */
 
+import { memo } from '../../cache/memo.ts'
 import { say, sentences } from '../../format/say.ts'
 import { trimNumber } from '../../format/words.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { areOnOneMachine } from '../../model/node/exposure.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
@@ -95,4 +95,4 @@ export default rule({
   },
 })
 
-const phiOf: (node: Node) => Fact<number> = factOfNode(node => numberSetting(node, 'phi_convict_threshold'))
+const phiOf: (node: Node) => Fact<number> = memo(node => numberSetting(node, 'phi_convict_threshold'))

@@ -6,7 +6,6 @@ import { memo } from '../../cache/memo.ts'
 import { sentences } from '../../format/say.ts'
 import { sayMillis } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
 import { tableOf } from '../../model/thing.ts'
@@ -86,7 +85,7 @@ function readLongestWindow(cluster: Cluster): number | undefined {
 }
 
 /** As `longestWindow`, of one node. */
-const windowOf = factOfNode((node: Node): number | undefined => {
+const windowOf = memo((node: Node): number | undefined => {
   if (knownValue(booleanSetting(node, 'hinted_handoff_enabled')) === false) return 0
   return knownValue(numberSetting(node, 'max_hint_window'))
 })

@@ -1,8 +1,8 @@
 /** Without hints a short outage leaves gaps until the next repair. */
 
+import { memo } from '../../cache/memo.ts'
 import { say, sentences } from '../../format/say.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
@@ -71,6 +71,6 @@ export default rule({
   },
 })
 
-const keepsNoHints: (node: Node) => boolean = factOfNode(
+const keepsNoHints: (node: Node) => boolean = memo(
   node => knownValue(booleanSetting(node, 'hinted_handoff_enabled')) === false,
 )

@@ -16,31 +16,7 @@ export interface RefusedOption {
 
 const locks = ['diagnostic', 'experimental'] as const
 
-/** The last options of which none was refused: the next host most likely has the same. */
-const lastTaken = new WeakMap<
-  Node['release'],
-  { readonly java: number | undefined; readonly flags: readonly JvmFlag[] }
->()
-
 export function* refusedOptionsOf(node: Node, flags: readonly JvmFlag[]): Generator<RefusedOption> {
-  const { release, declared } = node
-  const last = lastTaken.get(release)
-  if (last && last.java === declared.java && areAlike(last.flags, flags)) return
-  let isTaken = true
-  for (const refused of refusedAmong(node, flags)) {
-    isTaken = false
-    yield refused
-  }
-  if (isTaken) lastTaken.set(release, { java: declared.java, flags })
-}
-
-function areAlike(some: readonly JvmFlag[], others: readonly JvmFlag[]): boolean {
-  const isAlike = (a: JvmFlag, b: JvmFlag) =>
-    a.text === b.text && a.java === b.java && a.certain === b.certain && a.placeholder === b.placeholder
-  return some.length === others.length && some.every((flag, at) => isAlike(flag, others[at]!))
-}
-
-function* refusedAmong(node: Node, flags: readonly JvmFlag[]): Generator<RefusedOption> {
   const before = { unlocked: new Set<(typeof locks)[number]>(), ignoresUnknown: false }
   let refusedLine: Span | undefined
   for (const { flag, text } of withTheirValues(flags)) {

@@ -1,9 +1,10 @@
 /** Nodes of 5.0 that write for 4.x, which is gone. */
 
+import { memo } from '../../cache/memo.ts'
 import { isBetween, linesBetween } from '../../catalog/release.ts'
 import { say, sentences } from '../../format/say.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
+import type { Node } from '../../model/node/node.ts'
 import { textSetting } from '../../model/node/setting.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -12,7 +13,7 @@ import { rule } from '../rule.ts'
 
 const setting = 'storage_compatibility_mode'
 
-const modeOf = factOfNode(node => textSetting(node, setting))
+const modeOf = memo((node: Node) => textSetting(node, setting))
 
 export default rule({
   id: 'migration/compatibility-mode-left',

@@ -1,9 +1,9 @@
 /** A cluster that asks nobody for a password. */
 
+import { memo } from '../../cache/memo.ts'
 import { say, sentences } from '../../format/say.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { clientExposure } from '../../model/node/exposure.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { classSetting, numberSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
@@ -68,6 +68,6 @@ export default rule({
   },
 })
 
-const asksNoLogin: (node: Node) => boolean = factOfNode(
+const asksNoLogin: (node: Node) => boolean = memo(
   node => knownValue(classSetting(node, 'authenticator')) === 'AllowAllAuthenticator',
 )

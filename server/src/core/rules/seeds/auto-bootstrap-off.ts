@@ -1,9 +1,9 @@
 /** auto_bootstrap: false is for the first nodes of a datacenter, not for a file that stays. */
 
+import { memo } from '../../cache/memo.ts'
 import { say, sentences } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { booleanSetting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
@@ -60,7 +60,7 @@ export default rule({
   },
 })
 
-const autoBootstrap: (node: Node) => Fact<boolean> = factOfNode(node => booleanSetting(node, 'auto_bootstrap'))
+const autoBootstrap: (node: Node) => Fact<boolean> = memo(node => booleanSetting(node, 'auto_bootstrap'))
 
 interface Place {
   readonly at: Span

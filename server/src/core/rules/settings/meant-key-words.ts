@@ -1,7 +1,7 @@
 /** Which setting somebody meant who wrote a key that no release has. */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memo, once } from '../../cache/memo.ts'
-import { answersByText } from '../../cache/recent.ts'
 import { type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
 import {
   classShape,
@@ -72,7 +72,7 @@ export function meantKeys(refusal: LoadRefusal, line: ReleaseLine): MeantKeys {
 }
 
 /** A slip in a template is on every host. */
-const meantAmong = memo((keys: readonly string[]) => answersByText(50_000, key => meantBy(key, keys)))
+const meantAmong = memo((keys: readonly string[]) => memoizeByText(50_000, key => meantBy(key, keys)))
 
 function meantBy(key: string, keys: readonly string[]): MeantKeys {
   const near = lookAlike(key, keys)

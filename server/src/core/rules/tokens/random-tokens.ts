@@ -1,11 +1,11 @@
 /** Few tokens drawn at random share the data unevenly. */
 
+import { memo } from '../../cache/memo.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { acceptsKey } from '../../catalog/settings-catalogue.ts'
 import { say, sentences } from '../../format/say.ts'
 import { count, list } from '../../format/words.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { factOfNode } from '../../model/node/fact-of-node.ts'
 import type { Node } from '../../model/node/node.ts'
 import { setting } from '../../model/node/setting.ts'
 import { settingOf } from '../../model/thing.ts'
@@ -89,7 +89,7 @@ function allocationSetting(line: ReleaseLine): string {
   return acceptsKey(line, name) ? name : 'allocate_tokens_for_keyspace'
 }
 
-const drawsAtRandom: (node: Node) => boolean = factOfNode(
+const drawsAtRandom: (node: Node) => boolean = memo(
   node =>
     node.yaml?.root !== undefined &&
     // The ring was asked: what the draw gave is judged by the shares.

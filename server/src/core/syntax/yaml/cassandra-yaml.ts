@@ -6,7 +6,7 @@ import { spanOf } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml, ParsedForetellYaml } from '../parsed-file.ts'
 import { withCapitalWords } from './capital-words.ts'
-import { type KnownBlocks, readByBlocks } from './known-blocks.ts'
+import { type BlockCache, readByBlocks } from './known-blocks.ts'
 import { depthAfter } from './template-depth.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import type { YamlProblem } from './yaml-problem.ts'
@@ -28,7 +28,7 @@ const hasNodesName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(baseNa
  * Reads a cassandra.yaml as SnakeYAML does, its template's placeholders as unknown values. Always answers. What is
  * `known` from other files is not read again.
  */
-export function parseCassandraYaml(file: SourceFile, known?: KnownBlocks): ParsedCassandraYaml {
+export function parseCassandraYaml(file: SourceFile, known?: BlockCache): ParsedCassandraYaml {
   const isPlain = !hasTemplateSuffix(file.path) && file.malformedAt === undefined
   const plain = known && isPlain ? readByBlocks(file, known) : undefined
   return plain ? plainYaml(file, plain) : parseWhole(file)

@@ -1,10 +1,11 @@
 /**
- * The files of a thousand hosts differ in a few lines. A block of settings or of comments that was read in one file is
- * known in all others: what is left is to say where it stands. Files with anything else than plain settings are read as
- * a whole.
+ * Parses cassandra.yaml block by block, a block being one top-level setting or one run of comments. The files of many
+ * hosts differ in a few lines, so they share the parsed blocks, and an entry gets its spans in a file only on demand.
+ * A file with anything but plain settings is parsed as a whole.
  */
 
-import { answersByText, type RecentAnswers, recentAnswers } from '../../cache/recent.ts'
+import { LruCache, memoizeByText } from '../../cache/lru-cache.ts'
+import { once } from '../../cache/memo.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { piecesOf } from '../../source/text-pieces.ts'
@@ -13,10 +14,10 @@ import { findControlCharacter } from './yaml-characters.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import { maskTemplate } from './yaml-template.ts'
 import {
+  type EntryTable,
   keysOf,
   type MappingKeys,
   mostEntriesKept,
-  withTable,
   type YamlEntry,
   type YamlMapping,
   type YamlNode,
@@ -25,23 +26,17 @@ import {
 /** The entry of a block by itself; `comments`: there is none. `whole`: only the whole file tells what it means. */
 type KnownBlock = YamlEntry | 'comments' | 'whole'
 
-export interface KnownBlocks {
-  readonly pieceOf: (text: string) => PieceOfFile
-  /** Of the last file: the next one most likely has the same, which is told sooner by comparing than by searching. */
-  last: readonly PieceOfFile[]
-  lastKeys: MappingKeys
-  readonly trees: RecentAnswers<FileOfBlocks, PlacedEntries>
+export interface BlockCache {
+  readonly parseBlock: (text: string) => KnownBlock
+  /** By the joined keys, so that files with the same keys share one index. */
+  readonly keyIndexes: LruCache<string, MappingKeys>
+  readonly locatedEntries: LruCache<FileOfBlocks, LocatedEntries>
 }
 
-/** Those that were asked for. */
-interface PlacedEntries {
-  readonly byIndex: Map<number, YamlEntry>
-  all?: readonly YamlEntry[]
-}
-
-interface PieceOfFile {
-  readonly text: string
-  readonly block: KnownBlock
+/** The entries of one file with their spans in that file, created on demand. */
+interface LocatedEntries {
+  readonly at: (index: number) => YamlEntry
+  readonly all: () => readonly YamlEntry[]
 }
 
 /** A file by the blocks that set something, and where each begins. */
@@ -51,33 +46,29 @@ interface FileOfBlocks {
   readonly starts: readonly number[]
 }
 
-/** Room for the stock files of all releases. What was typed and is gone counts too, until all is forgotten. */
-const mostCharacters = 1_000_000
+/** Enough for the default files of all Cassandra versions. */
+const maxBlockCharacters = 1_000_000
+const maxKeyIndexes = 16
 
-/** Of so many files the trees are kept; others are made again from their blocks. */
-export function noBlocks(mostTrees: number): KnownBlocks {
+/** `maxLocatedFiles`: the number of files whose located entries are cached. */
+export function createBlockCache(maxLocatedFiles: number): BlockCache {
   return {
-    pieceOf: answersByText(mostCharacters, text => ({ text, block: readBlock({ path: '', text }) })),
-    last: [],
-    lastKeys: keysOf([]),
-    trees: recentAnswers(mostTrees, () => ({ byIndex: new Map() })),
+    parseBlock: memoizeByText(maxBlockCharacters, text => readBlock({ path: '', text })),
+    keyIndexes: new LruCache(maxKeyIndexes),
+    locatedEntries: new LruCache(maxLocatedFiles),
   }
 }
 
 /** The settings of a file that has nothing but settings and comments; else undefined. */
-export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping | undefined {
+export function readByBlocks(file: SourceFile, cache: BlockCache): YamlMapping | undefined {
   const blocks: YamlEntry[] = []
   const starts: number[] = []
   let start = 0
   const pieces = piecesOf(file.text)
   // Each entry with the comments before it.
   if (pieces.length > 2 * mostEntriesKept) return undefined
-  const { last: before } = known
-  known.last = pieces.map((text, i) => {
-    const there = before[i]
-    return there?.text === text ? there : known.pieceOf(text)
-  })
-  for (const { text: piece, block } of known.last) {
+  for (const piece of pieces) {
+    const block = cache.parseBlock(piece)
     if (block === 'whole') return undefined
     if (block !== 'comments') {
       blocks.push(block)
@@ -87,30 +78,38 @@ export function readByBlocks(file: SourceFile, known: KnownBlocks): YamlMapping 
   }
   const [first, last] = [blocks[0], blocks.at(-1)]
   if (!first || !last) return undefined
-  const { texts } = known.lastKeys
-  if (texts.length !== blocks.length || blocks.some(({ key }, at) => key.text !== texts[at]))
-    known.lastKeys = keysOf(blocks)
   const span = { file, start: starts[0]! + first.span.start, end: starts.at(-1)! + last.span.end }
-  return mappingOfBlocks({ file, blocks, starts }, span, known)
+  return createMapping({ file, blocks, starts }, span, cache)
 }
 
-function mappingOfBlocks(own: FileOfBlocks, span: Span, { trees, lastKeys }: KnownBlocks): YamlMapping {
-  const placedAt = (index: number) => {
-    const { byIndex } = trees.ask(own)
-    if (!byIndex.has(index)) byIndex.set(index, placedBlock(own, index))
-    return byIndex.get(index)!
+function createMapping(source: FileOfBlocks, span: Span, { keyIndexes, locatedEntries }: BlockCache): YamlMapping {
+  const { blocks } = source
+  const locate = () => locatedEntries.get(source) ?? locatedEntries.set(source, locateOnDemand(source))
+  const joinedKeys = blocks.map(({ key }) => key.text).join('\n')
+  const table: EntryTable = {
+    keys: keyIndexes.get(joinedKeys) ?? keyIndexes.set(joinedKeys, keysOf(blocks)),
+    unplaced: blocks,
+    placedAt: index => locate().at(index),
   }
   const mapping: YamlMapping = {
     kind: 'mapping',
     get entries() {
-      const placed = trees.ask(own)
-      placed.all ??= own.blocks.map((_, index) => placedAt(index))
-      return placed.all
+      return locate().all()
     },
     flow: false,
     span,
   }
-  return withTable(mapping, { keys: lastKeys, unplaced: own.blocks, placedAt })
+  // Not enumerable, so that a copy with other entries does not inherit it.
+  return Object.defineProperty(mapping, 'blockTable', { value: table })
+}
+
+function locateOnDemand(source: FileOfBlocks): LocatedEntries {
+  const entries = new Map<number, YamlEntry>()
+  const at = (index: number) => {
+    if (!entries.has(index)) entries.set(index, placedBlock(source, index))
+    return entries.get(index)!
+  }
+  return { at, all: once(() => source.blocks.map((_, index) => at(index))) }
 }
 
 /** What means something beyond its block, or may: anchors, tags, texts of several lines, marks of documents. */

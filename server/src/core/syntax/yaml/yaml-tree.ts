@@ -2,6 +2,7 @@
  * The shape of a parsed YAML document: nodes with their places, scalars as written. What a plain scalar means is
  * decided by its reader, not here.
  */
+import { memo, memoByKey } from '../../cache/memo.ts'
 import type { Span } from '../../source/span.ts'
 
 export type YamlNode = YamlMapping | YamlSequence | YamlScalar
@@ -21,6 +22,8 @@ export interface YamlMapping {
   /** An explicit tag, as written. */
   readonly tag?: string
   readonly span: Span
+  /** Set where the mapping consists of blocks that other files share (known-blocks.ts). */
+  readonly blockTable?: EntryTable
 }
 
 export interface YamlSequence {
@@ -57,12 +60,10 @@ export interface MappingKeys {
 
 /** Fewer are searched sooner than they are indexed. */
 const manyKeys = 16
-const knownKeys = new WeakMap<readonly YamlEntry[], MappingKeys>()
+const memoizedIndex = memo(indexed)
 
 export function keysOf(entries: readonly YamlEntry[]): MappingKeys {
-  const keys = knownKeys.get(entries) ?? indexed(entries)
-  if (entries.length >= manyKeys) knownKeys.set(entries, keys)
-  return keys
+  return entries.length < manyKeys ? indexed(entries) : memoizedIndex(entries)
 }
 
 /**
@@ -76,23 +77,16 @@ export interface EntryTable {
   placedAt(index: number): YamlEntry
 }
 
-const tables = new WeakMap<YamlMapping, EntryTable>()
 const noEntries = tableOfPlaced([])
 
 function tableOfPlaced(entries: readonly YamlEntry[]): EntryTable {
   return { keys: keysOf(entries), unplaced: entries, placedAt: index => entries[index]! }
 }
 
-export function tableOf(mapping: YamlMapping | undefined): EntryTable {
-  if (!mapping) return noEntries
-  if (!tables.has(mapping)) tables.set(mapping, tableOfPlaced(mapping.entries))
-  return tables.get(mapping)!
-}
+const createTable = memo((mapping: YamlMapping) => tableOfPlaced(mapping.entries))
 
-/** The same mapping, whose entries are placed one by one when they are asked for. */
-export function withTable(mapping: YamlMapping, table: EntryTable): YamlMapping {
-  tables.set(mapping, table)
-  return mapping
+export function tableOf(mapping: YamlMapping | undefined): EntryTable {
+  return mapping ? (mapping.blockTable ?? createTable(mapping)) : noEntries
 }
 
 function indexed(entries: readonly YamlEntry[]): MappingKeys {
@@ -108,7 +102,7 @@ function indexed(entries: readonly YamlEntry[]): MappingKeys {
 
 /** The last entry with this key, as SnakeYAML counts. */
 export function entryOf(mapping: YamlMapping | undefined, key: string): YamlEntry | undefined {
-  const table = mapping && tables.get(mapping)
+  const table = mapping?.blockTable
   if (table) {
     const at = table.keys.last.get(key)
     return at === undefined ? undefined : table.placedAt(at)
@@ -119,31 +113,26 @@ export function entryOf(mapping: YamlMapping | undefined, key: string): YamlEntr
   return at === undefined ? undefined : entries[at]
 }
 
-/** More than any release has settings: such a file is not kept for the sake of the next one. */
+/** More than any Cassandra version has settings. A larger file does not share its blocks. */
 export const mostEntriesKept = 1000
 
 /**
- * Finds the few entries of a file that somebody has something to say of. One that the file of the host before had too
- * is not looked at again, and only those that are found get their places.
- *
- * For the top of a module. `isWanted` goes by its arguments alone, and by no place. `circumstance`: one of a few
- * texts, such as a release line.
+ * Creates a filter for the entries of a mapping that locates only the matching ones. `isWanted` must not depend on
+ * spans, because its result for a shared block is memoized. `variant` is one of a few strings, such as a version.
  */
-export function entrySearch<Circumstance extends [] | [string] = []>(
-  isWanted: (entry: YamlEntry, ...circumstance: Circumstance) => boolean,
-): (mapping: YamlMapping | undefined, ...circumstance: Circumstance) => readonly YamlEntry[] {
-  const last = new Map<string | undefined, { unplaced: readonly YamlEntry[]; wanted: readonly number[] }>()
-  return (mapping, ...circumstance) => {
-    const table = tableOf(mapping)
-    const { unplaced } = table
-    const before = last.get(circumstance[0])
-    const wanted: number[] = []
-    for (let at = 0; at < unplaced.length; at++) {
-      const entry = unplaced[at]!
-      if (before?.unplaced[at] === entry ? before.wanted.includes(at) : isWanted(entry, ...circumstance))
-        wanted.push(at)
-    }
-    if (unplaced.length <= mostEntriesKept) last.set(circumstance[0], { unplaced, wanted })
-    return wanted.map(at => table.placedAt(at))
+export function entrySearch<Variant extends [] | [string] = []>(
+  isWanted: (entry: YamlEntry, ...variant: Variant) => boolean,
+): (mapping: YamlMapping | undefined, ...variant: Variant) => readonly YamlEntry[] {
+  const isWantedBlock = memoByKey((block: YamlEntry, variant: string | undefined) =>
+    isWanted(block, ...([variant] as Variant)),
+  )
+  return (mapping, ...variant) => {
+    const table = mapping?.blockTable
+    if (!table) return mapping?.entries.filter(entry => isWanted(entry, ...variant)) ?? []
+    const matches: YamlEntry[] = []
+    table.unplaced.forEach((block, index) => {
+      if (isWantedBlock(block, variant[0])) matches.push(table.placedAt(index))
+    })
+    return matches
   }
 }

@@ -2,8 +2,8 @@
  * What `java` says to one option before it runs anything: facts, no words. It stops at the first that it does not take.
  */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memo, once } from '../../cache/memo.ts'
-import { answersByText } from '../../cache/recent.ts'
 import {
   firstJavaWith,
   flagIn,
@@ -106,7 +106,7 @@ function misspelt(name: string): OptionRefusal | undefined {
 }
 
 /** Empty where none is near. Each Java asks the same. */
-const nearestFlag = answersByText(10_000, name => {
+const nearestFlag = memoizeByText(10_000, name => {
   const lower = name.toLowerCase()
   const alike = [-1, 0, 1].flatMap(more => endsOf(name, more).flatMap(end => flagsByEnds().get(end) ?? [])).sort()
   const same = alike.find(one => one.toLowerCase() === lower)

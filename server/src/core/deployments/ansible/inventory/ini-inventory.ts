@@ -3,8 +3,8 @@
  * objects.
  */
 
+import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { memo } from '../../../cache/memo.ts'
-import type { Recall } from '../../../cache/recall.ts'
 import { excerptsOf, wholeExcerpt } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { type Span, spanOf } from '../../../source/span.ts'
@@ -39,8 +39,8 @@ export function looksLikeIniInventory(text: string): boolean {
   return hosts > 0 && Object.hasOwn(isFitting, state)
 }
 
-export function readIniInventory(file: SourceFile, memory: Pick<Recall<unknown>, 'recall'>): readonly InventoryPart[] {
-  const excerpt = excerptsOf(file, memory)
+export function readIniInventory(file: SourceFile, cache: GenerationalCache): readonly InventoryPart[] {
+  const excerpt = excerptsOf(file, cache)
   const parts: InventoryPart[] = []
   let [group, state] = ['ungrouped', 'hosts']
   for (const found of file.text.matchAll(/[^\r\n]+/g)) {
@@ -57,7 +57,7 @@ export function readIniInventory(file: SourceFile, memory: Pick<Recall<unknown>,
     const start = found.index + found[0].indexOf(line)
     const part = excerpt(start, start + line.length)
     if (state === 'hosts') {
-      const host = hostLine(part, memory)
+      const host = hostLine(part, cache)
       if (host) parts.push({ kind: 'hosts', group, ...host })
     } else if (state === 'vars') parts.push({ kind: 'variables', group, variables: variableLine(part) })
     else {
@@ -77,11 +77,11 @@ const variableLine = memo((line: SourceFile): ReadonlyMap<string, Value> => {
 })
 
 /** Each word is an excerpt, too: another rack leaves the address as it was. */
-function hostLine(line: SourceFile, memory: Pick<Recall<unknown>, 'recall'>): Omit<HostLine, 'group'> | undefined {
-  return memory.recall(`host of ${line.path}\n${line.text}`, [line], () => {
+function hostLine(line: SourceFile, cache: GenerationalCache): Omit<HostLine, 'group'> | undefined {
+  return cache.getOrCompute(`host of ${line.path}\n${line.text}`, [line], () => {
     const [first, ...others] = shellWords(line)
     if (!first) return undefined
-    const excerpt = excerptsOf(line, memory, first.text)
+    const excerpt = excerptsOf(line, cache, first.text)
     const { names, port } = readHostPattern(first.text)
     const span = wholeExcerpt(excerpt(first.start, first.end))
     const variables = new Map<string, Value>(port === undefined ? [] : [['ansible_port', whole(port, span)]])

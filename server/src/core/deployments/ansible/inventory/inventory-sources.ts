@@ -3,7 +3,7 @@
  * are several inventories.
  */
 
-import type { Recall } from '../../../cache/recall.ts'
+import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { addTo } from '../../../collections/groups.ts'
 import { baseName, folderOf, type SourceFile } from '../../../source/source-file.ts'
 import { looksLikeIniInventory, readIniInventory } from './ini-inventory.ts'
@@ -40,8 +40,8 @@ export function inventorySources(files: readonly SourceFile[]): readonly Invento
   })
 }
 
-export function readInventory({ files }: InventorySource, memory: Pick<Recall<unknown>, 'recall'>): Inventory {
+export function readInventory({ files }: InventorySource, cache: GenerationalCache): Inventory {
   return assembleInventory(
-    files.flatMap(file => (isYaml(file) ? readYamlInventory(file, memory) : readIniInventory(file, memory))),
+    files.flatMap(file => (isYaml(file) ? readYamlInventory(file, cache) : readIniInventory(file, cache))),
   )
 }

@@ -3,8 +3,8 @@
  * `!unsafe`. Each variable is remembered by its own text, so that an edit of one leaves the others the same.
  */
 
+import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { memo } from '../../../cache/memo.ts'
-import type { Recall } from '../../../cache/recall.ts'
 import { type Excerpts, excerptsOf } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { type Span, spanOf } from '../../../source/span.ts'
@@ -22,13 +22,13 @@ export interface Variables {
 
 const isEncrypted = (file: SourceFile): boolean => file.text.startsWith('$ANSIBLE_VAULT')
 
-export function readVariables(file: SourceFile, memory: Pick<Recall<unknown>, 'recall'>): Variables {
-  return memory.recall(`variables ${file.path}`, [file], () => {
+export function readVariables(file: SourceFile, cache: GenerationalCache): Variables {
+  return cache.getOrCompute(`variables ${file.path}`, [file], () => {
     if (isEncrypted(file)) return { values: new Map(), isClosed: true }
     const { root } = parseYamlDocument(file)
     if (root?.kind !== 'mapping') return { values: new Map(), isClosed: root !== undefined && !isNull(root) }
-    return { values: valuesOf(root, excerptsOf(file, memory)), isClosed: false }
-  }) as Variables
+    return { values: valuesOf(root, excerptsOf(file, cache)), isClosed: false }
+  })
 }
 
 const isNull = (node: YamlNode): boolean => node.kind === 'scalar' && node.text.trim() === ''

@@ -1,7 +1,7 @@
 /** Inventories in YAML form: groups with `hosts`, `children` and `vars`. */
 
+import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { memo } from '../../../cache/memo.ts'
-import type { Recall } from '../../../cache/recall.ts'
 import { type Excerpts, excerptsOf, wholeExcerpt } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
@@ -28,18 +28,16 @@ export const yamlInventoryRoot = memo((file: SourceFile): YamlMapping | undefine
   return hasHosts && root.entries.every(isGroup) ? root : undefined
 })
 
-type Memory = Pick<Recall<unknown>, 'recall'>
-
 interface Reader {
   readonly parts: InventoryPart[]
   readonly excerpt: Excerpts
-  readonly memory: Memory
+  readonly cache: GenerationalCache
 }
 
 const deepest = 30
 
-export function readYamlInventory(file: SourceFile, memory: Memory): readonly InventoryPart[] {
-  const reader: Reader = { parts: [], excerpt: excerptsOf(file, memory), memory }
+export function readYamlInventory(file: SourceFile, cache: GenerationalCache): readonly InventoryPart[] {
+  const reader: Reader = { parts: [], excerpt: excerptsOf(file, cache), cache }
   for (const entry of yamlInventoryRoot(file)?.entries ?? []) readGroup(reader, entry, 0)
   return reader.parts
 }
@@ -66,10 +64,10 @@ interface GroupPart {
 }
 
 function readGroupPart(reader: Reader, group: string, { name, inside, depth }: GroupPart): void {
-  const { parts, excerpt, memory } = reader
+  const { parts, excerpt, cache } = reader
   if (name === 'vars') parts.push({ kind: 'variables', group, variables: valuesOf(inside, excerpt) })
   else if (name === 'hosts')
-    for (const host of inside.entries) parts.push({ kind: 'hosts', group, ...readHost(host, excerpt, memory) })
+    for (const host of inside.entries) parts.push({ kind: 'hosts', group, ...readHost(host, excerpt, cache) })
   else
     for (const child of inside.entries) {
       readGroup(reader, child, depth + 1)
@@ -83,16 +81,16 @@ function hostsNamed(written: string): Pick<HostLine, 'names' | 'variables'> {
 }
 
 /** A host is remembered by its text, each variable below it by its own. */
-function readHost(entry: YamlEntry, excerpt: Excerpts, memory: Memory): Omit<HostLine, 'group'> {
+function readHost(entry: YamlEntry, excerpt: Excerpts, cache: GenerationalCache): Omit<HostLine, 'group'> {
   const { file, start, end } = entry.span
   const isAlone = entry.key.span.start === start && !/[*&]\w|<<\s*:/.test(file.text.slice(start, end))
   if (!isAlone) return hostOf(entry, excerpt)
   const part = excerpt(start, end)
-  return memory.recall(`host of ${file.path}\n${part.text}`, [part], () => {
+  return cache.getOrCompute(`host of ${file.path}\n${part.text}`, [part], () => {
     const { root } = parseYamlDocument(part)
     const own = root?.kind === 'mapping' ? root.entries[0] : undefined
-    return hostOf(own ?? entry, own ? excerptsOf(part, memory, entry.key.text) : excerpt)
-  }) as Omit<HostLine, 'group'>
+    return hostOf(own ?? entry, own ? excerptsOf(part, cache, entry.key.text) : excerpt)
+  })
 }
 
 function hostOf({ key, value }: YamlEntry, excerpt: Excerpts): Omit<HostLine, 'group'> {

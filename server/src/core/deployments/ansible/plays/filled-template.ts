@@ -2,6 +2,7 @@
  * A template's text for one host, with its places. A mesh of 300 hosts has 90,000 peers: places that stand again and
  * again are made once.
  */
+import { memoizeWithKey } from '../../../cache/memo.ts'
 import type { RenderedFile, RenderedPiece } from '../../../source/rendered-file.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { type Span, spanOf } from '../../../source/span.ts'
@@ -46,8 +47,11 @@ export function filledTemplate(
   return { path, text: missing > 0 ? texts.join('') : whole, pieces, declaration }
 }
 
-/** Places of parts of a template, by the part. */
-const places = new WeakMap<Extent, RenderedPiece['from']>()
+/** Memoized, so that all hosts that render a template share its origins. */
+const originOfLiteral = memoizeWithKey(
+  (source: SourceFile, { start, end }: Extent): RenderedPiece['from'] => [spanOf(source, start, end)],
+  (_source, extent) => [extent],
+)
 
 function outputInto(source: SourceFile, building: Building): RenderedOutput {
   const copy = (extent: Extent) => {
@@ -56,9 +60,7 @@ function outputInto(source: SourceFile, building: Building): RenderedOutput {
       copyLines(source, building, extent)
       return
     }
-    const from: RenderedPiece['from'] = places.get(extent) ?? [spanOf(source, extent.start, extent.end)]
-    places.set(extent, from)
-    put(building, text, 'verbatim', from)
+    put(building, text, 'verbatim', originOfLiteral(source, extent))
   }
   return {
     data: copy,
@@ -79,15 +81,10 @@ function copyLines(source: SourceFile, building: Building, { start, end }: Exten
 }
 
 /** Chains from an expression to a value, by both. */
-const chains = new WeakMap<Span, WeakMap<Span, RenderedPiece['from']>>()
-
-function chainOf(through: Span, at: Span): RenderedPiece['from'] {
-  const ofExpression = chains.get(through) ?? new WeakMap<Span, RenderedPiece['from']>()
-  chains.set(through, ofExpression)
-  const chain = ofExpression.get(at) ?? [through, at]
-  ofExpression.set(at, chain)
-  return chain
-}
+const chainOf = memoizeWithKey(
+  (through: Span, at: Span): RenderedPiece['from'] => [through, at],
+  (through, at) => [through, at],
+)
 
 function putValue(building: Building, { text, at }: Text, through: Span): void {
   if (!at) {

@@ -17,7 +17,7 @@ export interface Role {
   readonly dependencies: readonly string[]
 }
 
-export type Repository = AnsibleFiles & Pick<DeploymentSources, 'byPath' | 'recall'>
+export type Repository = AnsibleFiles & Pick<DeploymentSources, 'byPath' | 'cache'>
 
 /** The role of a name, the nearest to a folder; undefined where the repository has none. */
 export function roleNamed(name: string, near: string, repository: Repository): Role | undefined {
@@ -30,7 +30,8 @@ export function roleNamed(name: string, near: string, repository: Repository): R
 
 export function readRole(folder: string, repository: Repository): Role {
   const meta = mainFiles(folder, 'meta', repository)[0]
-  const variablesOf = (part: string) => mainFiles(folder, part, repository).map(file => readVariables(file, repository))
+  const variablesOf = (part: string) =>
+    mainFiles(folder, part, repository).map(file => readVariables(file, repository.cache))
   return {
     name: baseName(folder),
     folder,

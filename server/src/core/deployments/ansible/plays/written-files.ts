@@ -156,7 +156,7 @@ function includeVariables(walk: Walk, name: Value, { role, folder, around }: Pla
   const folders = [role?.folder, walk.playbookFolder].flatMap(one => (one === undefined ? [] : [`${one}/vars`, one]))
   const file = name.kind === 'text' ? found(walk, name.text, [...folders, folder]) : undefined
   if (file && around.when.length === 0) {
-    const { values, isClosed } = readVariables(file, walk.repository)
+    const { values, isClosed } = readVariables(file, walk.repository.cache)
     for (const [variable, value] of values) walk.facts.set(variable, value)
     walk.isClosed ||= isClosed
     return
@@ -164,7 +164,8 @@ function includeVariables(walk: Walk, name: Value, { role, folder, around }: Pla
   const possible = file ? [file] : (walk.repository.roles.get(role?.folder ?? '') ?? [])
   for (const one of possible) {
     if (!file && !/\/vars\/(?!main\.)[^/]+\.ya?ml$/.test(one.path)) continue
-    for (const variable of readVariables(one, walk.repository).values.keys()) walk.facts.set(variable, unknownValue)
+    for (const variable of readVariables(one, walk.repository.cache).values.keys())
+      walk.facts.set(variable, unknownValue)
   }
 }
 
@@ -196,7 +197,7 @@ function variablesNamed(walk: Walk, name: Value): readonly Variables[] {
   for (const one of names) {
     if (one.kind !== 'text') return [{ values: new Map(), isClosed: true }]
     const file = found(walk, one.text, [walk.playbookFolder, `${walk.playbookFolder}/vars`])
-    if (file) return [readVariables(file, walk.repository)]
+    if (file) return [readVariables(file, walk.repository.cache)]
   }
   return [{ values: new Map(), isClosed: true }]
 }

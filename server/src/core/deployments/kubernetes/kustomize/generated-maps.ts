@@ -10,14 +10,14 @@ import type { KubernetesObject } from '../objects.ts'
 import { isKustomization } from './kustomizations.ts'
 
 /** As objects that were written so; what is in a file stands at its place there. */
-export function generatedMaps({ byPath, recall }: DeploymentSources): readonly KubernetesObject[] {
+export function generatedMaps({ byPath, cache }: DeploymentSources): readonly KubernetesObject[] {
   const maps: KubernetesObject[] = []
   for (const file of byPath.values()) {
     if (!isKustomization(file) || !file.text.includes('configMapGenerator')) continue
     const paths = itemsOf(parseYamlDocument(file).root, 'configMapGenerator').flatMap(map => pathsOf(map, file))
     const make = () => mapsOf(file, byPath)
     const files = paths.map(path => byPath.get(path))
-    maps.push(...(recall(`generated:${file.path}`, [file, ...files], make) as readonly KubernetesObject[]))
+    maps.push(...cache.getOrCompute(`generated:${file.path}`, [file, ...files], make))
   }
   return maps
 }

@@ -43,14 +43,14 @@ const mostOverlays = 500
 /** The objects as Kustomize builds them, where it does, and all others as they are. */
 export function customized(
   objects: readonly KubernetesObject[],
-  { byPath, recall }: Pick<DeploymentSources, 'byPath' | 'recall'>,
+  { byPath, cache }: Pick<DeploymentSources, 'byPath' | 'cache'>,
 ): readonly KubernetesObject[] {
   if (objects.length === 0) return objects
   const files = [...byPath.values()].filter(isKustomization)
   const all = files.flatMap(file => {
     const patchFiles = patchPaths(file).map(path => byPath.get(path))
     const make = () => kustomizationOf(file, byPath)
-    return (recall(`kustomization:${file.path}`, [file, ...patchFiles], make) as Kustomization | undefined) ?? []
+    return cache.getOrCompute(`kustomization:${file.path}`, [file, ...patchFiles], make) ?? []
   })
   if (all.length === 0) return objects
   const byFolder = new Map(all.map(one => [one.folder, one]))

@@ -5,7 +5,7 @@
 
 import { quantityType } from '../../../catalog/quantity.ts'
 import { classShape, type FoundProperty, findProperty } from '../../../catalog/settings-catalogue.ts'
-import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
+import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { keysOf } from '../../../syntax/yaml/yaml-tree.ts'
 import { fromArguments } from './construct-arguments.ts'
 import { fromScalar, isNull, naturalScalar, scalarType } from './construct-scalar.ts'
@@ -21,7 +21,7 @@ import {
   targetOfType,
 } from './construction.ts'
 import { convertOldValue, nullOfOldName } from './convert-old-name.ts'
-import { isQuantity, type LoadedField, type LoadedValue, unknownValue } from './loaded-value.ts'
+import { type LoadedField, type LoadedValue, unknownValue } from './loaded-value.ts'
 
 const listTypes = new Set(['List', 'Collection', 'Iterable', 'ArrayList', 'CopyOnWriteArrayList'])
 const setTypes = new Set(['Set', 'HashSet', 'LinkedHashSet', 'TreeSet', 'SortedSet'])
@@ -161,8 +161,7 @@ export function setProperty(
     return undefined
   }
   const target: Target = { type: found.type, of: found.of, path, owner, keySpan: key.span }
-  const value =
-    node?.kind === 'scalar' ? scalarOfProperty(node, found, target, context) : construct(node, target, context)
+  const value = construct(node, target, context)
   if (value === refused) return undefined
   const field: LoadedField = node
     ? { value, key: key.text, keySpan: key.span, node, span: node.span }
@@ -170,21 +169,6 @@ export function setProperty(
   if (value === null) return settleNull(field, found, target, context)
   if (found.renamed?.converter === undefined || value === unknownValue) return field
   return settleOldName(field, found, target, context)
-}
-
-/** What each property took last: the next host most likely has the same. */
-const lastTaken = new WeakMap<FoundProperty, Pick<YamlScalar, 'text' | 'style'> & { readonly value: LoadedValue }>()
-
-function scalarOfProperty(node: YamlScalar, found: FoundProperty, target: Target, context: Construction): Constructed {
-  const { text, style, tag, placeholder } = node
-  if (tag !== undefined || placeholder) return construct(node, target, context)
-  const last = lastTaken.get(found)
-  if (last?.text === text && last.style === style) return last.value
-  const value = construct(node, target, context)
-  // Beans have places in them.
-  if (value !== refused && (typeof value !== 'object' || isQuantity(value)))
-    lastTaken.set(found, { text, style, value })
-  return value
 }
 
 /** A property keeps null, or refuses it. */

@@ -4,8 +4,8 @@
  * as started. None of them works out names, units or defaults by itself.
  */
 
+import { LruCache } from '../../../cache/lru-cache.ts'
 import { memo } from '../../../cache/memo.ts'
-import { recentAnswers } from '../../../cache/recent.ts'
 import { parseQuantity, quantityType } from '../../../catalog/quantity.ts'
 import { type ReleaseLine, releaseLines } from '../../../catalog/releases/release-lines.ts'
 import { classShape, findProperty, nameInLine, type PlainValue, topClass } from '../../../catalog/settings-catalogue.ts'
@@ -63,11 +63,11 @@ export interface AskedFile extends FileInLine {
   readonly loaded: Map<string, LoadedField | undefined>
 }
 
-/** Questions come file by file. Answers that were kept of all files would weigh more than the files. */
-const askedFiles = recentAnswers(12, (_: ParsedCassandraYaml) => new Map<ReleaseLine, AskedFile>())
+/** Bounded, because the resolved settings of a file take more memory than the file. */
+const recentFiles = new LruCache<ParsedCassandraYaml, Map<ReleaseLine, AskedFile>>(12)
 
 export function askedFile(yaml: ParsedCassandraYaml, line: ReleaseLine): AskedFile {
-  const byLine = askedFiles.ask(yaml)
+  const byLine = recentFiles.get(yaml) ?? recentFiles.set(yaml, new Map())
   if (!byLine.has(line)) {
     const { table, byField, misnamed, mayHoldMore } = fileInLine(yaml, line)
     byLine.set(line, { yaml, line, table, byField, misnamed, mayHoldMore, resolved: new Map(), loaded: new Map() })

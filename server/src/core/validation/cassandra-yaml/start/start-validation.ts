@@ -12,12 +12,11 @@ import { commitLogRefusals, directoryRefusals, missingRefusals, tokenRefusals } 
 import { encryptionRefusals } from './encryption.ts'
 import { guardrailRefusals } from './guardrails.ts'
 import { limitRefusals } from './limits.ts'
-import { refusalsOfChecks, type StartCheck } from './passed-checks.ts'
 import { rangeRefusals } from './ranges.ts'
 import { type StartConfig, type StartSurroundings, startConfig, unknownSurroundings } from './start-config.ts'
 import type { StartRefusal } from './start-refusal.ts'
 
-const checks: readonly StartCheck[] = [
+const checks: readonly ((config: StartConfig) => Iterable<StartRefusal>)[] = [
   missingRefusals,
   rangeRefusals,
   commitLogRefusals,
@@ -34,7 +33,7 @@ const checks: readonly StartCheck[] = [
 
 /** Every condition of the start-up validation that the configuration does not meet. */
 export function refusalsOfStart(config: StartConfig): readonly StartRefusal[] {
-  return refusalsOfChecks(checks, config)
+  return checks.flatMap(check => [...check(config)])
 }
 
 /**

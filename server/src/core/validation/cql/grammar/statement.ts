@@ -4,6 +4,7 @@
  * Semantic reasons that the parser itself raises (a property twice, a bind variable, `frozen<int>`) count as syntax, as
  * they do there.
  */
+import { memoByKey } from '../../../cache/memo.ts'
 import { definedObjects, grammarHas } from '../../../catalog/cql-grammar-changes.ts'
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import { holdsPlaceholder } from '../../../source/placeholder.ts'
@@ -45,23 +46,11 @@ export type SyntaxVerdict =
 
 const unjudged: SyntaxVerdict = { accepted: undefined }
 
-/** Verdicts that were given; a statement is an immutable object. */
-const given = new WeakMap<CqlStatement, Map<ReleaseLine, SyntaxVerdict>>()
-
 /** Judges a statement of a file. */
-export function judgeSyntax(statement: CqlStatement, line: ReleaseLine): SyntaxVerdict {
-  let verdicts = given.get(statement)
-  if (!verdicts) {
-    verdicts = new Map()
-    given.set(statement, verdicts)
-  }
-  let verdict = verdicts.get(line)
-  if (!verdict) {
-    verdict = 'tree' in statement ? judgeTree(statement.span.file.text, statement.tree, line) : judgeUnread(statement)
-    verdicts.set(line, verdict)
-  }
-  return verdict
-}
+export const judgeSyntax = memoByKey(
+  (statement: CqlStatement, line: ReleaseLine): SyntaxVerdict =>
+    'tree' in statement ? judgeTree(statement.span.file.text, statement.tree, line) : judgeUnread(statement),
+)
 
 /** Statements without a tree are not judged, but for two slips that no other statement explains. */
 function judgeUnread(statement: CqlStatement): SyntaxVerdict {
