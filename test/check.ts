@@ -8,7 +8,8 @@ import { lineStarts, lineText, positionAt } from '../server/src/core/source/line
 import { applyEdits } from '../server/src/core/source/text-edit.ts'
 import { compareRevisions } from '../server/src/core/workspace/compare-revisions.ts'
 import type { Snapshot } from '../server/src/core/workspace/snapshot.ts'
-import { createWorkspace, type WorkspaceOptions } from '../server/src/core/workspace/workspace.ts'
+import { createWorkspace } from '../server/src/core/workspace/workspace.ts'
+import type { WorkspaceOptions } from '../server/src/core/workspace/workspace-options.ts'
 import { type Fixture, type Mark, parseFixture } from './fixture.ts'
 
 /** The day on which fixtures play, where they do not say. */

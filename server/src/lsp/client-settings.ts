@@ -1,6 +1,6 @@
 /** The few settings that a user has in the editor. Foreign data: anything unexpected means the default. */
 import { parseRelease, type Release } from '../core/catalog/release.ts'
-import type { WorkspaceOptions } from '../core/workspace/workspace.ts'
+import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { isRecord } from './from-lsp.ts'
 import type { Root } from './uri-paths.ts'
 

@@ -1,5 +1,6 @@
 /** Files, and the workspace that judges them: it is told of their changes when somebody wants an answer. */
-import type { Workspace, WorkspaceOptions } from '../core/workspace/workspace.ts'
+import type { Workspace } from '../core/workspace/workspace.ts'
+import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import type { UriOf } from './to-lsp.ts'
 import { noFiles, takeChange, type WorkspaceFiles } from './workspace-files.ts'
 

@@ -4,6 +4,7 @@ import { GenerationalCache } from '../cache/generational-cache.ts'
 import { memo, memoizeWithKey } from '../cache/memo.ts'
 import { parseRelease, type Release } from '../catalog/release.ts'
 import { newestStableLine, releaseLines } from '../catalog/releases/release-lines.ts'
+import { addTo } from '../collections/groups.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { gatherDeployments } from '../deployments/gather-deployments.ts'
 import { isExcerptOf } from '../source/excerpt.ts'
@@ -35,8 +36,9 @@ import { distinguishNames, gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
 import { nodeOfDraft } from './node/node-facts.ts'
+import { noNodesAmong } from './node/non-node-files.ts'
 import { draftsOfOptionFiles } from './node/option-files-alone.ts'
-import { isTestResource, noNodesAmong } from './node/standing.ts'
+import { isTestResource } from './node/standing.ts'
 import { findUnusedFiles, type UnusedFile } from './node/unused-files.ts'
 import type { Declared } from './project-config/declared.ts'
 import type { DeclaredFolders } from './project-config/declared-folders.ts'
@@ -180,9 +182,7 @@ function partsOf(files: readonly ParsedFile[], declared: DeclaredFolders, caches
   const filesOf = new Map<Declared, ParsedFile[]>()
   for (const file of files) {
     const governing = declared.declaredFor(file.file.path)
-    const there = filesOf.get(governing)
-    if (there) there.push(file)
-    else filesOf.set(governing, [file])
+    addTo(filesOf, governing, file)
   }
   return [...filesOf].map(([governing, own]) => {
     const deployments = gatherDeployments(

@@ -16,10 +16,6 @@ interface Excerpt extends RenderedFile {
   declaration: Span
 }
 
-export function isExcerpt(file: SourceFile): boolean {
-  return 'isExcerpt' in file
-}
-
 const keyStart = 'excerpt of '
 
 /**

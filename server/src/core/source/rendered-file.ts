@@ -5,7 +5,6 @@
  */
 
 import { memo } from '../cache/memo.ts'
-import { isExcerpt } from './excerpt.ts'
 import type { SourceFile } from './source-file.ts'
 import { type Span, spanOf, textAt } from './span.ts'
 import type { TextEdit } from './text-edit.ts'
@@ -260,3 +259,8 @@ const piecesFrom = memo((rendered: RenderedFile) =>
     isVerbatim: kind === 'verbatim',
   })),
 )
+
+/** See excerpt.ts. */
+function isExcerpt(file: SourceFile): boolean {
+  return 'isExcerpt' in file
+}

@@ -20,7 +20,7 @@ import { checkFile, checkNode, checkTemplate } from './ask-rules.ts'
 import { conclude } from './conclude.ts'
 import { withParsedFile } from './file-subjects.ts'
 import type { JudgedModel } from './run-rules.ts'
-import type { WorkspaceOptions } from './workspace.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
 /** The last time that everything was judged. */
 export interface LastPass {

@@ -21,7 +21,7 @@ import {
 import { conclude, type Judgement } from './conclude.ts'
 import { failedDeployments, failedReaders } from './failed-rule.ts'
 import { createFileSubjects } from './file-subjects.ts'
-import type { WorkspaceOptions } from './workspace.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface JudgedModel extends Judgement {
   readonly names: ThingNames

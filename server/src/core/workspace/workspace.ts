@@ -5,7 +5,7 @@
 
 import { GenerationalCache } from '../cache/generational-cache.ts'
 import { memo, once } from '../cache/memo.ts'
-import type { Release } from '../catalog/release.ts'
+import { groupBy } from '../collections/groups.ts'
 import { type Slices, withoutPause } from '../control-flow/in-slices.ts'
 import { type Finding, type FindingHere, placeByPlace } from '../findings/finding.ts'
 import {
@@ -23,6 +23,7 @@ import { type DeclaredFolders, declaredEverywhere, declaredFolders } from '../mo
 import { declarationsOf, nothingDeclared } from '../model/project-config/foretell-yaml.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
+import { compareTexts } from '../strings/text-order.ts'
 import { isIdle, isSchemaCandidate, parseFile } from '../syntax/file-kind.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { parseForetellYaml } from '../syntax/yaml/cassandra-yaml.ts'
@@ -34,21 +35,7 @@ import { judgeEdit, type LastPass } from './judge-edit.ts'
 import { withProvisioningScripts } from './provisioned-files.ts'
 import { type JudgedModel, judgeModel } from './run-rules.ts'
 import type { Snapshot } from './snapshot.ts'
-
-export interface WorkspaceOptions {
-  /** From `--cassandra` or the editor's command; stands over everything. */
-  readonly statedRelease?: Release
-  /** Instead of it for paths that begin so: an editor has settings for each folder. */
-  readonly statedReleases?: ReadonlyMap<string, Release | undefined>
-  /** From `--config`; stands in for the foretell.yaml of the workspace. */
-  readonly foretellFile?: SourceFile
-  /** Each file judged as if it were alone in an empty folder. */
-  readonly isolated?: boolean
-  /** `YYYY-MM-DD`, given by the host: suppressions expire by it. */
-  readonly today?: string
-  /** Paths that count although foretell.yaml excludes them: files named one by one. */
-  readonly neverExcluded?: ReadonlySet<string>
-}
+import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface Change {
   readonly set?: readonly SourceFile[]
@@ -175,7 +162,7 @@ function takeSnapshot(
   caches: WorkspaceCaches,
   tellJudged: (pass: LastPass) => void,
 ): JudgedSnapshot {
-  const inOrder = [...files].sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0))
+  const inOrder = [...files].sort((a, b) => compareTexts(a.path, b.path))
   const parsed = inOrder.map(caches.parse)
   const config = options.foretellFile && parseForetellYaml(options.foretellFile)
   const declared = foldersOf(parsed, config, options)
@@ -329,11 +316,5 @@ function without<T>(all: readonly T[], some: readonly T[]): readonly T[] {
 }
 
 function byPath(findings: readonly Finding[]): ReadonlyMap<string, readonly FindingHere[]> {
-  const grouped = new Map<string, FindingHere[]>()
-  for (const finding of findings.flatMap(placeByPlace)) {
-    const there = grouped.get(finding.span.file.path)
-    if (there) there.push(finding)
-    else grouped.set(finding.span.file.path, [finding])
-  }
-  return grouped
+  return groupBy(findings.flatMap(placeByPlace), finding => finding.span.file.path)
 }

@@ -8,49 +8,9 @@
  * Rows of unit numbers, one row for each range (or each different one), put together from columns of one or more
  * sources.
  */
+import { type FatalRows, type SmallestSets, shownSets, type UnitRows } from './cut-set-rows.ts'
 import { countLimit, distinctCounter, setNumbers } from './distinct-sets.ts'
 import { compareSets, keepFirst } from './node-co-occurrence.ts'
-
-export interface UnitRows {
-  readonly rows: number
-  readonly sources: readonly UnitSource[]
-  /** Unit number of each element that the sources hold; -1: no unit can take it away. Numbers ascend with names. */
-  readonly unitOf: Int32Array
-  readonly units: number
-  /** Keeps an element in the row; all are kept when missing. */
-  readonly inScope?: (element: number) => boolean
-}
-
-export interface UnitSource {
-  readonly elements: Int32Array
-  readonly width: number
-  /** For each row, the row of `elements`; the same number when missing. */
-  readonly index?: Int32Array
-  /**
-   * For each row of `elements` the last of the rows that have it (they follow each other); needed with `index` for
-   * nodes.
-   */
-  readonly at?: Int32Array
-  /** Leave out columns from this on (transient replicas). */
-  readonly until?: number
-}
-
-/** Taking away so many elements of a row that fewer than `needed` are left is fatal. */
-export interface FatalRows {
-  readonly rows: UnitRows
-  readonly needed: (elements: number) => number
-}
-
-export interface SmallestSets {
-  /** null: no set of these units is fatal. */
-  readonly size: number | null
-  /** Different sets of that size; null above the limit. */
-  readonly count: number | null
-  /** The first by unit number, at most ten. */
-  readonly sets: readonly (readonly number[])[]
-}
-
-export const shownSets = 10
 
 /** One row's units with their weights (how many of the row's elements each takes away), ascending by unit. */
 interface WeighedRow {

@@ -1,9 +1,11 @@
 /** Smallest fatal sets when tokens are not known: what racks and factors alone decide. */
 
-import { copiesByRack, type Interval } from '../failure/token-free-bounds.ts'
+import type { Interval } from '../failure/interval.ts'
+import { copiesByRack } from '../failure/token-free-bounds.ts'
 import { neededOf } from '../requests/request-answer.ts'
 import { type ClusterShape, factorIn, type PlacedReplication, type ReplicationFactor } from '../ring/cluster-shape.ts'
-import { type FatalRows, smallestSets } from './co-occurrence.ts'
+import { smallestSets } from './co-occurrence.ts'
+import type { FatalRows } from './cut-set-rows.ts'
 import {
   countsIn,
   type FatalSets,

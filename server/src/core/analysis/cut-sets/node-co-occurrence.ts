@@ -4,7 +4,7 @@
  * co-occurrence.ts, for hundreds of thousands of ranges.
  */
 import { memo, memoizeWithKey } from '../../cache/memo.ts'
-import { type FatalRows, type SmallestSets, shownSets, type UnitRows, type UnitSource } from './co-occurrence.ts'
+import { type FatalRows, type SmallestSets, shownSets, type UnitRows, type UnitSource } from './cut-set-rows.ts'
 import { countLimit, distinctCounter, setNumbers } from './distinct-sets.ts'
 
 /**

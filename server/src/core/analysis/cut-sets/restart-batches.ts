@@ -20,7 +20,8 @@ import {
   totalFactor,
 } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { type FatalRows, smallestSets } from './co-occurrence.ts'
+import { smallestSets } from './co-occurrence.ts'
+import type { FatalRows } from './cut-set-rows.ts'
 import { needsPaths, pathContext } from './fatal-paths.ts'
 import { numberOf, smallestNodeSetSize } from './node-co-occurrence.ts'
 import { type RestartConflicts, restartConflicts } from './restart-conflicts.ts'

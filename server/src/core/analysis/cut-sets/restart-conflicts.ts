@@ -4,7 +4,7 @@
  */
 
 import type { TokenRing } from '../ring/token-ring.ts'
-import type { FatalRows, UnitRows, UnitSource } from './co-occurrence.ts'
+import type { FatalRows, UnitRows, UnitSource } from './cut-set-rows.ts'
 import { rowsWith } from './node-co-occurrence.ts'
 
 interface Condition {

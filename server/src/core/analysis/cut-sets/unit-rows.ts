@@ -7,7 +7,8 @@ import { neededOf } from '../requests/request-answer.ts'
 import type { Check } from '../requests/request-checks.ts'
 import { byCodeUnit, type ClusterShape, type PlacedReplication } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { type FatalRows, type SmallestSets, smallestSets, type UnitRows } from './co-occurrence.ts'
+import { smallestSets } from './co-occurrence.ts'
+import type { FatalRows, SmallestSets, UnitRows } from './cut-set-rows.ts'
 import { smallestNodeSets } from './node-co-occurrence.ts'
 
 export const unitKinds = ['nodes', 'racks', 'datacenters', 'tunnels', 'gateways'] as const

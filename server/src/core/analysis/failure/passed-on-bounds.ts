@@ -5,7 +5,7 @@
 
 import { replicasTaking, type SeenNodes } from '../network/passed-on-writes.ts'
 import type { ClusterShape } from '../ring/cluster-shape.ts'
-import type { Interval } from './token-free-bounds.ts'
+import type { Interval } from './interval.ts'
 
 interface PartedNodes {
   /** Nodes that miss others. */

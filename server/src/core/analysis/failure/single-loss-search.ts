@@ -7,6 +7,7 @@
 import { placementParts } from '../replicas/replica-placement.ts'
 import { factorIn } from '../ring/cluster-shape.ts'
 import { countUnits } from './copies-in-units.ts'
+import type { Interval } from './interval.ts'
 import {
   type LossKind,
   type LossQuestion,
@@ -17,7 +18,7 @@ import {
   sumOf,
 } from './single-loss.ts'
 import { fatalOfSimple } from './single-loss-of-simple.ts'
-import { copiesByRack, type Interval } from './token-free-bounds.ts'
+import { copiesByRack } from './token-free-bounds.ts'
 
 /**
  * Units of one kind whose loss alone leaves some range unserved, one entry for each datacenter; none when the request

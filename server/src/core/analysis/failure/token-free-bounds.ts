@@ -17,13 +17,9 @@ import {
   type ReplicationFactor,
   replicationKey,
 } from '../ring/cluster-shape.ts'
+import type { Interval } from './interval.ts'
 import type { LossReason } from './outcome.ts'
 import { fewestTaking, takingWithin } from './passed-on-bounds.ts'
-
-export interface Interval {
-  readonly least: number
-  readonly most: number
-}
 
 /** What a request needs, and where the copies lie that count for it. */
 export interface BoundedRequest {

@@ -1,10 +1,15 @@
-/** A cluster: nodes that gossip with each other, its datacenters, keyspaces and network. */
+/** The cluster and its datacenters, racks and keyspaces. They refer to each other, so they are declared together. */
+
 import type { Release } from '../../catalog/release.ts'
-import type { Keyspace } from '../keyspace/keyspace.ts'
+import type { Fact } from '../../source/fact.ts'
+import type { Located, Span } from '../../source/span.ts'
+import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/file.ts'
+import type { Replication } from '../../validation/cql/replication.ts'
+import type { FeatureUse } from '../../validation/cql/switched-feature.ts'
 import type { Mesh } from '../mesh/mesh.ts'
+import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import type { Declared } from '../project-config/declared.ts'
-import type { Datacenter } from './datacenter.ts'
+import type { Declared, DeclaredDatacenter } from '../project-config/declared.ts'
 
 export interface Cluster {
   readonly kind: 'cluster'
@@ -33,4 +38,65 @@ export interface Cluster {
 /** No node of the cluster is left out: counts of nodes and racks are what they seem. */
 export function isComplete(cluster: Cluster): boolean {
   return !cluster.mayHaveNodesElsewhere && cluster.templates.length === 0 && cluster.nodesWithoutDatacenter.length === 0
+}
+
+export interface Rack {
+  readonly kind: 'rack'
+  readonly datacenter: Datacenter
+  readonly name: RackName
+  readonly nodes: readonly Node[]
+}
+
+export interface Datacenter {
+  readonly kind: 'datacenter'
+  readonly name: DatacenterName
+  readonly cluster: Cluster
+  readonly nodes: readonly Node[]
+  readonly racks: readonly Rack[]
+  /** Some node of it has an unknown rack: counts of racks are unknown. */
+  readonly racksUnknown: boolean
+  readonly declared: DeclaredDatacenter | undefined
+  /** Where its name stands first, in path order. */
+  readonly span: Span
+}
+
+export interface Table {
+  readonly name: Located<string>
+  /** Seconds; the default of 864,000 when not set. */
+  readonly gcGraceSeconds: Fact<number>
+  /** Every option that was set, last wins; value as written. */
+  readonly options: ReadonlyMap<string, Located<string>>
+  /** CREATE and ALTER statements of it, in order. */
+  readonly statements: readonly CqlTableStatement[]
+}
+
+/** A statement, and what was there when it ran. */
+export interface RunStatement {
+  readonly statement: CqlKeyspaceStatement
+  /** Replication before it: `none` when the keyspace did not exist, undefined when that is unknown. */
+  readonly before: Replication | 'none' | undefined
+  /** The server takes it: syntax and meaning, as far as the file alone proves. A refused one changes nothing. */
+  readonly applied: boolean
+}
+
+/** A keyspace after the last statement that changes it. */
+export interface Keyspace {
+  readonly kind: 'keyspace'
+  readonly name: KeyspaceName
+  readonly nameSpan: Span
+  /** The statement that made the final replication. */
+  readonly statement: Span
+  readonly replication: Replication
+  readonly durableWrites: Fact<boolean>
+  readonly tables: readonly Table[]
+  readonly isSystem: boolean
+  /** Statements in it that need a switch of cassandra.yaml, in order. */
+  readonly features: readonly FeatureUse[]
+  /** Every CREATE and ALTER KEYSPACE that names it, in the order in which they run; refused ones too. */
+  readonly statements: readonly RunStatement[]
+  /** DROP KEYSPACE of one of Cassandra's own keyspaces, which the server refuses. */
+  readonly refusedDrops: readonly Span[]
+  /** Undefined when isolated or when no cluster is its own. */
+  readonly cluster: Cluster | undefined
+  readonly release: Release
 }

@@ -6,7 +6,6 @@ import { classShape, enumOf } from '../../../catalog/settings-catalogue.ts'
 import { implicitType, readFloat } from '../../../syntax/yaml/snake-yaml.ts'
 import type { YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { fromNumber, fromText } from './construct-scalar.ts'
-import { construct, natural } from './construct-value.ts'
 import {
   bean,
   type Constructed,
@@ -26,8 +25,16 @@ interface ConstructorCall {
   readonly values: readonly LoadedValue[]
 }
 
+type Constructor = (node: YamlNode | undefined, target: Target, context: Construction) => Constructed
+
+/** The load context with the two functions of construct-value.ts that construct an argument, which may be any value. */
+interface ArgumentContext extends Construction {
+  readonly construct: Constructor
+  readonly natural: Constructor
+}
+
 /** A list for a class: its items are the arguments of a constructor. */
-export function fromArguments(node: YamlSequence, target: Target, context: Construction): Constructed {
+export function fromArguments(node: YamlSequence, target: Target, context: ArgumentContext): Constructed {
   const candidates = constructorsOf(target.type, context.line).filter(
     parameters => parameters.length === node.items.length,
   )
@@ -45,11 +52,11 @@ function callOf(
   parameters: readonly string[],
   node: YamlSequence,
   target: Target,
-  context: Construction,
+  context: ArgumentContext,
 ): ConstructorCall | typeof refused {
   const values: LoadedValue[] = []
   for (const [i, item] of node.items.entries()) {
-    const value = construct(item, targetOfParameter(parameters[i]!, target), context)
+    const value = context.construct(item, targetOfParameter(parameters[i]!, target), context)
     if (value === refused) return refused
     values.push(value)
   }
@@ -70,11 +77,11 @@ function callOfFitting(
   candidates: readonly (readonly string[])[],
   node: YamlSequence,
   target: Target,
-  context: Construction,
+  context: ArgumentContext,
 ): ConstructorCall | typeof refused {
   const values: LoadedValue[] = []
   for (const item of node.items) {
-    const value = natural(item, target, context)
+    const value = context.natural(item, target, context)
     if (value === refused) return refused
     if (value === null) return refuse('wrong-type', node, target, context)
     values.push(value)

@@ -63,7 +63,7 @@ function fromSequence(node: YamlSequence, target: Target, context: Construction)
   const { type } = target
   const isArray = type.endsWith('[]')
   const isSet = setTypes.has(type)
-  if (!isArray && !isSet && !listTypes.has(type)) return fromArguments(node, target, context)
+  if (!isArray && !isSet && !listTypes.has(type)) return fromArguments(node, target, { ...context, construct, natural })
   const itemTarget = targetOfType(isArray ? type.slice(0, -2) : (target.of?.[0] ?? 'Object'), target)
   const nullFree = isSet || isPrimitive(itemTarget.type)
   const items: LoadedValue[] = []
