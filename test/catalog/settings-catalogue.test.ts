@@ -82,17 +82,17 @@ describe('quantities', () => {
     ['99999999999999999999d', 'too-large'],
   ])('%s', (text, wanted) => {
     const parsed = parseQuantity(text, millis)
-    expect(typeof parsed === 'string' ? parsed : parsed.amount).toBe(wanted)
+    expect(parsed.ok ? parsed.value.amount : parsed.error).toBe(wanted)
   })
   test('bounds count in the least unit', () => {
-    expect(parseQuantity('2147483646MiB', mebibytes)).toMatchObject({ unit: 'MiB' })
-    expect(parseQuantity('2147483647MiB', mebibytes)).toBe('too-large')
-    expect(parseQuantity('1024KiB', mebibytes)).toBe('unit-too-small')
+    expect(parseQuantity('2147483646MiB', mebibytes)).toMatchObject({ value: { unit: 'MiB' } })
+    expect(parseQuantity('2147483647MiB', mebibytes)).toEqual({ ok: false, error: 'too-large' })
+    expect(parseQuantity('1024KiB', mebibytes)).toEqual({ ok: false, error: 'unit-too-small' })
   })
   test('amounts are written in their largest whole unit', () => {
     expect(textOfAmount(5000, millis)).toBe('5s')
     expect(textOfAmount(1500, millis)).toBe('1500ms')
-    expect(textOfAmount(0, mebibytes)).toBe('0MiB')
+    expect(textOfAmount(0, mebibytes)).toEqual({ ok: false, error: '0MiB' })
   })
 })
 

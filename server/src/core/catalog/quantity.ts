@@ -2,6 +2,7 @@
  * Durations, sizes and rates with their unit, as Cassandra 4.1 and later read them: units, their case, the least unit
  * and the bound of each kind.
  */
+import { err, ok, type Result } from '../control-flow/result.ts'
 
 export type QuantityKind = 'duration' | 'storage' | 'rate'
 
@@ -72,24 +73,24 @@ export function unitsOf(type: QuantityType): readonly string[] {
 
 export type QuantityProblem = 'grammar' | 'unit-too-small' | 'too-large' | 'negative'
 
-/** A quantity as text (`10s`), or why it is refused. */
-export function parseQuantity(text: string, type: QuantityType): Quantity | QuantityProblem {
+/** Parses a quantity such as `10s`. */
+export function parseQuantity(text: string, type: QuantityType): Result<Quantity, QuantityProblem> {
   const match = grammars[type.kind].exec(text)
-  if (!match) return 'grammar'
+  if (!match) return err('grammar')
   const quantity = BigInt(match[1]!)
-  if (quantity > longMaximum) return 'too-large'
+  if (quantity > longMaximum) return err('too-large')
   return makeQuantity(quantity, match[2] === 'µs' ? 'us' : match[2]!, type)
 }
 
-/** A quantity of a known unit, or why it is refused. */
-export function makeQuantity(quantity: bigint, unit: string, type: QuantityType): Quantity | QuantityProblem {
+/** Checks an amount in a known unit against the limits of its type. */
+export function makeQuantity(quantity: bigint, unit: string, type: QuantityType): Result<Quantity, QuantityProblem> {
   const sizes = unitSizes[type.kind]
   const size = sizes[unit]!
   const least = sizes[type.least]!
-  if (size < least && type.kind !== 'rate') return 'unit-too-small'
-  if (quantity < 0n) return 'negative'
-  if ((quantity * size) / least >= type.bound) return 'too-large'
-  return { kind: type.kind, quantity, unit, amount: amountOf(quantity, unit, type.kind) }
+  if (size < least && type.kind !== 'rate') return err('unit-too-small')
+  if (quantity < 0n) return err('negative')
+  if ((quantity * size) / least >= type.bound) return err('too-large')
+  return ok({ kind: type.kind, quantity, unit, amount: amountOf(quantity, unit, type.kind) })
 }
 
 /** Milliseconds, bytes or bytes a second. */

@@ -33,8 +33,9 @@ export const movedData: (change: ChangedCluster) => readonly MovedData[] = memo(
 })
 
 function placedReplications(pair: Pair<Keyspace>): readonly [PlacedReplication, PlacedReplication] | undefined {
-  const [was, is] = [pair.before, pair.after].map(replicationView)
-  if (typeof was !== 'object' || typeof is !== 'object') return undefined
+  const [before, after] = [pair.before, pair.after].map(replicationView)
+  if (!before?.ok || !after?.ok) return undefined
+  const [was, is] = [before.value, after.value]
   if (was.kind !== 'simple' && was.kind !== 'networkTopology') return undefined
   return is.kind === 'simple' || is.kind === 'networkTopology' ? [was, is] : undefined
 }

@@ -17,6 +17,7 @@ import { tokenRing } from '../analysis/ring/token-ring.ts'
 import { LruCache } from '../cache/lru-cache.ts'
 import { memo } from '../cache/memo.ts'
 import { isDeepEqual } from '../collections/deep-equal.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { say } from '../format/say.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
@@ -181,13 +182,13 @@ function viewsOfKeyspaces(cluster: Cluster): {
   const unread: MissingFact[] = []
   for (const keyspace of cluster.keyspaces) {
     const replication = replicationView(keyspace)
-    if (typeof replication === 'string')
+    if (!replication.ok)
       unread.push({
         fact: `replication of ${keyspace.name}`,
-        why: replication,
+        why: replication.error,
         file: writtenAt(keyspace.statement).file.path,
       })
-    else keyspaces.push({ name: keyspace.name, replication })
+    else keyspaces.push({ name: keyspace.name, replication: replication.value })
   }
   return { keyspaces, unread }
 }
@@ -209,30 +210,30 @@ function ringNodeOf(node: Node, datacenter: string, isNew: boolean): RingNode {
   }
 }
 
-/** Replication with the factors that the release gives it in its own cluster; a text says why it is not known. */
-export function replicationView(keyspace: Keyspace): Replication | string {
+/** Replication with the factors that the release gives it in its own cluster. */
+export function replicationView(keyspace: Keyspace): Result<Replication> {
   const { replication } = keyspace
   switch (replication.kind) {
     case 'simple': {
       const factor = knownValue(replication.factor)
       return factor
-        ? { kind: 'simple', factor: { all: factor.total, transient: factor.transient } }
-        : whyUnknown(replication.factor)
+        ? ok({ kind: 'simple', factor: { all: factor.total, transient: factor.transient } })
+        : err(whyUnknown(replication.factor))
     }
     case 'network-topology': {
       const factors = factorsOf(keyspace)
       if (factors)
-        return {
+        return ok({
           kind: 'networkTopology',
           factors: new Map([...factors].map(([name, { total, transient }]) => [name, { all: total, transient }])),
-        }
+        })
       const first = replication.factors.find(({ factor }) => factor.kind !== 'known')
-      return whyUnknown(first?.factor ?? replication.otherDatacenters)
+      return err(whyUnknown(first?.factor ?? replication.otherDatacenters))
     }
     case 'local':
-      return { kind: 'local' }
+      return ok({ kind: 'local' })
     case 'unrecognised':
-      return { kind: 'unrecognised', name: replication.className }
+      return ok({ kind: 'unrecognised', name: replication.className })
   }
 }
 

@@ -72,8 +72,9 @@ const shownLevels: readonly ConsistencyLevel[] = [
 
 /** The keyspace's replication in its own cluster. */
 function resolveReplication(keyspace: Keyspace): Result<PlacedReplication> {
-  const replication = replicationView(keyspace)
-  if (typeof replication === 'string') return err(replication)
+  const result = replicationView(keyspace)
+  if (!result.ok) return result
+  const replication = result.value
   if (replication.kind === 'local') return err('LocalStrategy does not replicate data')
   if (replication.kind !== 'unrecognised') return ok(replication)
   if (replication.name === '') return err('no file states its replication')

@@ -184,8 +184,9 @@ function asStatement(replication: PlacedReplication, span: Span): Replication {
 }
 
 function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefined {
-  const replication = replicationView(keyspace)
-  if (typeof replication === 'string') return `its replication is unknown (${replication})`
+  const result = replicationView(keyspace)
+  if (!result.ok) return `its replication is unknown (${result.error})`
+  const replication = result.value
   if (replication.kind === 'local') return 'it uses LocalStrategy'
   if (replication.kind === 'unrecognised')
     return replication.name === ''
@@ -198,10 +199,10 @@ function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefine
 /** Without the nodes of the placeholder datacenter, the keyspace would look short of replicas that it really has. */
 function needsUnplacedNodes(keyspace: Keyspace, { datacenters }: Cluster): boolean {
   const replication = replicationView(keyspace)
-  if (typeof replication === 'string' || replication.kind !== 'networkTopology') return false
+  if (!replication.ok || replication.value.kind !== 'networkTopology') return false
   if (!datacenters.some(({ name }) => name === unknownDatacenter)) return false
   const size = (name: string) => datacenters.find(datacenter => datacenter.name === name)?.nodes.length ?? 0
-  return [...replication.factors].some(([name, { all }]) => name !== unknownDatacenter && size(name) < all)
+  return [...replication.value.factors].some(([name, { all }]) => name !== unknownDatacenter && size(name) < all)
 }
 
 function describeChange(

@@ -111,7 +111,7 @@ function sayConviction(phi: number): string | undefined {
 
 function amountOf(text: string, quantity: QuantityType): number | undefined {
   const parsed = parseQuantity(text, quantity)
-  return typeof parsed === 'object' ? parsed.amount : undefined
+  return parsed.ok ? parsed.value.amount : undefined
 }
 
 /** Of a number without a unit, as settings had it before they had quantities. */

@@ -103,10 +103,10 @@ function withoutOldName({ yaml, release }: Node, old: string, name: string): rea
   const value = entryAt(yaml?.root, name)?.entry.value
   if (!entry) return []
   const type = quantityType(findProperty(release.line, topClass, name)?.type ?? '')
-  const problem = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
+  const parsed = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
   const edits = [deleteEntry(entry)]
-  if (type && value?.kind === 'scalar' && typeof problem === 'string') {
-    const amount = meantAmount(value.text, type, name, problem)
+  if (type && value?.kind === 'scalar' && parsed?.ok === false) {
+    const amount = meantAmount(value.text, type, name, parsed.error)
     if (amount === undefined) return []
     edits.push(replace(value.span, amount))
   }

@@ -107,8 +107,8 @@ function renamed({ key, value }: YamlEntry, name: string, line: ReleaseLine): re
   const edit = replace(key.span, name)
   const type = quantityType(findProperty(line, topClass, name)?.type ?? '')
   if (!type || value?.kind !== 'scalar' || value.placeholder) return [edit]
-  const problem = parseQuantity(value.text, type)
-  if (typeof problem !== 'string') return [edit]
-  const amount = meantAmount(value.text, type, name, problem)
+  const parsed = parseQuantity(value.text, type)
+  if (parsed.ok) return [edit]
+  const amount = meantAmount(value.text, type, name, parsed.error)
   return amount === undefined ? undefined : [edit, replace(value.span, amount)]
 }

@@ -158,7 +158,7 @@ function simpleRefusals(map: CqlMap, strategy: CqlConstant, line: ReleaseLine): 
 }
 
 function badFactor(value: CqlConstant, option: string, line: ReleaseLine): readonly Refusal[] {
-  if (value.placeholder || typeof readFactor(value.text, line) !== 'string') return []
+  if (value.placeholder || readFactor(value.text, line).ok) return []
   return [{ kind: 'bad-factor', at: value.span, what: value.text, of: option }]
 }
 
@@ -207,11 +207,12 @@ function expansionOf({ entries }: CqlMap, line: ReleaseLine): Expansion | undefi
   const entry = entries.findLast(({ key }) => key.text === 'replication_factor')
   if (!entry) return undefined
   const { key, value } = entry
-  const factor = value && !value.placeholder ? readFactor(value.text, line) : 'unknown'
+  const parsed = value && !value.placeholder ? readFactor(value.text, line) : undefined
+  const failure = parsed ? 'malformed' : 'unknown'
   return {
     at: key.span,
     text: value?.text ?? '',
-    factor: typeof factor === 'string' && factor !== 'unknown' ? 'malformed' : factor,
+    factor: parsed?.ok ? parsed.value : failure,
   }
 }
 

@@ -28,10 +28,8 @@ export function takesMapOption(text: string, wants: MapOptionValue): boolean {
       return isWithin(shareOf(text), { least: 0, most: 1 })
     case 'scaling':
       return takesScaling(text)
-    case 'quantity': {
-      const quantity = parseQuantity(text, quantityType(wants.type)!)
-      return typeof quantity === 'object'
-    }
+    case 'quantity':
+      return parseQuantity(text, quantityType(wants.type)!).ok
     case 'datacenters':
       return takesDatacenters(text)
     case 'any':

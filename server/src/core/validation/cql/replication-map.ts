@@ -5,6 +5,7 @@
 
 import { largestFactor, replicationBehaves, strategyName } from '../../catalog/cql-replication.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { err, ok, type Result } from '../../control-flow/result.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import { nameWithoutKeys } from '../../source/hidden-secret.ts'
 import { located } from '../../source/span.ts'
@@ -28,29 +29,27 @@ function javaInteger(text: string): number | undefined {
 }
 
 /** A factor from its text as a release reads it: `3`, and from 4.0 `3/1` (total/transient). */
-export function readFactor(text: string, line: ReleaseLine): ReplicationFactor | FactorProblem {
+export function readFactor(text: string, line: ReleaseLine): Result<ReplicationFactor, FactorProblem> {
   if (text.includes('/')) {
-    if (!replicationBehaves('transient-factor', line)) return 'transient-before-4.0'
+    if (!replicationBehaves('transient-factor', line)) return err('transient-before-4.0')
     const parts = text.split('/')
-    if (parts.length !== 2 || parts[1] === '') return 'transient-format'
+    if (parts.length !== 2 || parts[1] === '') return err('transient-format')
     const total = javaInteger(parts[0]!)
     const transient = javaInteger(parts[1]!)
-    if (total === undefined || transient === undefined) return 'not-a-number'
-    if (total < 0 || transient < 0) return 'negative'
-    return transient > 0 && transient >= total ? 'transient-not-fewer' : { total, transient }
+    if (total === undefined || transient === undefined) return err('not-a-number')
+    if (total < 0 || transient < 0) return err('negative')
+    return transient > 0 && transient >= total ? err('transient-not-fewer') : ok({ total, transient })
   }
   const total = javaInteger(text)
-  if (total === undefined) return 'not-a-number'
-  return total < 0 ? 'negative' : { total, transient: 0 }
+  if (total === undefined) return err('not-a-number')
+  return total < 0 ? err('negative') : ok({ total, transient: 0 })
 }
 
 function factorFact(value: CqlConstant | undefined, line: ReleaseLine): Fact<ReplicationFactor> {
   if (!value) return unknown('no factor is written')
   if (value.placeholder) return unknown('the factor is filled in by a template', value.span)
   const factor = readFactor(value.text, line)
-  return typeof factor === 'string'
-    ? unknown(`"${value.text}" is no replication factor`, value.span)
-    : known(factor, value.span)
+  return factor.ok ? known(factor.value, value.span) : unknown(`"${value.text}" is no replication factor`, value.span)
 }
 
 /** The last value of a map's key; keys compare exactly. */

@@ -208,7 +208,7 @@ function fromAmountAndUnit(call: ConstructorCall, node: YamlNode, target: Target
       : undefined
   if (!type || unit === undefined || typeof amount !== 'number') return refuse('wrong-type', node, target, context)
   const made = makeQuantity(BigInt(Math.trunc(amount)), unit, type)
-  return typeof made === 'string' ? refuseQuantity(made, node, target, context) : loadedQuantity(made)
+  return made.ok ? loadedQuantity(made.value) : refuseQuantity(made.error, node, target, context)
 }
 
 /** The list form of a class setting: a map whose `parameters` is a list that begins with a map. */

@@ -129,7 +129,7 @@ export function fromText(text: string, node: YamlNode, target: Target, context: 
   const quantity = quantityType(target.type)
   if (quantity) {
     const value = parseQuantity(text, quantity)
-    return typeof value === 'string' ? refuseQuantity(value, node, target, context) : loadedQuantity(value)
+    return value.ok ? loadedQuantity(value.value) : refuseQuantity(value.error, node, target, context)
   }
   if (target.type === 'ParameterizedClass')
     return bean(target.type, { class_name: text, parameters: { kind: 'map', entries: new Map() } }, context)
@@ -143,7 +143,7 @@ export function fromNumber(value: bigint, node: YamlNode, target: Target, contex
   const quantity = quantityType(target.type)
   if (quantity) {
     const made = makeQuantity(value, quantity.least, quantity)
-    return typeof made === 'string' ? refuseQuantity(made, node, target, context) : loadedQuantity(made)
+    return made.ok ? loadedQuantity(made.value) : refuseQuantity(made.error, node, target, context)
   }
   if (target.type === 'OptionaldPositiveInt' && value !== -1n && value < 1n)
     return refuse('too-large', node, target, context)

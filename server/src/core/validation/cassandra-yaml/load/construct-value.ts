@@ -205,14 +205,14 @@ function settleOldName(
   context: Construction,
 ): LoadedField | undefined {
   const converted = convertOldValue(field.value, renamed?.converter, property.type, context.line)
-  if (converted.refused === undefined) return { ...field, value: converted.value }
+  if (converted.ok) return { ...field, value: converted.value }
   if (!field.node) return undefined
   const plain = { ...target, of: undefined }
-  if (converted.refused === 'never-converted') refuse('never-converted', field.node, plain, context)
+  if (converted.error === 'never-converted') refuse('never-converted', field.node, plain, context)
   else
     context.refusals.push({
       ...refusalOf('too-large', field.node, plain),
-      quantityProblem: converted.refused,
+      quantityProblem: converted.error,
     })
   return undefined
 }

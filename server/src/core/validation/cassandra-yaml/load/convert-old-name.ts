@@ -2,6 +2,7 @@
  * Values of old names become values of new ones: the converters of the `@Replaces` annotation, as a table. Units are
  * those that the old names implied.
  */
+
 import {
   amountOf,
   makeQuantity,
@@ -15,6 +16,7 @@ import {
 import { linesSince } from '../../../catalog/release.ts'
 import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
 import { catalogueOf, type FoundProperty, findProperty, topClass } from '../../../catalog/settings-catalogue.ts'
+import { err, ok, type Result } from '../../../control-flow/result.ts'
 import { isQuantity, type LoadedValue, loadedQuantity } from './loaded-value.ts'
 
 interface Converter {
@@ -105,9 +107,7 @@ export function nullOfOldName(converter: string, defaultValue: unknown): boolean
   return defaultValue !== undefined || converterOf(converter)?.showsNone === true
 }
 
-export type Converted =
-  | { readonly refused?: undefined; readonly value: LoadedValue }
-  | { readonly refused: QuantityProblem | 'never-converted' }
+export type Converted = Result<LoadedValue, QuantityProblem | 'never-converted'>
 
 /** A loaded value of an old name as the new name's; `type` is the new name's type. */
 export function convertOldValue(
@@ -117,14 +117,14 @@ export function convertOldValue(
   line: ReleaseLine,
 ): Converted {
   const converter = converterOf(converterName)
-  if (converter?.alwaysFails) return { refused: 'never-converted' }
+  if (converter?.alwaysFails) return err('never-converted')
   if (converter?.lessSystemKeyspaces && typeof value === 'number')
-    return { value: value - (catalogueOf(line).words.systemKeyspaces ?? 0) }
+    return ok(value - (catalogueOf(line).words.systemKeyspaces ?? 0))
   const wanted = quantityType(type)
-  if (!converter || !wanted) return { value }
+  if (!converter || !wanted) return ok(value)
   if (isQuantity(value)) return asConverted(makeQuantity(javaRound(value.amount), baseUnits[wanted.kind], wanted))
   if (typeof value === 'number') return convertNumber(value, converter, wanted)
-  if (typeof value !== 'string' || !converter.text) return { value }
+  if (typeof value !== 'string' || !converter.text) return ok(value)
   return /^[+-]?\d{1,19}$/.test(value)
     ? convertNumber(Number(value), converter, wanted)
     : asConverted(parseText(value, wanted))
@@ -136,13 +136,13 @@ const baseUnits: { readonly [K in QuantityKind]: string } = { duration: 'ms', st
 /** A plain number in the unit of the old name. */
 function convertNumber(number: number, converter: Converter, wanted: QuantityType): Converted {
   if ((converter.none === 'minus-one' && number === -1) || (converter.none === 'negative' && number < 0))
-    return { value: null }
+    return ok(null)
   const counted = Number.isNaN(number) || (converter.negativeIsZero && number < 0) ? 0 : number
   return asConverted(makeQuantity(javaRound(counted * (converter.times ?? 1)), converter.unit ?? wanted.least, wanted))
 }
 
-function asConverted(made: Quantity | QuantityProblem): Converted {
-  return typeof made === 'string' ? { refused: made } : { value: loadedQuantity(made) }
+function asConverted(made: Result<Quantity, QuantityProblem>): Converted {
+  return made.ok ? ok(loadedQuantity(made.value)) : made
 }
 
 const longMinimum = -9223372036854775808n

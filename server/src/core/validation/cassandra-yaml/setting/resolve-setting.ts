@@ -234,7 +234,7 @@ function loadedDefault(plain: PlainValue, type: string, line: ReleaseLine): Load
   const quantity = quantityType(type)
   if (quantity && typeof plain === 'string') {
     const parsed = parseQuantity(plain, quantity)
-    return typeof parsed === 'string' ? null : loadedQuantity(parsed)
+    return parsed.ok ? loadedQuantity(parsed.value) : null
   }
   if (Array.isArray(plain)) return plain.map(item => loadedDefault(item as PlainValue, '', line))
   if (isObject(plain)) {

@@ -74,7 +74,7 @@ function* flushWriters(config: StartConfig): Iterable<StartRefusal> {
 function* snapshotLife(config: StartConfig): Iterable<StartRefusal> {
   const name = 'auto_snapshot_ttl'
   const ttl = knownValue(textOf(config, name))
-  if (ttl === undefined || typeof parseQuantity(ttl, quantityType('DurationSpec.IntSecondsBound')!) !== 'string') return
+  if (ttl === undefined || parseQuantity(ttl, quantityType('DurationSpec.IntSecondsBound')!).ok) return
   const wanted = { kind: 'form', form: 'duration-from-seconds' } as const
   yield refusalOf(config, name, { kind: 'bad-value', check: name, found: ttl, wanted })
 }
