@@ -14,15 +14,16 @@ import {
 } from '../analysis/ring/cluster-shape.ts'
 import type { RingAllocation } from '../analysis/ring/drawn-rings.ts'
 import { tokenRing } from '../analysis/ring/token-ring.ts'
-import { memoOfData } from '../cache/lasting-answers.ts'
+import { LruCache } from '../cache/lru-cache.ts'
 import { memo } from '../cache/memo.ts'
+import { isDeepEqual } from '../collections/deep-equal.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import { say } from '../format/say.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
 import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import { networkOf } from '../model/mesh/mesh-network.ts'
 import { isWhollyKnown } from '../model/mesh/network-notes.ts'
-import { factOfNode } from '../model/node/fact-of-node.ts'
 import type { Node } from '../model/node/node.ts'
 import { numberSetting, textSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
@@ -66,7 +67,20 @@ function placeNodes({ nodes, datacenters }: Cluster): ReadonlyMap<Node, string> 
   return new Map(nodes.flatMap(node => (names.has(node) ? [[node, names.get(node)!] as const] : [])))
 }
 
-const analysedCluster: (cluster: Cluster) => AnalysedCluster = memoOfData(cluster => {
+/** By cluster name. Only the clusters that are being edited need an entry. */
+const recentInputs = new LruCache<string, AnalysedCluster>(4)
+
+/**
+ * Most edits create a new Cluster with the same topology. Returning the previous, equal input keeps the placements and
+ * cut sets that are memoized on it.
+ */
+function internAnalysisInput(cluster: Cluster): AnalysedCluster {
+  const input = createAnalysisInput(cluster)
+  const previous = recentInputs.get(cluster.name)
+  return previous && isDeepEqual(previous, input) ? previous : recentInputs.set(cluster.name, input)
+}
+
+function createAnalysisInput(cluster: Cluster): AnalysedCluster {
   const datacenterOf = placeNodes(cluster)
   const nodes = [...datacenterOf.keys()]
   const joining = joiningNodes(cluster)
@@ -84,7 +98,7 @@ const analysedCluster: (cluster: Cluster) => AnalysedCluster = memoOfData(cluste
     network,
     networkIsKnown: mesh !== undefined && isWhollyKnown(mesh.notes),
   }
-})
+}
 
 /** A cluster's facts for the analysis; the same object for the same cluster. */
 export const projectCluster: (cluster: Cluster) => ClusterProjection = memo(cluster => {
@@ -92,7 +106,7 @@ export const projectCluster: (cluster: Cluster) => ClusterProjection = memo(clus
   const { keyspaces, unread } = viewsOfKeyspaces(cluster)
   const joining = joiningNodes(cluster)
   return {
-    ...analysedCluster(cluster),
+    ...internAnalysisInput(cluster),
     nodes,
     keyspaces,
     assuming: assumptionsOf(nodes, joining, keyspaces),
@@ -168,13 +182,13 @@ function viewsOfKeyspaces(cluster: Cluster): {
   const unread: MissingFact[] = []
   for (const keyspace of cluster.keyspaces) {
     const replication = replicationView(keyspace)
-    if (typeof replication === 'string')
+    if (!replication.ok)
       unread.push({
         fact: `replication of ${keyspace.name}`,
-        why: replication,
+        why: replication.error,
         file: writtenAt(keyspace.statement).file.path,
       })
-    else keyspaces.push({ name: keyspace.name, replication })
+    else keyspaces.push({ name: keyspace.name, replication: replication.value })
   }
   return { keyspaces, unread }
 }
@@ -196,30 +210,30 @@ function ringNodeOf(node: Node, datacenter: string, isNew: boolean): RingNode {
   }
 }
 
-/** Replication with the factors that the release gives it in its own cluster; a text says why it is not known. */
-export function replicationView(keyspace: Keyspace): Replication | string {
+/** Replication with the factors that the release gives it in its own cluster. */
+export function replicationView(keyspace: Keyspace): Result<Replication> {
   const { replication } = keyspace
   switch (replication.kind) {
     case 'simple': {
       const factor = knownValue(replication.factor)
       return factor
-        ? { kind: 'simple', factor: { all: factor.total, transient: factor.transient } }
-        : whyUnknown(replication.factor)
+        ? ok({ kind: 'simple', factor: { all: factor.total, transient: factor.transient } })
+        : err(whyUnknown(replication.factor))
     }
     case 'network-topology': {
       const factors = factorsOf(keyspace)
       if (factors)
-        return {
+        return ok({
           kind: 'networkTopology',
           factors: new Map([...factors].map(([name, { total, transient }]) => [name, { all: total, transient }])),
-        }
+        })
       const first = replication.factors.find(({ factor }) => factor.kind !== 'known')
-      return whyUnknown(first?.factor ?? replication.otherDatacenters)
+      return err(whyUnknown(first?.factor ?? replication.otherDatacenters))
     }
     case 'local':
-      return { kind: 'local' }
+      return ok({ kind: 'local' })
     case 'unrecognised':
-      return { kind: 'unrecognised', name: replication.className }
+      return ok({ kind: 'unrecognised', name: replication.className })
   }
 }
 
@@ -245,11 +259,11 @@ function partitionerOf(nodes: readonly Node[]): Partitioner {
   return names.has('RandomPartitioner') ? 'random' : 'other'
 }
 
-const hasSecondPaxos: (node: Node) => boolean = factOfNode(node =>
+const hasSecondPaxos: (node: Node) => boolean = memo(node =>
   /^v2/i.test(knownValue(textSetting(node, 'paxos_variant')) ?? ''),
 )
 
-const allocationFactor: (node: Node) => number | undefined = factOfNode(node =>
+const allocationFactor: (node: Node) => number | undefined = memo(node =>
   knownValue(numberSetting(node, 'allocate_tokens_for_local_replication_factor')),
 )
 
