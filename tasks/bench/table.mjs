@@ -156,6 +156,18 @@ async function largeFolder(folder, kinds) {
   return found
 }
 
+/** V8 returns unused memory to the system only after about 100 idle seconds. */
+async function idleMemory(folder) {
+  const editor = await openEditor(ours, folder)
+  const pass = editor.pass()
+  await editor.start()
+  await pass
+  await pause(150_000)
+  const { memory } = editor.use()
+  await editor.close()
+  return memory
+}
+
 async function passAfterKeystroke(editor) {
   await settledMemory(editor)
   const [{ cpu }, pass, start] = [editor.use(), editor.pass(), { line: 0, character: 0 }]
@@ -340,6 +352,9 @@ ${costs.join('\n')}
 A keystroke is timed until the findings of its own file arrive. Findings about several nodes follow in a pass over everything, which grows with the
 workspace; what an edit of foretell.yaml means for other files waits for it, too.
 
+Memory is the resident size a few seconds after the pass, including garbage that V8 has not yet collected. After 150 idle seconds, the server
+holds ${shown(found.idleMemory)} MB with 5,000 nodes.
+
 ## Hostile sizes
 
 \`foretell check\` on one file. Beside a quarter of the size, 4 is linear and 16 is the square.
@@ -354,6 +369,7 @@ export async function printTable() {
   const found = {
     ...(await besidePeer()),
     check: smallCheck(),
+    idleMemory: await idleMemory(workspaceOf(5000, true)),
     diff: diffBesideCheck(),
     placement: besideJava(),
   }

@@ -1,4 +1,4 @@
-/** Sharing parsed blocks with other hosts changes no validation result. */
+/** Sharing parsed blocks and passed checks with other hosts changes no validation result. */
 import { expect, test } from 'vitest'
 import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { topKeys } from '../../../server/src/core/catalog/settings-catalogue.ts'
@@ -28,6 +28,8 @@ test.each(releaseLines)('%s refuses a setting behind a healthy host as it refuse
   for (const key of topKeys(line))
     for (const value of ['-7', 'true', '0ms']) {
       const text = `${healthy}${key}: ${value}\n`
+      // A file that cannot be parsed resets the cache of passed checks.
+      refusals(`${healthy}a: b: c`, line)
       const alone = refusals(text, line)
       refusals(healthy, line, known)
       expect([refusals(text, line, known), refusals(text, line, known)], `${key}: ${value}`).toEqual([alone, alone])

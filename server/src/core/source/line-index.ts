@@ -2,7 +2,7 @@
  * Offset to line and column and back. Lines and columns count from 0 here (UTF-16 units, as LSP does); printers add
  * one.
  */
-import { memo } from '../cache/memo.ts'
+import { LruCache } from '../cache/lru-cache.ts'
 import { withoutEnding } from '../strings/text-ends.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -11,8 +11,13 @@ export interface Position {
   readonly column: number
 }
 
+/** Bounded, because an index takes a fifth of the memory of its text and most are used once. */
+const recentIndexes = new LruCache<SourceFile, readonly number[]>(16)
+
 /** Offsets at which lines start; the first is 0. `\r\n`, `\n` and lone `\r` end a line. */
-export const lineStarts: (file: SourceFile) => readonly number[] = memo(findLineStarts)
+export function lineStarts(file: SourceFile): readonly number[] {
+  return recentIndexes.get(file) ?? recentIndexes.set(file, findLineStarts(file))
+}
 
 function findLineStarts({ text }: SourceFile): readonly number[] {
   const starts = [0]

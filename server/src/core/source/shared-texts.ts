@@ -2,9 +2,9 @@
  * String interning for file contents. The files of many hosts repeat the same comments and settings, so each piece is
  * stored once, and a file's text is joined again when it is read.
  */
-import { LruCache, memoizeByText } from '../cache/lru-cache.ts'
+import { LruCache } from '../cache/lru-cache.ts'
 import type { SourceFile } from './source-file.ts'
-import { piecesOf } from './text-pieces.ts'
+import { createPieceMapper, piecesOf } from './text-pieces.ts'
 
 /** Returns an equal file that holds shared pieces instead of its own text. */
 export type FileInterner = (file: SourceFile) => SourceFile
@@ -15,11 +15,11 @@ const maxJoinedTexts = 12
 const maxInternedCharacters = 1_500_000
 
 export function createFileInterner(): FileInterner {
-  const intern = memoizeByText(maxInternedCharacters, piece => piece)
+  const intern = createPieceMapper(maxInternedCharacters, () => undefined)
   const joinedTexts = new LruCache<readonly string[], string>(maxJoinedTexts)
   return ({ text, ...metadata }) => {
     if (text.length < minTextLength) return { ...metadata, text }
-    const pieces = piecesOf(text).map(intern)
+    const pieces = intern(metadata.path, piecesOf(text)).map(piece => piece.text)
     return {
       ...metadata,
       get text() {

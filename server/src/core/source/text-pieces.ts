@@ -1,4 +1,34 @@
-/** Cuts texts where files of many hosts are alike: settings here, the comments and blank lines between them there. */
+/** Splits configuration files into the pieces that many hosts have in common: single settings and runs of comments. */
+
+import { LruCache, memoizeByText } from '../cache/lru-cache.ts'
+import { baseName } from './source-file.ts'
+
+export interface MappedPiece<V> {
+  /** Equal pieces of different files share this string. */
+  readonly text: string
+  readonly value: V
+}
+
+/** Maps the pieces of the file at `path`. */
+export type PieceMapper<V> = (path: string, pieces: readonly string[]) => readonly MappedPiece<V>[]
+
+/** More than the files of one host. */
+const maxFileNames = 16
+
+/** Memoizes `compute` for pieces that total at most `maxCharacters`. */
+export function createPieceMapper<V>(maxCharacters: number, compute: (piece: string) => V): PieceMapper<V> {
+  const mapPiece = memoizeByText(maxCharacters, (text): MappedPiece<V> => ({ text, value: compute(text) }))
+  // Comparing a piece with its counterpart in another file of the same name is much faster than hashing it.
+  const samples = new LruCache<string, readonly MappedPiece<V>[]>(maxFileNames)
+  return (path, pieces) => {
+    const name = baseName(path)
+    const sample = samples.get(name) ?? []
+    return samples.set(
+      name,
+      pieces.map((piece, i) => (sample[i]?.text === piece ? sample[i] : mapPiece(piece))),
+    )
+  }
+}
 
 const [lineEnd, sign] = [10, 35]
 

@@ -4,11 +4,11 @@
  * A file with anything but plain settings is parsed as a whole.
  */
 
-import { LruCache, memoizeByText } from '../../cache/lru-cache.ts'
+import { LruCache } from '../../cache/lru-cache.ts'
 import { once } from '../../cache/memo.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import { piecesOf } from '../../source/text-pieces.ts'
+import { createPieceMapper, type PieceMapper, piecesOf } from '../../source/text-pieces.ts'
 import { withCapitalWords } from './capital-words.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { parseYamlDocument } from './yaml-document.ts'
@@ -27,7 +27,7 @@ import {
 type KnownBlock = YamlEntry | 'comments' | 'whole'
 
 export interface BlockCache {
-  readonly parseBlock: (text: string) => KnownBlock
+  readonly parseBlocks: PieceMapper<KnownBlock>
   /** By the joined keys, so that files with the same keys share one index. */
   readonly keyIndexes: LruCache<string, MappingKeys>
   readonly locatedEntries: LruCache<FileOfBlocks, LocatedEntries>
@@ -53,7 +53,7 @@ const maxKeyIndexes = 16
 /** `maxLocatedFiles`: the number of files whose located entries are cached. */
 export function createBlockCache(maxLocatedFiles: number): BlockCache {
   return {
-    parseBlock: memoizeByText(maxBlockCharacters, text => readBlock({ path: '', text })),
+    parseBlocks: createPieceMapper(maxBlockCharacters, text => readBlock({ path: '', text })),
     keyIndexes: new LruCache(maxKeyIndexes),
     locatedEntries: new LruCache(maxLocatedFiles),
   }
@@ -67,8 +67,7 @@ export function readByBlocks(file: SourceFile, cache: BlockCache): YamlMapping |
   const pieces = piecesOf(file.text)
   // Each entry with the comments before it.
   if (pieces.length > 2 * mostEntriesKept) return undefined
-  for (const piece of pieces) {
-    const block = cache.parseBlock(piece)
+  for (const { text: piece, value: block } of cache.parseBlocks(file.path, pieces)) {
     if (block === 'whole') return undefined
     if (block !== 'comments') {
       blocks.push(block)

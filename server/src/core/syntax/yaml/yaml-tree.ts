@@ -2,7 +2,8 @@
  * The shape of a parsed YAML document: nodes with their places, scalars as written. What a plain scalar means is
  * decided by its reader, not here.
  */
-import { memo, memoByKey } from '../../cache/memo.ts'
+import { memoizeByText } from '../../cache/lru-cache.ts'
+import { memo } from '../../cache/memo.ts'
 import type { Span } from '../../source/span.ts'
 
 export type YamlNode = YamlMapping | YamlSequence | YamlScalar
@@ -123,15 +124,16 @@ export const mostEntriesKept = 1000
 export function entrySearch<Variant extends [] | [string] = []>(
   isWanted: (entry: YamlEntry, ...variant: Variant) => boolean,
 ): (mapping: YamlMapping | undefined, ...variant: Variant) => readonly YamlEntry[] {
-  const isWantedBlock = memoByKey((block: YamlEntry, variant: string | undefined) =>
-    isWanted(block, ...([variant] as Variant)),
+  const getBlockFilter = memoizeByText(10_000, variant =>
+    memo((block: YamlEntry) => isWanted(block, ...([variant] as Variant))),
   )
   return (mapping, ...variant) => {
     const table = mapping?.blockTable
     if (!table) return mapping?.entries.filter(entry => isWanted(entry, ...variant)) ?? []
+    const isWantedBlock = getBlockFilter(variant[0] ?? '')
     const matches: YamlEntry[] = []
     table.unplaced.forEach((block, index) => {
-      if (isWantedBlock(block, variant[0])) matches.push(table.placedAt(index))
+      if (isWantedBlock(block)) matches.push(table.placedAt(index))
     })
     return matches
   }

@@ -37,6 +37,8 @@ export interface StartConfig {
   readonly file: AskedFile
   /** Top-level keys at which, or in which, loading refuses something. */
   readonly refusedKeys: ReadonlySet<string>
+  /** Where it is given, each setting that is asked for is put into it, by its newest name. */
+  readonly asked: Set<string> | undefined
 }
 
 export function startConfig(
@@ -46,11 +48,11 @@ export function startConfig(
   flags: LoadFlags,
 ): StartConfig {
   const refusedKeys = new Set(refusalsOfLoading(yaml, line, flags).map(({ path }) => topOf(path)))
-  return { line, yaml, surroundings, file: askedFile(yaml, line), refusedKeys }
+  return { line, yaml, surroundings, file: askedFile(yaml, line), refusedKeys, asked: undefined }
 }
 
 /** The top-level key of a dotted name. */
-function topOf(path: string): string {
+export function topOf(path: string): string {
   return path.split('.')[0]!
 }
 
@@ -69,9 +71,10 @@ export function loadedValueOf(config: StartConfig, name: string): Fact<LoadedVal
  * Why checks stay silent on a setting whatever is loaded. One that stands there under a name of another line is
  * refused.
  */
-function doubtOf({ file, refusedKeys }: StartConfig, name: string): Unknown | undefined {
+function doubtOf({ file, refusedKeys, asked }: StartConfig, name: string): Unknown | undefined {
   const setting = resolveInFile(file, name)
   if (!existsInLine(setting)) return noSuchSetting
+  asked?.add(setting.asked.newest)
   if (refusedKeys.size === 0 || !setting.written) return undefined
   const { misnamed, entries } = setting.written
   return misnamed || entries.some(({ key }) => refusedKeys.has(topOf(key.text))) ? refusedWhileLoading : undefined

@@ -12,11 +12,12 @@ import { commitLogRefusals, directoryRefusals, missingRefusals, tokenRefusals } 
 import { encryptionRefusals } from './encryption.ts'
 import { guardrailRefusals } from './guardrails.ts'
 import { limitRefusals } from './limits.ts'
+import { refusalsOfChecks, type StartCheck } from './passed-checks.ts'
 import { rangeRefusals } from './ranges.ts'
 import { type StartConfig, type StartSurroundings, startConfig, unknownSurroundings } from './start-config.ts'
 import type { StartRefusal } from './start-refusal.ts'
 
-const checks: readonly ((config: StartConfig) => Iterable<StartRefusal>)[] = [
+const checks: readonly StartCheck[] = [
   missingRefusals,
   rangeRefusals,
   commitLogRefusals,
@@ -33,7 +34,7 @@ const checks: readonly ((config: StartConfig) => Iterable<StartRefusal>)[] = [
 
 /** Every condition of the start-up validation that the configuration does not meet. */
 export function refusalsOfStart(config: StartConfig): readonly StartRefusal[] {
-  return checks.flatMap(check => [...check(config)])
+  return refusalsOfChecks(checks, config)
 }
 
 /**
