@@ -92,7 +92,7 @@ describe('quantities', () => {
   test('amounts are written in their largest whole unit', () => {
     expect(textOfAmount(5000, millis)).toBe('5s')
     expect(textOfAmount(1500, millis)).toBe('1500ms')
-    expect(textOfAmount(0, mebibytes)).toEqual({ ok: false, error: '0MiB' })
+    expect(textOfAmount(0, mebibytes)).toBe('0MiB')
   })
 })
 
