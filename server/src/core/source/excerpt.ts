@@ -1,9 +1,12 @@
 /**
- * Parts of a file that stay the same objects while their text does, wherever an edit above moves them: a line of an
- * inventory, a variable, a service. What is made from an excerpt is remembered by it, and its places lead to where the
- * part stands now. So nobody may remember these places from one reading of the file to the next.
+ * Excerpts: parts of a file, such as an inventory line, a variable or a service, that keep their identity while their
+ * text is unchanged, even when an edit above moves them. Everything computed from an excerpt stays cached.
+ *
+ * An excerpt is the one cached value that is mutated: reading a new version of its file updates its position. So never
+ * cache a span that was resolved through an excerpt, and cache excerpts only in the generational cache. Immutable
+ * excerpts would make an edit to a compose file of 300 nodes 13 times as slow (446 ms instead of 34 ms), and an edit to
+ * an inventory 2.6 times as slow. Both exceed the limit of test/bench/keystroke-declared.bench.ts.
  */
-
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import { memo } from '../cache/memo.ts'
 import type { RenderedFile } from './rendered-file.ts'

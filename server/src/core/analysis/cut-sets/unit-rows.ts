@@ -268,8 +268,8 @@ const distinctRows = memoizeWithKey(
   (part: PlacementPart, _kind: 'racks' | 'datacenters', units: Units): { codes: Int32Array; count: number } => {
     let codes: Int32Array | undefined
     let count = 1
-    // In the order of units, so that rows with the same units are the same row whatever the order of replicas; transient
-    // ones apart.
+    // In the order of units, so that rows with the same units are the same row whatever the order of replicas;
+    // transient ones apart.
     const columns = Array.from({ length: part.copies }, () => new Int32Array(part.at.length))
     for (let i = 0; i < part.at.length; i++) {
       for (let c = 0; c < part.copies; c++) {

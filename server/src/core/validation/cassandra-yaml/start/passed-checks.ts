@@ -2,7 +2,7 @@
  * Skips the startup checks that another file has passed with the same settings. Hosts differ in a few settings, and
  * each check reads only a few. The result is the same as running every check, in whatever order files are validated.
  *
- * Without this cache the first pass over 1,000 nodes takes about 15% more CPU time, which exceeds the cold start limit.
+ * Without this cache the first pass over 1,000 nodes takes about 15% more CPU time and reaches the cold start limit.
  */
 
 import { LruCache } from '../../../cache/lru-cache.ts'
