@@ -2,7 +2,7 @@
 
 import type { Slices } from '../core/control-flow/in-slices.ts'
 import { markdownWords } from '../core/format/names-as-data.ts'
-import type { Keyspace } from '../core/model/keyspace/keyspace.ts'
+import type { Keyspace } from '../core/model/cluster/cluster.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildFailureDocument } from '../core/reports/failure-document.ts'
 import { failureBesideBase } from '../core/reports/failure-on-base.ts'

@@ -9,8 +9,7 @@ import {
 } from '../analysis/requests/consistency-level.ts'
 import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { type UseKind, type Workload, workloadsOf } from '../model/keyspace/workload.ts'
 import type { Locality, Survival } from '../model/project-config/assertion.ts'
 import {

@@ -1,7 +1,7 @@
 /** How many copies a keyspace has in each datacenter before an edit and after it. */
 
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { Pair } from './pair-up.ts'
 
 export interface ChangedFactor {

@@ -2,8 +2,8 @@
 
 import { memo } from '../cache/memo.ts'
 import { type TakingUp, takingUpOf } from '../catalog/taking-effect.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Change, TakesEffect } from './change.ts'
 import { takingEffect } from './change.ts'

@@ -3,7 +3,7 @@ import { type Placement, placeReplicas } from '../analysis/replicas/replica-plac
 import { type PlacedReplication, replicationKey } from '../analysis/ring/cluster-shape.ts'
 import { ringWidth, type TokenRing } from '../analysis/ring/token-ring.ts'
 import { memo } from '../cache/memo.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { replicationView } from '../simulation/cluster-projection.ts'
 import type { ChangedCluster } from './comparison.ts'
 import type { Pair } from './pair-up.ts'

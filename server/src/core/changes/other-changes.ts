@@ -6,7 +6,7 @@
 import { addTo } from '../collections/groups.ts'
 import { sayBytes } from '../format/words.ts'
 import { readPrefix, showPrefix } from '../ip/ip-network.ts'
-import type { Keyspace, Table } from '../model/keyspace/keyspace.ts'
+import type { Keyspace, Table } from '../model/cluster/cluster.ts'
 import type { MeshEnd, MeshPeer } from '../model/mesh/mesh.ts'
 import { jvmFacts, jvmSize, shownFlag } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'

@@ -1,10 +1,9 @@
 /** Code lenses: what a keyspace survives, and *Simulate failure…* on keyspaces, datacenters, racks and nodes. */
 
 import { count } from '../format/words.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { seedMap } from '../model/cluster/seed-map.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { Node } from '../model/node/node.ts'
 import { survivalInOneLine, timesInOneLine } from '../reports/keyspace-hover.ts'
 import { type Fact, knownValue } from '../source/fact.ts'

@@ -16,12 +16,11 @@ import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/file.ts'
 import { inferRelease, narrowRelease } from '../validation/cassandra-yaml/infer-release.ts'
 import { assembleCluster, clustersOfFile, nameClusters } from './cluster/assemble-cluster.ts'
-import type { Cluster } from './cluster/cluster.ts'
+import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { stockClusterName } from './cluster/cluster-name.ts'
 import { gatherClusters } from './cluster/gather-clusters.ts'
 import type { ForetellSubject } from './foretell-subject.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
-import type { Keyspace } from './keyspace/keyspace.ts'
 import {
   mergeSchemaAssignments,
   type SchemaAssignment,

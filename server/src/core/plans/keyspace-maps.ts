@@ -1,6 +1,7 @@
 /** Replication maps as a step leaves them: in the statement that made them, and as the statement to run. */
+
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { factorsOf } from '../model/keyspace/factors.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import { networkTopologyMap, writtenMap } from '../rules/replication/replication-words.ts'
 import { getEmbedding, writtenAt } from '../source/rendered-file.ts'
 import { folderOf, joinPath } from '../source/source-file.ts'

@@ -2,9 +2,8 @@
  * What was recognised: clusters, nodes, the files of each, effective settings with the places that they come from, and
  * what was left out. The stable JSON of `foretell nodes`.
  */
-import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { seedMap, seedNodes } from '../model/cluster/seed-map.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
 import type { LeftOut } from '../model/left-out.ts'
 import type { Node } from '../model/node/node.ts'
 import { setting, writtenSetting } from '../model/node/setting.ts'

@@ -4,8 +4,7 @@
  */
 import type { SingleLoss } from '../analysis/failure/single-loss.ts'
 import { list, trimNumber } from '../format/words.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { UseKind, Workload, WorkloadUse } from '../model/keyspace/workload.ts'
 import type { DeclaredLink } from '../model/project-config/declared.ts'
 import { datacenterNamed, type Thing, useOf } from '../model/thing.ts'

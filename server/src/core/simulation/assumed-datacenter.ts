@@ -8,8 +8,7 @@
 import type { Loss } from '../analysis/network/reachability.ts'
 import { type ClusterShape, type Replication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import { say } from '../format/say.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import type { Datacenter } from '../model/cluster/datacenter.ts'
+import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { datacenterName } from '../model/names.ts'
 import type { Outcome } from './simulated-loss.ts'
 

@@ -6,8 +6,7 @@ import type { ConsistencyLevel, Operation } from '../analysis/requests/consisten
 import { isLocal } from '../analysis/requests/consistency-level.ts'
 import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
 import { memo } from '../cache/memo.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import type { Keyspace } from '../model/keyspace/keyspace.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { placedReplication, type UseKind, type Workload, workloadsOf } from '../model/keyspace/workload.ts'
 import { isMissing } from './workload-losses.ts'
 

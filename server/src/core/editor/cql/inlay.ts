@@ -1,7 +1,7 @@
 /** After a replication map: its sum and the quorum, `RF 6 = 3 + 3, quorum 4`. */
 
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { knownValue } from '../../source/fact.ts'
 import { propertyOf } from '../../validation/cql/replication-map.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'

@@ -1,5 +1,5 @@
 /** What stands at an offset of a CQL file: its statement, its keyspace, and the words before the cursor. */
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { type Span, spanOf } from '../../source/span.ts'
 import {
   type CqlConstant,

@@ -2,8 +2,7 @@
 
 import { type NamedThing, namedIn } from '../../assertions/things-of-a-promise.ts'
 import { memo } from '../../cache/memo.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Rack } from '../../model/cluster/datacenter.ts'
+import type { Cluster, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
 import { datacenterNamed, keyspaceNamed, missingIn } from '../../model/thing.ts'

@@ -1,7 +1,7 @@
 /** What stands behind a name: the nodes of a datacenter or rack, the node that an address belongs to. */
 
 import { boldName, markdownWords } from '../../format/names-as-data.ts'
-import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
+import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Address } from '../../model/thing.ts'

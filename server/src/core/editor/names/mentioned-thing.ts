@@ -1,8 +1,6 @@
 /** The kinds of entity that a name in a file can refer to. */
 
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Cluster, Datacenter, Keyspace, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Address, Missing } from '../../model/thing.ts'
 

@@ -3,8 +3,7 @@
 import { memo } from '../../cache/memo.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
-import type { Cluster } from './cluster.ts'
-import type { Datacenter } from './datacenter.ts'
+import type { Cluster, Datacenter } from './cluster.ts'
 import { seedCandidates, seedMap, seedNodes, seedTextOf } from './seed-map.ts'
 
 /** How many lists name a node. */

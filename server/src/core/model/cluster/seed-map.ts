@@ -8,8 +8,7 @@ import { isShipped } from '../../source/rendered-file.ts'
 import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
-import type { Cluster } from './cluster.ts'
-import type { Datacenter } from './datacenter.ts'
+import type { Cluster, Datacenter } from './cluster.ts'
 import { nodesByAddress, nodesByHostName } from './seed-targets.ts'
 
 export interface ResolvedSeed {

@@ -7,7 +7,7 @@ import { type Span, textAt } from '../../source/span.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/file.ts'
 import type { Replication } from '../../validation/cql/replication.ts'
 import { mapValue, propertyOf } from '../../validation/cql/replication-map.ts'
-import type { RunStatement } from './keyspace.ts'
+import type { RunStatement } from '../cluster/cluster.ts'
 
 /** The files of the competing statements; none if they agree, or if a script (`deciding`) settles the replication. */
 export function findCompetingFiles(runs: readonly RunStatement[], deciding: Span): readonly string[] {

@@ -2,7 +2,7 @@
 
 import type { ReplicationFactor } from '../../validation/cql/replication.ts'
 import { effectiveFactors } from '../../validation/cql/replication-map.ts'
-import type { Keyspace } from './keyspace.ts'
+import type { Keyspace } from '../cluster/cluster.ts'
 
 /** The keyspace's copies by datacenter of its own cluster; see effectiveFactors. */
 export function factorsOf(keyspace: Keyspace): ReadonlyMap<string, ReplicationFactor> | undefined {

@@ -32,10 +32,9 @@ import { statementStands } from '../../validation/cql/keyspace-statement.ts'
 import type { Replication } from '../../validation/cql/replication.ts'
 import { propertyOf, readReplication, settleReplication } from '../../validation/cql/replication-map.ts'
 import { type FeatureUse, featureOf } from '../../validation/cql/switched-feature.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace, RunStatement, Table } from '../cluster/cluster.ts'
 import { keyspaceName } from '../names.ts'
 import { resolveCompetition } from './competing-definitions.ts'
-import type { Keyspace, RunStatement, Table } from './keyspace.ts'
 import { keyspaceSettings } from './keyspace-settings.ts'
 
 interface Draft {

@@ -9,8 +9,7 @@ import type { CqlKeyspaceStatement } from '../../syntax/cql/file.ts'
 import { judgeKeyspaceStatement } from '../../validation/cql/keyspace-statement.ts'
 import type { Refusal } from '../../validation/cql/keyspace-verdict.ts'
 import { bareServerState, type ServerState } from '../../validation/cql/server-state.ts'
-import type { Cluster } from '../cluster/cluster.ts'
-import type { Keyspace, RunStatement } from './keyspace.ts'
+import type { Cluster, Keyspace, RunStatement } from '../cluster/cluster.ts'
 import { keyspaceSettings } from './keyspace-settings.ts'
 
 /** Counted nodes by datacenter; undefined when there may be nodes or datacenters that no file here tells of. */

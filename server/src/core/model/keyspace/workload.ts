@@ -8,8 +8,8 @@ import { type PlacedReplication, replicationKey } from '../../analysis/ring/clus
 import { memo } from '../../cache/memo.ts'
 import type { Span } from '../../source/span.ts'
 import { effectiveFactors } from '../../validation/cql/replication-map.ts'
+import type { Keyspace } from '../cluster/cluster.ts'
 import type { DeclaredWorkload } from '../project-config/declared.ts'
-import type { Keyspace } from './keyspace.ts'
 
 export type UseKind = 'read' | 'write' | 'serial'
 

@@ -3,7 +3,7 @@
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { sentences } from '../../format/say.ts'
 import { noneNamed, unknownNameText } from '../../help/unknown-name.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { draftsOf } from '../file-drafts.ts'
 import { alterStatement, copiesOf, writeCopies } from '../keyspace-maps.ts'
 import { nodetool } from '../operator-commands.ts'

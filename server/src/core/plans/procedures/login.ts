@@ -2,7 +2,7 @@
 
 import { err, ok } from '../../control-flow/result.ts'
 import { sentences } from '../../format/say.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { classSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -2,7 +2,7 @@
 import { isLocal } from '../../analysis/requests/consistency-level.ts'
 import { changedFactors } from '../../changes/changed-factors.ts'
 import { say, sentences } from '../../format/say.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadsOf } from '../../model/keyspace/workload.ts'
 import { datacenterNamed } from '../../model/thing.ts'
 import { rule } from '../rule.ts'

@@ -2,8 +2,7 @@
 
 import { memo } from '../../cache/memo.ts'
 import { isCertainlyBefore } from '../../catalog/release.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { isRefused, type UseKind } from '../../model/keyspace/workload.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'

@@ -4,7 +4,7 @@ import { blockFor, type ConsistencyLevel, isLocal, readSeesWrite } from '../../a
 import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
 import { factorIn, totalFactor } from '../../analysis/ring/cluster-shape.ts'
 import { say, sentences } from '../../format/say.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { placedReplication, type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
 import { useOf } from '../../model/thing.ts'
 import { isMissing } from '../../simulation/workload-losses.ts'

@@ -3,7 +3,7 @@
 import { memo } from '../../cache/memo.ts'
 import { say, sentences } from '../../format/say.ts'
 import { list, sayBytes } from '../../format/words.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { groupByValue, type ValueGroup } from '../../model/node/agreement.ts'
 import { comparedSettings, disagreements, majorityEdit, sayValue } from '../../model/node/compare-settings.ts'
 import { jvmFacts } from '../../model/node/jvm-facts.ts'

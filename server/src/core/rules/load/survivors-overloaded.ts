@@ -1,8 +1,7 @@
 /** Nodes that are left and cannot take the reads of those that are lost. */
 import { type LossUnit, lossOf, nothingLost } from '../../analysis/network/reachability.ts'
 import { sentences } from '../../format/say.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { readsPerNode } from '../../simulation/time/read-growth.ts'
 import { rule } from '../rule.ts'

@@ -2,8 +2,8 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { count } from '../../format/words.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
 import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
 import { datacenterFor } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -5,7 +5,7 @@
 import { keyspacePropertiesOf, longestKeyspaceName, usableStrategies } from '../../catalog/cql-replication.ts'
 import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
 import { say, sentences } from '../../format/say.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterNames } from '../../model/keyspace/keyspace-situation.ts'
 import { spanOf, textAt } from '../../source/span.ts'
 import { nearestName } from '../../strings/nearest-name.ts'

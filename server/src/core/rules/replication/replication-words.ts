@@ -1,8 +1,6 @@
 /** Shared words and edits of the replication rules: how a map is written, which datacenters count. */
 import type { Release } from '../../catalog/release.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
 import { lastStatement } from '../../model/keyspace/keyspace-situation.ts'
 import type { CqlMap } from '../../syntax/cql/file.ts'
 import { propertyOf } from '../../validation/cql/replication-map.ts'

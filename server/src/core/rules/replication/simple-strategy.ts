@@ -2,7 +2,7 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { list } from '../../format/words.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { stands } from '../../model/keyspace/keyspace-situation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { rule } from '../rule.ts'

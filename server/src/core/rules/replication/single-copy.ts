@@ -1,7 +1,7 @@
 /** A keyspace with replication factor 1. */
 
 import { say, sentences } from '../../format/say.ts'
-import type { Keyspace } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
 import { placedReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'

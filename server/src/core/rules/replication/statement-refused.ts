@@ -3,7 +3,7 @@
 import { falseWords, replicatedSystemKeyspaces, trueWords } from '../../catalog/cql-replication.ts'
 import { isCertainlyBefore } from '../../catalog/release.ts'
 import { say, sentences } from '../../format/say.ts'
-import type { Keyspace, RunStatement } from '../../model/keyspace/keyspace.ts'
+import type { Keyspace, RunStatement } from '../../model/cluster/cluster.ts'
 import { refusalsOf, situationOf, stands } from '../../model/keyspace/keyspace-situation.ts'
 import { authKeyspaceName, findLogins } from '../../model/keyspace/logins.ts'
 import { spanOf } from '../../source/span.ts'

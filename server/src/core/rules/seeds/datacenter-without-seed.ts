@@ -2,7 +2,7 @@
 
 import { isBefore, isCertainlySince } from '../../catalog/release.ts'
 import { say, sentences } from '../../format/say.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import { topologyEntry, topologyPlace } from '../../model/node/location.ts'

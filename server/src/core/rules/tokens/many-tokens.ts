@@ -3,7 +3,7 @@
 import { linesSince } from '../../catalog/release.ts'
 import { say, sentences } from '../../format/say.ts'
 import { list } from '../../format/words.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { placeOf, placesOf } from '../../model/node/agreement.ts'
 import { settingOf } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -2,8 +2,8 @@
 
 import { say, sentences } from '../../format/say.ts'
 import { count } from '../../format/words.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { isComplete } from '../../model/cluster/cluster.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import { rule } from '../rule.ts'
 import { untilNamesAreRight } from '../yields.ts'

@@ -1,7 +1,7 @@
 /** Datacenter and rack names are compared letter by letter: a variant in spelling is another place. */
 
 import { say, sentences } from '../../format/say.ts'
-import type { Datacenter, Rack } from '../../model/cluster/datacenter.ts'
+import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { placeOf } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'

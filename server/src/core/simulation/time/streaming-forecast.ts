@@ -6,8 +6,7 @@ import {
   streamingTime,
   tunnelEfficiency,
 } from '../../analysis/time/streaming-time.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Datacenter } from '../../model/cluster/datacenter.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { factorsOf } from '../../model/keyspace/factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { numberSetting } from '../../model/node/setting.ts'
