@@ -4,7 +4,7 @@
  */
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
-import { productFiles, readSource, sources } from './source-files.ts'
+import { listSourceFiles, productFiles, readSource } from './source-files.ts'
 
 /** A row of the import table. */
 interface Boundary {
@@ -21,8 +21,8 @@ interface Import {
 
 const baseModules = ['cache', 'collections', 'control-flow', 'format', 'ip', 'source', 'strings']
 const boundaries = parseImportTable(readSource('ARCHITECTURE.md'))
-const scripts = sources('tasks', /\.(?:mjs|ts)$/)
-const allFiles = [...productFiles, ...sources('test', /\.ts$/), ...scripts]
+const scripts = listSourceFiles('tasks', /\.(?:mjs|ts)$/)
+const allFiles = [...productFiles, ...listSourceFiles('test', /\.ts$/), ...scripts]
 const dataFile =
   /\/catalog\/(?:.*\/)?(?:releases|prose|data|tables)\/|-(?:table|data|prose)\.ts$|\/rules\/all-rules\.ts$|\.data\.ts$/
 

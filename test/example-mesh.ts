@@ -9,14 +9,14 @@ export const exampleKeys = [
 ] as const
 
 /** A hook that sets the key of an interface without PrivateKey: no file tells whose public key is whose. */
-export const setKey = 'wg set %i private-key /etc/wireguard/private.key'
+export const setKeyHook = 'wg set %i private-key /etc/wireguard/private.key'
 
 /**
  * Lines that take the place of others by their key; `undefined` takes a line away. A value may go on with a mark line.
  */
-export type Changes = Readonly<Record<string, string | undefined>>
+export type LineOverrides = Readonly<Record<string, string | undefined>>
 
-function lines(settings: Changes): string {
+function formatLines(settings: LineOverrides): string {
   return Object.entries(settings)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${key} = ${value}\n`)
@@ -24,8 +24,8 @@ function lines(settings: Changes): string {
 }
 
 /** `[Interface]` of host `n` (1 to 4): 10.20.1.1n/24 inside, 192.0.2.n outside. */
-export function exampleInterface(n: number, changes: Changes = {}): string {
-  return `[Interface]\n${lines({ PrivateKey: exampleKeys[n - 1]!.private, Address: `10.20.1.1${n}/24`, ListenPort: '51820', MTU: '1420', ...changes })}`
+export function exampleInterface(n: number, overrides: LineOverrides = {}): string {
+  return `[Interface]\n${formatLines({ PrivateKey: exampleKeys[n - 1]!.private, Address: `10.20.1.1${n}/24`, ListenPort: '51820', MTU: '1420', ...overrides })}`
 }
 
 /** A fixture of one file of these sections. */
@@ -34,30 +34,40 @@ export function exampleFile(...sections: readonly string[]): string {
 }
 
 /** `[Peer]` for host `n`. */
-export function examplePeer(n: number, changes: Changes = {}): string {
-  return `[Peer]\n${lines({ PublicKey: exampleKeys[n - 1]!.public, AllowedIPs: `10.20.1.1${n}/32`, Endpoint: `192.0.2.${n}:51820`, PersistentKeepalive: '25', ...changes })}`
+export function examplePeer(n: number, overrides: LineOverrides = {}): string {
+  return `[Peer]\n${formatLines({ PublicKey: exampleKeys[n - 1]!.public, AllowedIPs: `10.20.1.1${n}/32`, Endpoint: `192.0.2.${n}:51820`, PersistentKeepalive: '25', ...overrides })}`
 }
 
 /** A file of host `n` whose blocks are those of the others, unless `parts` says otherwise. */
-export function exampleEnd(
+export function exampleHostConfig(
   n: number,
-  hosts: number,
-  parts: { readonly interface?: Changes; readonly peers?: Readonly<Record<number, Changes | undefined>> } = {},
+  hostCount: number,
+  overrides: {
+    readonly interface?: LineOverrides
+    readonly peers?: Readonly<Record<number, LineOverrides | undefined>>
+  } = {},
 ): string {
-  const others = Array.from({ length: hosts }, (_, i) => i + 1).filter(other => other !== n)
-  const blocks = others.flatMap(other =>
-    parts.peers && other in parts.peers && !parts.peers[other] ? [] : [examplePeer(other, parts.peers?.[other])],
+  const peers = Array.from({ length: hostCount }, (_, i) => i + 1).filter(peer => peer !== n)
+  const peerSections = peers.flatMap(peer =>
+    overrides.peers && peer in overrides.peers && !overrides.peers[peer]
+      ? []
+      : [examplePeer(peer, overrides.peers?.[peer])],
   )
-  return [exampleInterface(n, parts.interface), ...blocks].join('\n')
+  return [exampleInterface(n, overrides.interface), ...peerSections].join('\n')
 }
 
-type Parts = Parameters<typeof exampleEnd>[2]
+type HostOverrides = Parameters<typeof exampleHostConfig>[2]
 
 /** A mesh of hosts `dbN/wg0.conf`; with `cassandra`, they are the nodes of a healthy cluster of one datacenter. */
-export function exampleMesh(hosts: number, changes: Readonly<Record<number, Parts>> = {}, cassandra = false): string {
+export function exampleMesh(
+  hostCount: number,
+  overrides: Readonly<Record<number, HostOverrides>> = {},
+  withCluster = false,
+): string {
   const files = Array.from(
-    { length: hosts },
-    (_, i) => `#- ${cassandra ? 'dc1/' : ''}db${i + 1}/wg0.conf\n${exampleEnd(i + 1, hosts, changes[i + 1])}`,
+    { length: hostCount },
+    (_, i) =>
+      `#- ${withCluster ? 'dc1/' : ''}db${i + 1}/wg0.conf\n${exampleHostConfig(i + 1, hostCount, overrides[i + 1])}`,
   )
-  return `${cassandra ? `#- cluster: 1x${hosts}\n` : ''}${files.join('')}`
+  return `${withCluster ? `#- cluster: 1x${hostCount}\n` : ''}${files.join('')}`
 }

@@ -8,30 +8,30 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
-import { harmsInExample, harmsOfFixes } from './fix-checks.ts'
-import { corpusFolders, readCorpus, readFolder } from './read-corpus.ts'
+import { findFixProblems, findFixProblemsInExample } from './fix-checks.ts'
+import { listCorpusFolders, readCorpus, readFolder } from './read-corpus.ts'
 
-const asked = process.env.FIXES
-const only = asked === 'all' ? '' : asked
+const selection = process.env.FIXES
+const ruleOrGroup = selection === 'all' ? '' : selection
 
-const asWorkspace = (files: readonly SourceFile[]) => ({
+const toFixture = (files: readonly SourceFile[]) => ({
   files,
   marks: [],
   cursor: undefined,
-  release: undefined,
+  version: undefined,
   today: undefined,
   isolated: false,
 })
 
 describe('fixes leave nothing worse', () => {
-  test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (id, { bad }) =>
-    expect(harmsInExample(bad, only ?? id)).toEqual([]),
+  test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (id, { invalid }) =>
+    expect(findFixProblemsInExample(invalid, ruleOrGroup ?? id)).toEqual([]),
   )
   test.each(readdirSync('samples'))('samples/%s', name => {
     const files = readFolder(join('samples', name)).filter(({ path }) => path !== 'expected.txt')
-    expect(harmsOfFixes(asWorkspace(files), only)).toEqual([])
+    expect(findFixProblems(toFixture(files), ruleOrGroup)).toEqual([])
   })
-  test.each(corpusFolders('multi-node'))('multi-node/%s', name =>
-    expect(harmsOfFixes(asWorkspace(readCorpus(`multi-node/${name}`)), only)).toEqual([]),
+  test.each(listCorpusFolders('multi-node'))('multi-node/%s', name =>
+    expect(findFixProblems(toFixture(readCorpus(`multi-node/${name}`)), ruleOrGroup)).toEqual([]),
   )
 })

@@ -2,10 +2,10 @@
  * Fixtures: one text that holds several files and marks the findings expected in them. CONTRIBUTING.md describes the
  * notation. Marks are comments in the file's own format and stay in its text.
  */
-import { parseRelease, type Release } from '../server/src/core/catalog/release.ts'
-import { lineText, positionAt } from '../server/src/core/source/line-index.ts'
+import { type CassandraVersion, parseVersion } from '../server/src/core/catalog/release.ts'
+import { getLineText, offsetToPosition } from '../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
-import { exampleEnd } from './example-mesh.ts'
+import { exampleHostConfig } from './example-mesh.ts'
 import { patchYaml } from './yaml-patch.ts'
 
 export interface Mark {
@@ -18,7 +18,7 @@ export interface Mark {
   readonly severity: string
   readonly rule: string
   /** What the message must contain. */
-  readonly words: string | undefined
+  readonly messagePart: string | undefined
 }
 
 export interface Fixture {
@@ -27,16 +27,16 @@ export interface Fixture {
   readonly files: readonly SourceFile[]
   readonly marks: readonly Mark[]
   readonly cursor: { readonly file: SourceFile; readonly offset: number } | undefined
-  readonly release: Release | undefined
+  readonly version: CassandraVersion | undefined
   readonly today: string | undefined
   readonly isolated: boolean
 }
 
-const markLine =
+const markLinePattern =
   /^(\s*)(#|--|\/\/|!)(\s*)(\^+)(\.\.\.)?\s*(💡)?\s*(error|warning|info|hint)\[([a-z0-9-]+\/[a-z0-9-]+)\](?::\s*(.*?))?\s*$/u
 
 export function isMarkLine(line: string): boolean {
-  return markLine.test(line)
+  return markLinePattern.test(line)
 }
 
 /** A `#- header` line and the lines up to the next one. */
@@ -48,7 +48,7 @@ interface Section {
 /** The files, marks and circumstances that a fixture describes. */
 export function parseFixture(text: string): Fixture {
   const contents = new Map<string, string>()
-  let release: Release | undefined
+  let version: CassandraVersion | undefined
   let today: string | undefined
   let isolated = false
   let before: Fixture['before']
@@ -56,11 +56,11 @@ export function parseFixture(text: string): Fixture {
     const [directive, value = ''] = section.header.split(': ')
     if (directive === 'cluster') addCluster(contents, value)
     else if (directive === 'mesh') addMesh(contents, Number(value))
-    else if (directive === 'cassandra') release = parseRelease(value)
+    else if (directive === 'cassandra') version = parseVersion(value)
     else if (directive === 'today') today = value
     else if (directive === 'isolated') isolated = true
     else if (directive === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
-    else if (directive === 'removed') removeFrom(contents, value)
+    else if (directive === 'removed') removePath(contents, value)
     else {
       writeFiles(contents, section)
       continue
@@ -75,10 +75,10 @@ export function parseFixture(text: string): Fixture {
     const file = { path, text: offset < 0 ? content : content.slice(0, offset) + content.slice(offset + 2) }
     if (offset >= 0) cursor = { file, offset }
     files.push(file)
-    marks.push(...marksOf(file))
+    marks.push(...parseMarks(file))
   }
-  for (const file of before ?? []) if (!contents.has(file.path)) marks.push(...marksOf(file))
-  return { before, files, marks, cursor, release, today, isolated }
+  for (const file of before ?? []) if (!contents.has(file.path)) marks.push(...parseMarks(file))
+  return { before, files, marks, cursor, version, today, isolated }
 }
 
 function splitSections(text: string): Section[] {
@@ -105,7 +105,10 @@ function addCluster(contents: Map<string, string>, shape: string): void {
 function addMesh(contents: Map<string, string>, hosts: number): void {
   for (let host = 1; host <= hosts; host++) {
     const nodeFile = [...contents.keys()].find(path => matchesGlob(path, `*/db${host}/cassandra.yaml`))
-    contents.set(nodeFile?.replace('cassandra.yaml', 'wg0.conf') ?? `db${host}/wg0.conf`, exampleEnd(host, hosts))
+    contents.set(
+      nodeFile?.replace('cassandra.yaml', 'wg0.conf') ?? `db${host}/wg0.conf`,
+      exampleHostConfig(host, hosts),
+    )
   }
 }
 
@@ -124,37 +127,42 @@ function writeFiles(contents: Map<string, string>, { header, lines }: Section): 
 
 /** `*` stands for one whole folder name. */
 function matchesGlob(path: string, pattern: string): boolean {
-  const [names, wanted] = [path.split('/'), pattern.split('/')]
-  return names.length === wanted.length && wanted.every((name, index) => name === '*' || name === names[index])
+  const [names, patternNames] = [path.split('/'), pattern.split('/')]
+  return (
+    names.length === patternNames.length && patternNames.every((name, index) => name === '*' || name === names[index])
+  )
 }
 
-function removeFrom(contents: Map<string, string>, path: string): void {
-  for (const one of contents.keys()) if (one === path || one.startsWith(`${path}/`)) contents.delete(one)
+function removePath(contents: Map<string, string>, path: string): void {
+  for (const filePath of contents.keys())
+    if (filePath === path || filePath.startsWith(`${path}/`)) contents.delete(filePath)
 }
 
-function marksOf(file: SourceFile): Mark[] {
+function parseMarks(file: SourceFile): Mark[] {
   const marks: Mark[] = []
-  const last = positionAt(file, file.text.length).line
-  let marked = -1
-  for (let line = 0; line <= last; line++) {
-    const match = markLine.exec(lineText(file, line))
+  const lastLine = offsetToPosition(file, file.text.length).line
+  let markedLine = -1
+  for (let line = 0; line <= lastLine; line++) {
+    const match = markLinePattern.exec(getLineText(file, line))
     if (!match) {
-      marked = line
+      markedLine = line
       continue
     }
-    const [, indent, sign, gap, carets, toLineEnd, bulb, severity, rule, words] = match
-    const glued = gap === ''
-    const column = indent!.length + (glued ? 0 : sign!.length + gap!.length)
-    const length = toLineEnd ? lineText(file, marked).length - column : carets!.length + (glued ? sign!.length : 0)
+    const [, indent, commentMarker, gap, carets, toLineEnd, fixIcon, severity, rule, messagePart] = match
+    const touchesMarker = gap === ''
+    const column = indent!.length + (touchesMarker ? 0 : commentMarker!.length + gap!.length)
+    const length = toLineEnd
+      ? getLineText(file, markedLine).length - column
+      : carets!.length + (touchesMarker ? commentMarker!.length : 0)
     marks.push({
       path: file.path,
-      line: marked,
+      line: markedLine,
       column,
       length,
-      hasFix: bulb !== undefined,
+      hasFix: fixIcon !== undefined,
       severity: severity!,
       rule: rule!,
-      words,
+      messagePart,
     })
   }
   return marks
@@ -163,17 +171,17 @@ function marksOf(file: SourceFile): Mark[] {
 /** A cluster without a fault: `datacenters` × `nodes`, each node in a rack of its own, two seeds per datacenter. */
 export function healthyCluster(datacenters: number, nodes: number): Map<string, string> {
   const files = new Map<string, string>()
-  const all: { name: string; datacenter: string; rack: string; address: string }[] = []
+  const clusterNodes: { name: string; datacenter: string; rack: string; address: string }[] = []
   for (let d = 1; d <= datacenters; d++)
     for (let n = 1; n <= nodes; n++)
-      all.push({
+      clusterNodes.push({
         name: `db${(d - 1) * nodes + n}`,
         datacenter: `dc${d}`,
         rack: `r${n}`,
         address: `10.20.${d}.${10 + n}`,
       })
-  const seeds = all.filter(node => Number(node.rack.slice(1)) <= 2).map(node => node.address)
-  for (const node of all) {
+  const seeds = clusterNodes.filter(node => Number(node.rack.slice(1)) <= 2).map(node => node.address)
+  for (const node of clusterNodes) {
     files.set(
       `${node.datacenter}/${node.name}/cassandra.yaml`,
       [

@@ -2,8 +2,8 @@
  * docs/changes.md: what `foretell diff` writes under three changes of a sample, as they stand in a pull request. Made
  * by `npm run generate`.
  */
-import { changeMarkdown } from '../server/src/core/change-review/change-markdown.ts'
-import { changeReport } from '../server/src/core/change-review/change-report.ts'
+import { renderChangeMarkdown } from '../server/src/core/change-review/change-markdown.ts'
+import { buildChangeReport } from '../server/src/core/change-review/change-report.ts'
 import type { SourceFile } from '../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../server/src/core/workspace/workspace.ts'
 import { readFolder } from './read-corpus.ts'
@@ -11,13 +11,13 @@ import { readFolder } from './read-corpus.ts'
 const sample = 'samples/two-datacenters'
 const today = '2026-06-01'
 
-interface ShownChange {
+interface ExampleChange {
   readonly title: string
   /** The text of a file after the change. */
   readonly edit: (file: SourceFile) => string
 }
 
-const changes: readonly ShownChange[] = [
+const changes: readonly ExampleChange[] = [
   {
     title: 'Name the racks after the rows they stand in',
     edit: ({ path, text }) =>
@@ -38,27 +38,27 @@ const changes: readonly ShownChange[] = [
   },
 ]
 
-export function changesPage(): string {
+export function generateChangesPage(): string {
   const files = readFolder(sample).filter(({ path }) => path !== 'expected.txt')
-  const commentOn = ({ edit }: ShownChange) => {
+  const renderComment = ({ edit }: ExampleChange) => {
     const workspace = createWorkspace({ today })
     workspace.apply({ set: files })
     const before = workspace.snapshot()
     workspace.apply({ set: files.map(file => (edit(file) === file.text ? file : { ...file, text: edit(file) })) })
-    return changeMarkdown(changeReport(before, workspace.snapshot(), today), path => path)
+    return renderChangeMarkdown(buildChangeReport(before, workspace.snapshot(), today), path => path)
   }
   return [
     '<!-- Made by `npm run generate` from samples/two-datacenters. Do not edit. -->',
     '# What a change does',
     `\`foretell diff --base main --format markdown\` writes one comment for a pull request: the verdict first, then a row for each cause, the worst first. These are three changes of ${sample}; docs/ci.md has the job.`,
-    ...changes.flatMap((change, at) => [
+    ...changes.flatMap((change, index) => [
       `## ${change.title}`,
-      commentOn(change)
+      renderComment(change)
         .trim()
         .split('\n')
         .map(line => `> ${line}`.trimEnd())
         .join('\n'),
-      `<details><summary>As a picture, unfolded</summary>\n\n![The comment on: ${change.title}](images/comment-${at + 1}.webp)\n\n</details>`,
+      `<details><summary>As a picture, unfolded</summary>\n\n![The comment on: ${change.title}](images/comment-${index + 1}.webp)\n\n</details>`,
     ]),
     '## In the editor',
     '*Foretell: Compare with Branch…* takes a branch, tag or commit, or another copy of the folder where there is no Git. The panel lists the edits by when a cluster takes them up, a lens on a refused line restores it, and cells of the what-if matrix show before and after. All of it follows what is typed, until *Clear Comparison*.',

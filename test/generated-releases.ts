@@ -4,94 +4,97 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root } from './source-files.ts'
+import { repositoryRoot } from './source-files.ts'
 
-interface ListedRelease {
-  readonly line: string
+interface ListedVersion {
+  readonly series: string
   readonly version: string
   /** Not yet released: never taken without a word. */
-  readonly preview: boolean
+  readonly isPreview: boolean
 }
 
-const listed: readonly ListedRelease[] = readFileSync(join(root, 'tasks/catalogue/releases.tsv'), 'utf8')
+const listedVersions: readonly ListedVersion[] = readFileSync(
+  join(repositoryRoot, 'tasks/catalogue/releases.tsv'),
+  'utf8',
+)
   .trim()
   .split('\n')
   .map(row => row.split('\t'))
-  .map(([line, version, note]) => ({ line: line!, version: version!, preview: note === 'preview' }))
+  .map(([series, version, note]) => ({ series: series!, version: version!, isPreview: note === 'preview' }))
 
 const folder = 'server/src/core/catalog/releases'
-const head = ' * Made by `npm run generate` from tasks/catalogue/releases.tsv. Do not edit.'
+const generatedNotice = ' * Made by `npm run generate` from tasks/catalogue/releases.tsv. Do not edit.'
 
-export function filesOfReleases(): readonly (readonly [string, string])[] {
+export function generateVersionFiles(): readonly (readonly [string, string])[] {
   return [
-    [`${folder}/release-lines.ts`, releaseLines()],
-    [`${folder}/all-catalogues.ts`, allCatalogues()],
-    ['package.json', manifest()],
-    ['README.md', withWords('README.md')],
+    [`${folder}/release-lines.ts`, generateSeriesModule()],
+    [`${folder}/all-catalogues.ts`, generateCatalogsModule()],
+    ['package.json', generateManifest()],
+    ['README.md', insertVersionList('README.md')],
   ]
 }
 
-function releaseLines(): string {
-  const stable = listed.filter(({ preview }) => !preview).at(-1)!
+function generateSeriesModule(): string {
+  const newestStable = listedVersions.filter(({ isPreview }) => !isPreview).at(-1)!
   return `/**
  * The release lines of Cassandra that are judged, the oldest first.
-${head}
+${generatedNotice}
  */
 
-export const releaseLines = [${listed.map(({ line }) => `'${line}'`).join(', ')}] as const
+export const releaseLines = [${listedVersions.map(({ series }) => `'${series}'`).join(', ')}] as const
 export type ReleaseLine = (typeof releaseLines)[number]
 
 /** The newest stable line: shown when nothing says more. */
-export const newestStableLine: ReleaseLine = '${stable.line}'
+export const newestStableLine: ReleaseLine = '${newestStable.series}'
 
 /** The newest of all: what a grammar that only grows knows most of. */
-export const newestLine: ReleaseLine = '${listed.at(-1)!.line}'
+export const newestLine: ReleaseLine = '${listedVersions.at(-1)!.series}'
 
 /** Not released yet: never taken without a word. */
-export const previewLines: readonly ReleaseLine[] = [${listed.flatMap(({ line, preview }) => (preview ? `'${line}'` : [])).join(', ')}]
+export const previewLines: readonly ReleaseLine[] = [${listedVersions.flatMap(({ series, isPreview }) => (isPreview ? `'${series}'` : [])).join(', ')}]
 
 /** The newest patch level that was asked, of each line. */
 export const newestVersions: { readonly [L in ReleaseLine]: string } = {
-${listed.map(({ line, version }) => `  '${line}': '${version}',`).join('\n')}
+${listedVersions.map(({ series, version }) => `  '${series}': '${version}',`).join('\n')}
 }
 `
 }
 
-function allCatalogues(): string {
-  const name = (line: string) => `line${line.replace('.', '')}`
+function generateCatalogsModule(): string {
+  const toImportName = (series: string) => `line${series.replace('.', '')}`
   return `/**
  * The settings of every release line, as its jars have them.
-${head}
+${generatedNotice}
  */
-${listed.map(({ line }) => `import ${name(line)} from './${line}.json'`).join('\n')}
+${listedVersions.map(({ series }) => `import ${toImportName(series)} from './${series}.json'`).join('\n')}
 import type { ReleaseLine } from './release-lines.ts'
 
 export const catalogueData: { readonly [L in ReleaseLine]: unknown } = {
-${listed.map(({ line }) => `  '${line}': ${name(line)},`).join('\n')}
+${listedVersions.map(({ series }) => `  '${series}': ${toImportName(series)},`).join('\n')}
 }
 `
 }
 
-const inCode = listed.map(({ line }) => `\`${line}\``).join(', ')
+const seriesAsMarkdown = listedVersions.map(({ series }) => `\`${series}\``).join(', ')
 
 /** The setting of the editor: its examples are what the release picker offers, too. */
-function manifest(): string {
-  const text = readFileSync(join(root, 'package.json'), 'utf8')
+function generateManifest(): string {
+  const text = readFileSync(join(repositoryRoot, 'package.json'), 'utf8')
   const json = JSON.parse(text)
   const setting = json.contributes.configuration.properties['foretell.cassandraRelease']
-  setting.examples = listed.map(({ line }) => line)
+  setting.examples = listedVersions.map(({ series }) => series)
   setting.markdownDescription = setting.markdownDescription.replace(
     /judged as: .*?, or one with/,
-    `judged as: ${inCode}, or one with`,
+    `judged as: ${seriesAsMarkdown}, or one with`,
   )
   return `${JSON.stringify(json, undefined, 2)}\n`
 }
 
 /** A page whose words between `<!-- releases -->` and `<!-- /releases -->` are the list. */
-function withWords(path: string): string {
-  const words = listed.map(({ line }) => line).join(', ')
-  return readFileSync(join(root, path), 'utf8').replaceAll(
+function insertVersionList(path: string): string {
+  const versionList = listedVersions.map(({ series }) => series).join(', ')
+  return readFileSync(join(repositoryRoot, path), 'utf8').replaceAll(
     /(<!-- releases -->).*?(<!-- \/releases -->)/g,
-    `$1${words}$2`,
+    `$1${versionList}$2`,
   )
 }

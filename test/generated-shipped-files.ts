@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** Folders of test/corpus/stock (from the project's root, where its commands run), each as its project ships it. */
-const shippedIn: Readonly<Record<string, string>> = {
+const stockFolderBySeries: Readonly<Record<string, string>> = {
   '3.11': '3.11.17',
   '4.0': '4.0.0',
   '4.1': '4.1.7',
@@ -14,28 +14,28 @@ const shippedIn: Readonly<Record<string, string>> = {
   '6.0': 'trunk-20241002',
 }
 
-const writtenByEntryPoints = /^# (?:broadcast_address|broadcast_rpc_address|num_tokens|start_rpc|cluster_name):/
+const entryPointSettingPattern = /^# (?:broadcast_address|broadcast_rpc_address|num_tokens|start_rpc|cluster_name):/
 
-export function shippedFilesText(): string {
-  const files = Object.entries(shippedIn).map(([line, folder]) => [
-    line,
-    { usual: settingsOf(folder, 'cassandra.yaml'), latest: settingsOf(folder, 'cassandra_latest.yaml') },
+export function generateDefaultConfigsJson(): string {
+  const files = Object.entries(stockFolderBySeries).map(([series, folder]) => [
+    series,
+    { usual: readSettings(folder, 'cassandra.yaml'), latest: readSettings(folder, 'cassandra_latest.yaml') },
   ])
   return `${JSON.stringify(Object.fromEntries(files), undefined, 1)}\n`
 }
 
 /** Undefined where the release ships none of that name. */
-function settingsOf(folder: string, name: string): string | undefined {
-  const text = read(join('test/corpus/stock', folder, name))
+function readSettings(folder: string, name: string): string | undefined {
+  const text = readOptionalFile(join('test/corpus/stock', folder, name))
   return text
     ?.split('\n')
-    .filter(line => writtenByEntryPoints.test(line) || !/^\s*(?:#|$)/.test(line))
+    .filter(line => entryPointSettingPattern.test(line) || !/^\s*(?:#|$)/.test(line))
     .map(line => line.replace(/\s+#.*$/, '').trimEnd())
     .concat('')
     .join('\n')
 }
 
-function read(path: string): string | undefined {
+function readOptionalFile(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8')
   } catch {

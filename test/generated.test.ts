@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { toolVersion } from '../server/src/cli/tool-version.ts'
-import { generatedFiles } from './generated-files.ts'
+import { generateFiles } from './generated-files.ts'
 
 const root = join(import.meta.dirname, '..')
 
-test.each([...generatedFiles()])('%s is up to date: npm run generate', (path, text) => {
+test.each([...generateFiles()])('%s is up to date: npm run generate', (path, text) => {
   expect(existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : 'missing').toBe(text)
 })
 

@@ -7,8 +7,8 @@ const root = join(import.meta.dirname, '..')
 const read = (path: string) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '')
 
 /** Names of packages in any bundle, as esbuild tells. */
-function bundled(): readonly string[] {
-  const found = new Set<string>()
+function listBundledPackages(): readonly string[] {
+  const packageNames = new Set<string>()
   for (const file of readdirSync(join(root, 'dist/meta'))) {
     const { outputs } = JSON.parse(read(`dist/meta/${file}`)) as {
       readonly outputs: Readonly<Record<string, { readonly inputs: Readonly<Record<string, unknown>> }>>
@@ -16,13 +16,13 @@ function bundled(): readonly string[] {
     for (const { inputs } of Object.values(outputs))
       for (const input of Object.keys(inputs)) {
         const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input)?.[1]
-        if (name) found.add(name)
+        if (name) packageNames.add(name)
       }
   }
-  return [...found].sort()
+  return [...packageNames].sort()
 }
 
-interface Bill {
+interface Sbom {
   readonly components: readonly {
     readonly name: string
     readonly licenses: readonly [{ readonly license: { readonly id: string } }]
@@ -30,16 +30,16 @@ interface Bill {
 }
 
 /** Each lets anybody ship the code under another licence, when its own words are kept. */
-const permissive = /^(?:MIT|ISC|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|0BSD)$/
+const permissiveLicensePattern = /^(?:MIT|ISC|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|0BSD)$/
 
 test('every package of a bundle is named with its licence', () => {
-  const names = bundled()
+  const names = listBundledPackages()
   const notices = read('dist/THIRD-PARTY-NOTICES.txt')
-  const { components } = JSON.parse(read('dist/sbom.cdx.json')) as Bill
+  const { components } = JSON.parse(read('dist/sbom.cdx.json')) as Sbom
   expect(names.length).toBeGreaterThan(5)
   expect([...new Set(components.map(({ name }) => name))]).toEqual(names)
   for (const { name, licenses } of components) {
-    expect(licenses[0].license.id).toMatch(permissive)
+    expect(licenses[0].license.id).toMatch(permissiveLicensePattern)
     expect(notices).toContain(`\n${name} `)
   }
   expect(notices.match(/copyright|blue oak/gi)!.length).toBeGreaterThanOrEqual(names.length)

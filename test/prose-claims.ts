@@ -5,14 +5,14 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ReleaseLine, releaseLines } from '../server/src/core/catalog/releases/release-lines.ts'
-import { linesAccepting } from '../server/src/core/catalog/settings-catalogue.ts'
+import { allVersionSeries, type VersionSeries } from '../server/src/core/catalog/releases/release-lines.ts'
+import { listSeriesWithSetting } from '../server/src/core/catalog/settings-catalogue.ts'
 import { knownValue } from '../server/src/core/source/fact.ts'
-import { defaultSetting } from '../server/src/core/validation/cassandra-yaml/setting/as-started.ts'
+import { getDefaultSetting } from '../server/src/core/validation/cassandra-yaml/setting/as-started.ts'
 import found from './conformance/sources/found.json' with { type: 'json' }
 
 const root = process.cwd()
-const pages = [
+const proseFiles = [
   'catalog/settings-prose.ts',
   'catalog/nested-settings-prose.ts',
   'catalog/java-options-prose.ts',
@@ -22,7 +22,7 @@ const pages = [
   'editor/cql/hover.ts',
 ]
 
-export interface Claim {
+export interface ProseClaim {
   readonly page: string
   /** The setting that the sentence is about, where the page is a table of them. */
   readonly name: string
@@ -35,19 +35,20 @@ export interface Claim {
 /** A number, and no part of a name such as `IPv6`, `wg0`, `T4` or `10.20.1.11`. */
 const numberPattern = /(?<![\w./`-])[−-]?\d+(?:[.,]\d+|\.x)?(?![\w/]|\.\d)/g
 
-export function claimsOfProse(): readonly Claim[] {
-  return pages.flatMap(page => {
+export function listProseClaims(): readonly ProseClaim[] {
+  return proseFiles.flatMap(page => {
     const text = readFileSync(join(root, 'server/src/core', page), 'utf8')
-    const claims: Claim[] = []
+    const claims: ProseClaim[] = []
     let name = ''
     for (const line of text.split('\n')) {
       name = /^ {2}'?([\w.*-]+)'?:/.exec(line)?.[1] ?? name
       // Prose alone: sources, examples and comments are none.
       if (/^\s*(?:\*|\/\*|\/\/|source:|example:|\[\/\^)/.test(line) || /documentation[;:]/.test(line)) continue
-      for (const [, quoted, double, template] of line.matchAll(
+      for (const [, singleQuoted, doubleQuoted, template] of line.matchAll(
         /(?:'((?:[^'\\]|\\.)*)'|"([^"]*)"|`((?:[^`\\]|\\.)*)`)/g,
       )) {
-        const sentence = quoted ?? double ?? template!.replace(/\$\{[^}]*\}/g, part => '…'.repeat(part.length))
+        const sentence =
+          singleQuoted ?? doubleQuoted ?? template!.replace(/\$\{[^}]*\}/g, part => '…'.repeat(part.length))
         if (!/[a-z] [a-z]/i.test(sentence)) continue
         for (const { 0: number, index } of sentence.matchAll(numberPattern))
           claims.push({ page, name, sentence, number, start: index })
@@ -57,58 +58,63 @@ export function claimsOfProse(): readonly Claim[] {
   })
 }
 
-export interface Proof {
+export interface ProseEvidence {
   /** The words of the prose that it proves. */
-  readonly words: string
+  readonly phrase: string
   readonly source: string
 }
 
-export const proofsOfProse: readonly Proof[] = readFileSync(join(root, 'test/conformance/sources/prose.tsv'), 'utf8')
+export const proseEvidence: readonly ProseEvidence[] = readFileSync(
+  join(root, 'test/conformance/sources/prose.tsv'),
+  'utf8',
+)
   .trim()
   .split('\n')
   .map(row => row.split('\t'))
-  .map(([words = '', source = '']) => ({ words, source }))
+  .map(([phrase = '', source = '']) => ({ phrase, source }))
 
 /** The catalogue says it itself: which releases have the setting, and since when a switch is on or off. */
-function isOfCatalogue({ name, sentence, number, start }: Claim): boolean {
-  const lines = linesAccepting(name)
-  const before = sentence.slice(0, start)
-  if (lines.length === 0) return false
-  if (/^From $/.test(before)) return lines[0] === number
-  if (/\bgone in $/i.test(before) && lines.at(-1) !== releaseLines.at(-1))
-    return releaseLines[releaseLines.indexOf(lines.at(-1)!) + 1] === number
-  if (/, in $/.test(before) && number === '3.x') return lines.every(line => line.startsWith('3.'))
-  const isOn = /\b(on|off) from $/i.exec(before)?.[1]?.toLowerCase()
-  if (isOn === undefined) return false
-  const values = releaseLines.map(line => String(knownValue(defaultSetting(line, name))) === 'true')
-  const since = releaseLines.indexOf(number as ReleaseLine)
-  return values.every((value, i) => (value === (isOn === 'on')) === i >= since)
+function isConfirmedByCatalog({ name, sentence, number, start }: ProseClaim): boolean {
+  const acceptingSeries = listSeriesWithSetting(name)
+  const precedingText = sentence.slice(0, start)
+  if (acceptingSeries.length === 0) return false
+  if (/^From $/.test(precedingText)) return acceptingSeries[0] === number
+  if (/\bgone in $/i.test(precedingText) && acceptingSeries.at(-1) !== allVersionSeries.at(-1))
+    return allVersionSeries[allVersionSeries.indexOf(acceptingSeries.at(-1)!) + 1] === number
+  if (/, in $/.test(precedingText) && number === '3.x') return acceptingSeries.every(series => series.startsWith('3.'))
+  const claimedState = /\b(on|off) from $/i.exec(precedingText)?.[1]?.toLowerCase()
+  if (claimedState === undefined) return false
+  const defaults = allVersionSeries.map(series => String(knownValue(getDefaultSetting(series, name))) === 'true')
+  const sinceIndex = allVersionSeries.indexOf(number as VersionSeries)
+  return defaults.every((value, i) => (value === (claimedState === 'on')) === i >= sinceIndex)
 }
 
-export function proofOf(claim: Claim): string | undefined {
-  if (isOfCatalogue(claim)) return 'the catalogue'
-  return proofsOfProse.find(({ words }) => {
-    const at = claim.sentence.indexOf(words)
-    return at >= 0 && at <= claim.start && claim.start + claim.number.length <= at + words.length
+export function findEvidence(claim: ProseClaim): string | undefined {
+  if (isConfirmedByCatalog(claim)) return 'the catalogue'
+  return proseEvidence.find(({ phrase }) => {
+    const phraseStart = claim.sentence.indexOf(phrase)
+    return (
+      phraseStart >= 0 && phraseStart <= claim.start && claim.start + claim.number.length <= phraseStart + phrase.length
+    )
   })?.source
 }
 
-const plain = (text: string): string => text.replace(/[#\s]+/g, ' ')
+const normalizeText = (text: string): string => text.replace(/[#\s]+/g, ' ')
 
-const shipped = (() => {
+const defaultFilesText = (() => {
   const folder = join(root, 'test/corpus/stock')
   const files = readdirSync(folder, { recursive: true }).filter(path =>
     /\.(?:yaml|options|sh|properties)$/.test(`${path}`),
   )
-  return plain(files.map(path => readFileSync(join(folder, `${path}`), 'utf8')).join('\n'))
+  return normalizeText(files.map(path => readFileSync(join(folder, `${path}`), 'utf8')).join('\n'))
 })()
 
 /** `shipped: words` of a shipped file, `Cassandra: Class (words)`, or `path: words` of a file here. */
-export function stands(source: string): boolean {
-  const [, place, words = ''] = /^(.+?): (.*)$/s.exec(source) ?? []
-  if (place?.startsWith('https://')) return words !== ''
-  if (place === 'shipped') return shipped.includes(plain(words))
-  if (place === 'Cassandra') return ((found as Readonly<Record<string, readonly string[]>>)[source]?.length ?? 0) > 0
-  const path = join(root, place ?? '')
-  return existsSync(path) && plain(readFileSync(path, 'utf8')).includes(plain(words))
+export function isSourceVerified(source: string): boolean {
+  const [, location, citedText = ''] = /^(.+?): (.*)$/s.exec(source) ?? []
+  if (location?.startsWith('https://')) return citedText !== ''
+  if (location === 'shipped') return defaultFilesText.includes(normalizeText(citedText))
+  if (location === 'Cassandra') return ((found as Readonly<Record<string, readonly string[]>>)[source]?.length ?? 0) > 0
+  const path = join(root, location ?? '')
+  return existsSync(path) && normalizeText(readFileSync(path, 'utf8')).includes(normalizeText(citedText))
 }

@@ -13,10 +13,12 @@ export function readCorpus(folder: string): SourceFile[] {
 
 /** All files below a folder, in path order, by their paths from it. */
 export function readFolder(root: string): SourceFile[] {
-  const walk = (at: string): string[] =>
-    readdirSync(at)
+  const walk = (directory: string): string[] =>
+    readdirSync(directory)
       .sort()
-      .flatMap(name => (statSync(join(at, name)).isDirectory() ? walk(join(at, name)) : [join(at, name)]))
+      .flatMap(name =>
+        statSync(join(directory, name)).isDirectory() ? walk(join(directory, name)) : [join(directory, name)],
+      )
   return walk(root).map(path => ({
     path: relative(root, path).split('\\').join('/'),
     text: readFileSync(path, 'utf8'),
@@ -24,7 +26,7 @@ export function readFolder(root: string): SourceFile[] {
 }
 
 /** The folders directly below a folder of the corpus. */
-export function corpusFolders(folder: string): string[] {
+export function listCorpusFolders(folder: string): string[] {
   return readdirSync(join(corpusRoot, folder))
     .filter(name => statSync(join(corpusRoot, folder, name)).isDirectory())
     .sort()

@@ -6,21 +6,21 @@ import { parseSync, Visitor } from 'oxc-parser'
 import { productFiles, readSource } from './source-files.ts'
 
 /** As it stands between slashes, with its flags behind them. */
-export function literalsOf(path: string): readonly string[] {
-  const found: string[] = []
+export function listRegexLiterals(path: string): readonly string[] {
+  const literals: string[] = []
   const visitor = new Visitor({
     Literal(node) {
-      if ('regex' in node) found.push(`/${node.regex.pattern}/${node.regex.flags}`)
+      if ('regex' in node) literals.push(`/${node.regex.pattern}/${node.regex.flags}`)
     },
   })
   visitor.visit(parseSync(path, readSource(path)).program)
-  return found
+  return literals
 }
 
 /** Where `RegExp` is called, by path: whether it is inside of a function, where a stranger's text may get into it. */
-export function calledInFunctions(path: string): readonly string[] {
+export function findRegExpCallsInFunctions(path: string): readonly string[] {
   const { program } = parseSync(path, readSource(path))
-  const found: string[] = []
+  const calls: string[] = []
   let depth = 0
   const enter = () => {
     depth++
@@ -28,9 +28,10 @@ export function calledInFunctions(path: string): readonly string[] {
   const leave = () => {
     depth--
   }
-  const ask = ({ callee, start }: { readonly callee: { readonly type: string }; readonly start: number }) => {
-    const isBuilt = callee.type === 'Identifier' && (callee as unknown as { readonly name: string }).name === 'RegExp'
-    if (isBuilt && depth > 0) found.push(`${path}: ${readSource(path).slice(start).split('\n')[0]}`)
+  const visitCall = ({ callee, start }: { readonly callee: { readonly type: string }; readonly start: number }) => {
+    const isRegExpCall =
+      callee.type === 'Identifier' && (callee as unknown as { readonly name: string }).name === 'RegExp'
+    if (isRegExpCall && depth > 0) calls.push(`${path}: ${readSource(path).slice(start).split('\n')[0]}`)
   }
   new Visitor({
     FunctionDeclaration: enter,
@@ -39,32 +40,33 @@ export function calledInFunctions(path: string): readonly string[] {
     'FunctionExpression:exit': leave,
     ArrowFunctionExpression: enter,
     'ArrowFunctionExpression:exit': leave,
-    NewExpression: ask,
-    CallExpression: ask,
+    NewExpression: visitCall,
+    CallExpression: visitCall,
   }).visit(program)
-  return found
+  return calls
 }
 
 /** Those that are built while the command line and the language server are loaded. */
-async function builtAtStart(): Promise<readonly string[]> {
-  const Original = globalThis.RegExp
-  const found: string[] = []
-  globalThis.RegExp = new Proxy(Original, {
-    construct(target, given: [string, string?]) {
-      const made = new target(...given)
-      if (new Error().stack?.split('\n')[2]?.includes('/server/src/')) found.push(`/${made.source}/${made.flags}`)
-      return made
+async function collectConstructedRegexes(): Promise<readonly string[]> {
+  const OriginalRegExp = globalThis.RegExp
+  const expressions: string[] = []
+  globalThis.RegExp = new Proxy(OriginalRegExp, {
+    construct(target, args: [string, string?]) {
+      const regex = new target(...args)
+      if (new Error().stack?.split('\n')[2]?.includes('/server/src/'))
+        expressions.push(`/${regex.source}/${regex.flags}`)
+      return regex
     },
   })
   try {
     await import('../server/src/cli/main.ts')
     await import('../server/src/lsp/serve.ts')
   } finally {
-    globalThis.RegExp = Original
+    globalThis.RegExp = OriginalRegExp
   }
-  return found
+  return expressions
 }
 
-export async function allRegularExpressions(): Promise<readonly string[]> {
-  return [...new Set([...productFiles.flatMap(literalsOf), ...(await builtAtStart())])].sort()
+export async function collectRegularExpressions(): Promise<readonly string[]> {
+  return [...new Set([...productFiles.flatMap(listRegexLiterals), ...(await collectConstructedRegexes())])].sort()
 }

@@ -2,18 +2,18 @@
  * What holds for every rule, as questions that answer with what is wrong: rules.test.ts asks all of them of all rules,
  * `npm run test:rule` of one.
  */
-import { placeByPlace } from '../server/src/core/findings/finding.ts'
+import { expandOccurrences } from '../server/src/core/findings/finding.ts'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
-import { type AnyRule, severityOf } from '../server/src/core/rules/rule.ts'
+import { type AnyRule, severityByEffect } from '../server/src/core/rules/rule.ts'
 import { applyEdits } from '../server/src/core/source/text-edit.ts'
-import { nearestName } from '../server/src/core/strings/nearest-name.ts'
-import { describeFinding, judged, matches } from './check.ts'
+import { findClosestName } from '../server/src/core/strings/nearest-name.ts'
+import { analyzeFixture, describeFinding, matchesMark } from './check.ts'
 import { type Fixture, type Mark, parseFixture } from './fixture.ts'
 import { findHiddenMarks } from './hidden-marks.ts'
-import { unprovenSources } from './rule-sources.ts'
+import { checkRuleSources } from './rule-sources.ts'
 import { readSource } from './source-files.ts'
 
-type Judged = ReturnType<typeof judged>
+type FixtureResult = ReturnType<typeof analyzeFixture>
 
 export interface RuleCheck {
   readonly name: string
@@ -24,127 +24,132 @@ export interface RuleCheck {
 export { allRules }
 
 export const ruleChecks: readonly RuleCheck[] = [
-  { name: 'is spelled and documented', problems: misdocumented },
-  { name: 'its bad examples are found where they are marked', problems: unfoundInBad },
+  { name: 'is spelled and documented', problems: checkMetadata },
+  { name: 'its bad examples are found where they are marked', problems: checkInvalidExamples },
   { name: 'its carets are visible in its source file', problems: findHiddenMarksOfRule },
-  { name: 'its good example is silent', problems: foundInGood },
-  { name: 'its findings say what it declares', problems: undeclared },
-  { name: 'each effect that it declares is shown by an example', problems: unshownEffects },
-  { name: 'a source of it proves itself', problems: ({ sources }) => unprovenSources(sources) },
-  { name: 'each fix removes its finding', problems: fixesThatDoNot },
+  { name: 'its good example is silent', problems: checkValidExample },
+  { name: 'its findings say what it declares', problems: checkFindingsMatchMetadata },
+  { name: 'each effect that it declares is shown by an example', problems: checkEffectsHaveExamples },
+  { name: 'a source of it proves itself', problems: ({ sources }) => checkRuleSources(sources) },
+  { name: 'each fix removes its finding', problems: checkFixes },
 ]
 
 /** Rules by id, or all of a group; in `unknown` a word that is neither, with what is meant. */
-export function rulesNamed(words: readonly string[]): {
+export function selectRules(selectors: readonly string[]): {
   readonly rules: readonly AnyRule[]
   readonly unknown: readonly string[]
 } {
-  const isNamed = (rule: AnyRule, word: string) => rule.id === word || rule.id.startsWith(`${word}/`)
+  const matchesSelector = (rule: AnyRule, selector: string) =>
+    rule.id === selector || rule.id.startsWith(`${selector}/`)
   const ids = allRules.map(({ id }) => id)
   return {
-    rules: allRules.filter(rule => words.some(word => isNamed(rule, word))),
-    unknown: words
-      .filter(word => !allRules.some(rule => isNamed(rule, word)))
-      .map(word => {
-        const nearest = nearestName(word, ids)
-        return `there is no rule ${word}${nearest === undefined ? '' : `: ${nearest} is meant?`}`
+    rules: allRules.filter(rule => selectors.some(selector => matchesSelector(rule, selector))),
+    unknown: selectors
+      .filter(selector => !allRules.some(rule => matchesSelector(rule, selector)))
+      .map(selector => {
+        const closest = findClosestName(selector, ids)
+        return `there is no rule ${selector}${closest === undefined ? '' : `: ${closest} is meant?`}`
       }),
   }
 }
 
-function misdocumented({ id, title, why, remedy, sources, effects, certainty }: AnyRule): string[] {
-  const wrong: string[] = []
-  const demand = (holds: boolean, problem: string) => {
-    if (!holds) wrong.push(problem)
+function checkMetadata({ id, title, rationale, remedy, sources, effects, certainty }: AnyRule): string[] {
+  const problems: string[] = []
+  const expectThat = (condition: boolean, problem: string) => {
+    if (!condition) problems.push(problem)
   }
-  demand(/^[a-z]+(?:-[a-z]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id), `id: ${id} is not group/pattern`)
-  demand(/^\S.{5,}[^.]$/.test(title), 'title: a phrase without a full stop')
-  demand(why.length > 30, 'why: more than 30 characters')
-  demand(remedy.length > 10, 'remedy: more than 10 characters')
-  demand(sources.length > 0, 'sources: at least one')
-  demand(new Set(effects).size === effects.length, 'effects: each once')
-  const isError = effects.some(effect => severityOf[effect] === 'error')
-  demand(certainty !== 'advice' || !isError, 'effects: advice is never an error')
-  return wrong
+  expectThat(/^[a-z]+(?:-[a-z]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id), `id: ${id} is not group/pattern`)
+  expectThat(/^\S.{5,}[^.]$/.test(title), 'title: a phrase without a full stop')
+  expectThat(rationale.length > 30, 'why: more than 30 characters')
+  expectThat(remedy.length > 10, 'remedy: more than 10 characters')
+  expectThat(sources.length > 0, 'sources: at least one')
+  expectThat(new Set(effects).size === effects.length, 'effects: each once')
+  const isError = effects.some(effect => severityByEffect[effect] === 'error')
+  expectThat(certainty !== 'advice' || !isError, 'effects: advice is never an error')
+  return problems
 }
 
-function unfoundInBad({ id, bad, alsoBad = [] }: AnyRule): string[] {
-  return [bad, ...alsoBad].flatMap(example => unfoundIn(id, parseFixture(example)))
+function checkInvalidExamples({ id, invalid, moreInvalid = [] }: AnyRule): string[] {
+  return [invalid, ...moreInvalid].flatMap(example => checkMarks(id, parseFixture(example)))
 }
 
-function unfoundIn(id: string, fixture: Fixture): string[] {
-  const findings = judged(fixture).findings.flatMap(placeByPlace)
-  const mine = findings.filter(({ rule }) => rule === id)
+function checkMarks(id: string, fixture: Fixture): string[] {
+  const findings = analyzeFixture(fixture).findings.flatMap(expandOccurrences)
+  const ruleFindings = findings.filter(({ rule }) => rule === id)
   const marks = fixture.marks.filter(({ rule }) => rule === id)
-  const isMarked = (finding: (typeof findings)[number]) => fixture.marks.some(mark => matches(mark, finding))
+  const isMarked = (finding: (typeof findings)[number]) => fixture.marks.some(mark => matchesMark(mark, finding))
   const errors = findings.filter(({ rule, severity }) => rule !== id && severity === 'error')
   return [
-    ...(mine.length === 0 ? ['it finds nothing'] : []),
+    ...(ruleFindings.length === 0 ? ['it finds nothing'] : []),
     ...(marks.length === 0 ? ['no caret marks what it finds'] : []),
-    ...mine.filter(finding => !isMarked(finding)).map(at => `surplus: ${describeFinding(at)}`),
+    ...ruleFindings.filter(finding => !isMarked(finding)).map(finding => `surplus: ${describeFinding(finding)}`),
     ...marks
-      .filter(mark => !mine.some(finding => matches(mark, finding)))
+      .filter(mark => !ruleFindings.some(finding => matchesMark(mark, finding)))
       .map(mark => `missing: ${describeMark(mark)}`),
-    ...errors.filter(finding => !isMarked(finding)).map(at => `an error that is not marked: ${describeFinding(at)}`),
+    ...errors
+      .filter(finding => !isMarked(finding))
+      .map(finding => `an error that is not marked: ${describeFinding(finding)}`),
   ]
 }
 
-function describeMark({ path, line, column, length, severity, rule, words }: Mark): string {
-  return `${path}:${line + 1}:${column + 1} +${length} ${severity}[${rule}]: ${words ?? ''}`
+function describeMark({ path, line, column, length, severity, rule, messagePart }: Mark): string {
+  return `${path}:${line + 1}:${column + 1} +${length} ${severity}[${rule}]: ${messagePart ?? ''}`
 }
 
-function findHiddenMarksOfRule({ id, bad, alsoBad = [] }: AnyRule): string[] {
+function findHiddenMarksOfRule({ id, invalid, moreInvalid = [] }: AnyRule): string[] {
   const source = readSource(`server/src/core/rules/${id}.ts`)
-  return [bad, ...alsoBad]
+  return [invalid, ...moreInvalid]
     .flatMap(example => findHiddenMarks(example, source))
     .map(mark => `write this mark on its own line, directly under the literal text it marks: ${mark}`)
 }
 
-function foundInGood({ id, good }: AnyRule): string[] {
-  return findingsOf(id, judged(parseFixture(good))).map(describeFinding)
+function checkValidExample({ id, valid }: AnyRule): string[] {
+  return getRuleFindings(id, analyzeFixture(parseFixture(valid))).map(describeFinding)
 }
 
-const findingsOf = (id: string, { findings }: Judged) =>
-  findings.flatMap(placeByPlace).filter(({ rule }) => rule === id)
+const getRuleFindings = (id: string, { findings }: FixtureResult) =>
+  findings.flatMap(expandOccurrences).filter(({ rule }) => rule === id)
 
-function undeclared({ id, bad, alsoBad = [], effects }: AnyRule): string[] {
-  const snapshots = [bad, ...alsoBad].map(example => judged(parseFixture(example)))
+function checkFindingsMatchMetadata({ id, invalid, moreInvalid = [], effects }: AnyRule): string[] {
+  const snapshots = [invalid, ...moreInvalid].map(example => analyzeFixture(parseFixture(example)))
   return snapshots
-    .flatMap(snapshot => findingsOf(id, snapshot))
+    .flatMap(snapshot => getRuleFindings(id, snapshot))
     .flatMap(finding => {
       const { effect, severity, message, span } = finding
-      const wrong = [
+      const problems = [
         (effects as readonly string[]).includes(effect) ? '' : `the effect ${effect} is not declared`,
-        severity === severityOf[effect] ? '' : `${severity} is not the severity of ${effect}`,
+        severity === severityByEffect[effect] ? '' : `${severity} is not the severity of ${effect}`,
         message.trim() === '' ? 'it says nothing' : '',
         0 <= span.start && span.start <= span.end && span.end <= span.file.text.length
           ? ''
           : 'its place is not in its file',
       ]
-      return wrong.filter(Boolean).map(problem => `${problem}: ${describeFinding(finding)}`)
+      return problems.filter(Boolean).map(problem => `${problem}: ${describeFinding(finding)}`)
     })
 }
 
-function unshownEffects({ id, bad, alsoBad = [], effects }: AnyRule): string[] {
-  const fixtures = [bad, ...alsoBad].map(parseFixture)
-  const shown = new Set(fixtures.flatMap(fixture => findingsOf(id, judged(fixture)).map(({ effect }) => effect)))
-  return effects.filter(effect => !shown.has(effect)).map(effect => `no example shows ${effect}`)
+function checkEffectsHaveExamples({ id, invalid, moreInvalid = [], effects }: AnyRule): string[] {
+  const fixtures = [invalid, ...moreInvalid].map(parseFixture)
+  const coveredEffects = new Set(
+    fixtures.flatMap(fixture => getRuleFindings(id, analyzeFixture(fixture)).map(({ effect }) => effect)),
+  )
+  return effects.filter(effect => !coveredEffects.has(effect)).map(effect => `no example shows ${effect}`)
 }
 
-function fixesThatDoNot({ id, bad, alsoBad = [] }: AnyRule): string[] {
-  return [bad, ...alsoBad].flatMap(example => fixesThatDoNotIn(id, parseFixture(example)))
+function checkFixes({ id, invalid, moreInvalid = [] }: AnyRule): string[] {
+  return [invalid, ...moreInvalid].flatMap(example => checkFixesInFixture(id, parseFixture(example)))
 }
 
-function fixesThatDoNotIn(id: string, fixture: Fixture): string[] {
-  const snapshot = judged(fixture)
-  const before = findingsOf(id, snapshot)
+function checkFixesInFixture(id: string, fixture: Fixture): string[] {
+  const snapshot = analyzeFixture(fixture)
+  const before = getRuleFindings(id, snapshot)
   return before.flatMap(finding =>
     finding.fixes().flatMap(({ title, edits, safe }) => {
-      const after = judged(edited(fixture, edits))
+      const after = analyzeFixture(applyEditsToFixture(fixture, edits))
       return [
         edits.length > 0 ? '' : 'it edits nothing',
-        findingsOf(id, after).length < before.length ? '' : 'its finding stays',
-        safe && errorsOf(after) > errorsOf(snapshot) ? 'it is safe and makes an error' : '',
+        getRuleFindings(id, after).length < before.length ? '' : 'its finding stays',
+        safe && countErrors(after) > countErrors(snapshot) ? 'it is safe and makes an error' : '',
       ]
         .filter(Boolean)
         .map(problem => `${title}: ${problem}`)
@@ -152,11 +157,11 @@ function fixesThatDoNotIn(id: string, fixture: Fixture): string[] {
   )
 }
 
-const errorsOf = ({ findings }: Judged) => findings.filter(({ severity }) => severity === 'error').length
+const countErrors = ({ findings }: FixtureResult) => findings.filter(({ severity }) => severity === 'error').length
 
 /** The fixture after edits, which may make files that it does not have. */
-function edited(fixture: Fixture, edits: Parameters<typeof applyEdits>[1]): Fixture {
+function applyEditsToFixture(fixture: Fixture, edits: Parameters<typeof applyEdits>[1]): Fixture {
   const files = new Map(fixture.files.map(file => [file.path, file] as const))
-  for (const { at } of edits) if (!files.has(at.file.path)) files.set(at.file.path, at.file)
+  for (const { span } of edits) if (!files.has(span.file.path)) files.set(span.file.path, span.file)
   return { ...fixture, files: [...files.values()].map(file => ({ path: file.path, text: applyEdits(file, edits) })) }
 }

@@ -6,15 +6,15 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../server/src/core/rules/all-rules.ts'
-import { retiredIds } from '../server/src/core/rules/retired-ids.ts'
+import { retiredRuleIds } from '../server/src/core/rules/retired-ids.ts'
 import { ruleChecks } from './rule-checks.ts'
 
-const folder = join(import.meta.dirname, '../server/src/core/rules')
+const rulesFolder = join(import.meta.dirname, '../server/src/core/rules')
 
 test('every rule file is in the list, and the list is sorted', () => {
-  const files = readdirSync(folder, { withFileTypes: true, recursive: true })
-    .filter(entry => entry.isFile() && entry.name.endsWith('.ts') && entry.parentPath !== folder)
-    .map(entry => `${entry.parentPath.slice(folder.length + 1)}/${entry.name.slice(0, -3)}`)
+  const files = readdirSync(rulesFolder, { withFileTypes: true, recursive: true })
+    .filter(entry => entry.isFile() && entry.name.endsWith('.ts') && entry.parentPath !== rulesFolder)
+    .map(entry => `${entry.parentPath.slice(rulesFolder.length + 1)}/${entry.name.slice(0, -3)}`)
     .filter(id => !/-(?:table|words|data)$/.test(id))
     .sort()
   expect(allRules.map(({ id }) => id)).toEqual(files)
@@ -23,7 +23,7 @@ test('every rule file is in the list, and the list is sorted', () => {
 test('no id is used twice or again', () => {
   const ids = allRules.map(({ id }) => id)
   expect(new Set(ids).size).toBe(ids.length)
-  expect(ids.filter(id => retiredIds.has(id))).toEqual([])
+  expect(ids.filter(id => retiredRuleIds.has(id))).toEqual([])
 })
 
 describe.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_, rule) => {

@@ -6,16 +6,16 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { runCommand, transcriptOf } from './cli/run-command.ts'
+import { captureTranscript, runCommand } from './cli/run-command.ts'
 
-const folder = join(import.meta.dirname, '../samples')
-const samples = readdirSync(folder, { withFileTypes: true })
+const samplesFolder = join(import.meta.dirname, '../samples')
+const samples = readdirSync(samplesFolder, { withFileTypes: true })
   .filter(entry => entry.isDirectory())
   .map(entry => entry.name)
   .sort()
 
-function filesOf(sample: string): Map<string, string> {
-  const root = join(folder, sample)
+function readSampleFiles(sample: string): Map<string, string> {
+  const root = join(samplesFolder, sample)
   return new Map(
     readdirSync(root, { withFileTypes: true, recursive: true })
       .filter(entry => entry.isFile() && entry.name !== 'expected.txt')
@@ -25,28 +25,28 @@ function filesOf(sample: string): Map<string, string> {
   )
 }
 
-async function transcript(sample: string, commands: readonly string[]): Promise<string> {
+async function recordSampleTranscript(sample: string, commands: readonly string[]): Promise<string> {
   const parts: string[] = []
-  for (const command of commands) parts.push(await transcriptOf(command, filesOf(sample)))
+  for (const command of commands) parts.push(await captureTranscript(command, readSampleFiles(sample)))
   return parts.join('\n')
 }
 
 describe.each(samples)('samples/%s', sample => {
-  const path = join(folder, sample, 'expected.txt')
+  const path = join(samplesFolder, sample, 'expected.txt')
   const expected = readFileSync(path, 'utf8')
   const commands = [...expected.matchAll(/^\$ foretell (.+)$/gm)].map(match => match[1]!)
 
   test('says what expected.txt shows; UPDATE=1 rewrites it', async () => {
     expect(commands.length).toBeGreaterThan(0)
-    const now = await transcript(sample, commands)
-    if (process.env.UPDATE === '1') writeFileSync(path, now)
-    else expect(now).toBe(expected)
+    const actual = await recordSampleTranscript(sample, commands)
+    if (process.env.UPDATE === '1') writeFileSync(path, actual)
+    else expect(actual).toBe(expected)
   })
 })
 
 test('there are healthy and broken ones', async () => {
   const statuses = await Promise.all(
-    samples.map(async sample => (await runCommand(['check', '--fail-on', 'warning'], filesOf(sample))).status),
+    samples.map(async sample => (await runCommand(['check', '--fail-on', 'warning'], readSampleFiles(sample))).status),
   )
   expect(new Set(statuses)).toEqual(new Set([0, 1]))
 })

@@ -1,9 +1,9 @@
 /** docs/sources.md: how many claims there are, by what proves them. */
 import { allRules } from '../server/src/core/rules/all-rules.ts'
-import { claimsOfProse, proofOf } from './prose-claims.ts'
+import { findEvidence, listProseClaims } from './prose-claims.ts'
 
 /** The first that fits. */
-const kinds: readonly (readonly [name: string, checked: string, pattern: RegExp])[] = [
+const sourceKinds: readonly (readonly [name: string, checked: string, pattern: RegExp])[] = [
   ['Classes and members of Cassandra', '`npm run conformance:sources`, in the sources of each release', /^Cassandra: /],
   [
     'The catalogue of settings',
@@ -25,18 +25,20 @@ const kinds: readonly (readonly [name: string, checked: string, pattern: RegExp]
   ['Pages and papers', 'by reading; never the only source of a rule', /./],
 ]
 
-export function sourcesPage(): string {
-  const ofRules = allRules.flatMap(({ sources }) => sources)
-  const ofHovers = claimsOfProse().flatMap(claim => proofOf(claim) ?? [])
-  const kindOf = (source: string) => kinds.find(([, , pattern]) => pattern.test(source))!
-  const count = (sources: readonly string[], kind: (typeof kinds)[number]) =>
-    sources.filter(source => kindOf(source) === kind).length
-  const rows = kinds.map(kind => `| ${kind[0]} | ${count(ofRules, kind)} | ${count(ofHovers, kind)} | ${kind[1]} |`)
+export function generateSourcesPage(): string {
+  const ruleSources = allRules.flatMap(({ sources }) => sources)
+  const hoverSources = listProseClaims().flatMap(claim => findEvidence(claim) ?? [])
+  const classifySource = (source: string) => sourceKinds.find(([, , pattern]) => pattern.test(source))!
+  const countSources = (sources: readonly string[], kind: (typeof sourceKinds)[number]) =>
+    sources.filter(source => classifySource(source) === kind).length
+  const rows = sourceKinds.map(
+    kind => `| ${kind[0]} | ${countSources(ruleSources, kind)} | ${countSources(hoverSources, kind)} | ${kind[1]} |`,
+  )
   return [
     '<!-- Made by `npm run generate`. Do not edit. -->',
     '# What proves the words',
     'Each rule names its sources, and each number or release in the prose of a hover has one (`test/conformance/sources/prose.tsv`). At least one source of each rule can be looked up.',
-    `| proof | sources of ${allRules.length} rules | numbers in hovers | checked by |\n|---|--:|--:|---|\n${rows.join('\n')}\n| all | ${ofRules.length} | ${ofHovers.length} | |`,
+    `| proof | sources of ${allRules.length} rules | numbers in hovers | checked by |\n|---|--:|--:|---|\n${rows.join('\n')}\n| all | ${ruleSources.length} | ${hoverSources.length} | |`,
     '',
   ].join('\n\n')
 }

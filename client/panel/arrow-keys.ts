@@ -11,23 +11,26 @@ const directions: Readonly<Record<string, readonly [number, number]>> = {
 }
 
 /** `things` are elements of `within` that take part; each has `tabindex` -1 at first. */
-export function moveByArrows(within: HTMLElement, things: string): void {
-  const all = () => [...within.querySelectorAll<HTMLElement>(things)]
-  const stop = (thing: HTMLElement | undefined) => {
-    if (!thing) return
-    for (const each of within.querySelectorAll<HTMLElement>(`${things}[tabindex="0"]`)) each.tabIndex = -1
-    thing.tabIndex = 0
+export function enableArrowKeyNavigation(container: HTMLElement, selector: string): void {
+  const listItems = () => [...container.querySelectorAll<HTMLElement>(selector)]
+  const setTabStop = (item: HTMLElement | undefined) => {
+    if (!item) return
+    for (const previous of container.querySelectorAll<HTMLElement>(`${selector}[tabindex="0"]`)) previous.tabIndex = -1
+    item.tabIndex = 0
   }
-  if (!within.querySelector(`${things}[tabindex="0"]`)) stop(all()[0])
-  within.addEventListener('focusin', ({ target }) => {
-    const thing = (target as HTMLElement).closest<HTMLElement>(things)
-    if (thing && within.contains(thing)) stop(thing)
+  if (!container.querySelector(`${selector}[tabindex="0"]`)) setTabStop(listItems()[0])
+  container.addEventListener('focusin', ({ target }) => {
+    const item = (target as HTMLElement).closest<HTMLElement>(selector)
+    if (item && container.contains(item)) setTabStop(item)
   })
-  within.addEventListener('keydown', event => {
-    const from = (event.target as HTMLElement).closest<HTMLElement>(things)
+  container.addEventListener('keydown', event => {
+    const from = (event.target as HTMLElement).closest<HTMLElement>(selector)
     if (!from || event.altKey || event.metaKey) return
-    const ends: Readonly<Record<string, HTMLElement | undefined>> = { Home: all()[0], End: all().at(-1) }
-    const to = ends[event.key] ?? nearest(from, all(), event.key)
+    const jumpTargets: Readonly<Record<string, HTMLElement | undefined>> = {
+      Home: listItems()[0],
+      End: listItems().at(-1),
+    }
+    const to = jumpTargets[event.key] ?? findNearestItem(from, listItems(), event.key)
     if (!to) return
     event.preventDefault()
     to.focus()
@@ -36,22 +39,22 @@ export function moveByArrows(within: HTMLElement, things: string): void {
 }
 
 /** The nearest thing in a direction; what lies askew counts as further away. */
-function nearest(from: HTMLElement, things: readonly HTMLElement[], key: string): HTMLElement | undefined {
+function findNearestItem(from: HTMLElement, items: readonly HTMLElement[], key: string): HTMLElement | undefined {
   const direction = directions[key]
   if (!direction) return undefined
-  const middle = (thing: HTMLElement) => {
-    const { x, y, width, height } = thing.getBoundingClientRect()
+  const getCenter = (item: HTMLElement) => {
+    const { x, y, width, height } = item.getBoundingClientRect()
     return [x + width / 2, y + height / 2] as const
   }
-  const [x, y] = middle(from)
-  let best: { readonly thing: HTMLElement; readonly distance: number } | undefined
-  for (const thing of things) {
-    const [left, top] = middle(thing)
-    const along = (left - x) * direction[0] + (top - y) * direction[1]
-    if (along < 2 || thing === from) continue
-    const askew = Math.abs((left - x) * direction[1]) + Math.abs((top - y) * direction[0])
-    const distance = along + 3 * askew
-    if (!best || distance < best.distance) best = { thing, distance }
+  const [x, y] = getCenter(from)
+  let nearest: { readonly item: HTMLElement; readonly distance: number } | undefined
+  for (const item of items) {
+    const [left, top] = getCenter(item)
+    const forward = (left - x) * direction[0] + (top - y) * direction[1]
+    if (forward < 2 || item === from) continue
+    const sideways = Math.abs((left - x) * direction[1]) + Math.abs((top - y) * direction[0])
+    const distance = forward + 3 * sideways
+    if (!nearest || distance < nearest.distance) nearest = { item, distance }
   }
-  return best?.thing
+  return nearest?.item
 }

@@ -3,19 +3,19 @@
  * lost. It is drawn once for a cluster; a press changes only what it changes.
  */
 
-import { count } from '../../server/src/core/format/words.ts'
+import { pluralize } from '../../server/src/core/format/words.ts'
 import type { ClusterMap, MapLink, MapSite } from '../../server/src/core/reports/cluster-map.ts'
-import { moveByArrows } from './arrow-keys.ts'
-import { drawing, element } from './element.ts'
-import type { CellSize, MapLayout, PlacedRack, PlacedSite } from './map-layout.ts'
+import { enableArrowKeyNavigation } from './arrow-keys.ts'
+import { createElement, createSvgElement } from './element.ts'
+import type { CellSize, MapLayout, RackBox, SiteBox } from './map-layout.ts'
 
-export interface DrawnMap {
+export interface RenderedMap {
   readonly stage: HTMLElement
   readonly layout: MapLayout
   /** Shows what is lost now. */
   show(lose: readonly string[]): void
   /** Marks the nodes whose name or address holds a text; how many there are, and the first. */
-  search(text: string): { readonly found: number; readonly first: HTMLElement | undefined }
+  search(text: string): { readonly matchCount: number; readonly firstMatch: HTMLElement | undefined }
 }
 
 export interface MapEvents {
@@ -25,96 +25,126 @@ export interface MapEvents {
   openLink(link: MapLink): void
 }
 
-export function drawMap(map: ClusterMap, layout: MapLayout, events: MapEvents): DrawnMap {
-  const inside = (site: MapSite) =>
+export function renderMap(map: ClusterMap, layout: MapLayout, events: MapEvents): RenderedMap {
+  const findInternalLink = (site: MapSite) =>
     map.links.find(({ between }) => between[0] === site.name && between[1] === site.name)
   const lines = layout.links.map(({ link, path }) =>
-    drawing('path', { d: path, 'data-link': linkId(link), 'stroke-width': 1 + Math.log2(1 + link.count) / 2 }),
+    createSvgElement('path', {
+      d: path,
+      'data-link': getLinkId(link),
+      'stroke-width': 1 + Math.log2(1 + link.count) / 2,
+    }),
   )
-  const stage = element(
+  const stage = createElement(
     'div',
     {
       class: `stage ${layout.cell.name} columns-${layout.columns}`,
       style: `width:${layout.width}px;height:${layout.height}px`,
     },
-    drawing('svg', { width: layout.width, height: layout.height, class: 'lines', 'aria-hidden': 'true' }, ...lines),
-    ...layout.sites.map(site => siteBox(site, layout.cell, inside(site.site), events)),
+    createSvgElement(
+      'svg',
+      { width: layout.width, height: layout.height, class: 'lines', 'aria-hidden': 'true' },
+      ...lines,
+    ),
+    ...layout.sites.map(site => renderSite(site, layout.cell, findInternalLink(site.site), events)),
     ...layout.links.flatMap(({ link, x, y }) => {
       const style = `left:${x}px;top:${y}px`
-      const use = element('div', { class: 'use', style, 'data-one': link.between[0], 'data-other': link.between[1] })
-      return link.count > 0 ? [linkButton(link, events, style), use] : [use]
+      const usageLabel = createElement('div', {
+        class: 'use',
+        style,
+        'data-one': link.between[0],
+        'data-other': link.between[1],
+      })
+      return link.count > 0 ? [renderLinkButton(link, events, style), usageLabel] : [usageLabel]
     }),
   )
   stage.addEventListener('click', ({ target }) => {
     const id = (target as HTMLElement).closest<HTMLElement>('[data-lose]')?.dataset.lose
     if (id !== undefined) events.toggle(id)
   })
-  moveByArrows(stage, 'button')
-  return { stage, layout, show: lose => showLost(stage, map, new Set(lose)), search: text => search(stage, text) }
+  enableArrowKeyNavigation(stage, 'button')
+  return {
+    stage,
+    layout,
+    show: lose => markDownTargets(stage, map, new Set(lose)),
+    search: text => searchNodes(stage, text),
+  }
 }
 
-const linkId = ({ between }: MapLink) => between.join(' – ')
-const place = ({ x, y, width, height }: PlacedRack | PlacedSite) =>
+const getLinkId = ({ between }: MapLink) => between.join(' – ')
+const toBoxStyle = ({ x, y, width, height }: RackBox | SiteBox) =>
   `left:${x}px;top:${y}px;width:${width}px;height:${height}px`
 
-function siteBox(placed: PlacedSite, cell: CellSize, inside: MapLink | undefined, events: MapEvents): HTMLElement {
-  const { site, racks } = placed
-  const nodes = racks.reduce((sum, { rack }) => sum + rack.nodes.length, 0)
+function renderSite(box: SiteBox, cell: CellSize, internalLink: MapLink | undefined, events: MapEvents): HTMLElement {
+  const { site, racks } = box
+  const nodeCount = racks.reduce((sum, { rack }) => sum + rack.nodes.length, 0)
   const name = site.name || 'unknown DC'
-  const canBeLost = site.name !== '' && nodes > 0
-  return element(
+  const isSelectable = site.name !== '' && nodeCount > 0
+  return createElement(
     'div',
-    { class: 'site', style: place(placed), role: 'group', 'aria-label': `datacenter ${name}` },
-    element(
+    { class: 'site', style: toBoxStyle(box), role: 'group', 'aria-label': `datacenter ${name}` },
+    createElement(
       'div',
       { class: 'head' },
-      thing(
-        canBeLost ? `dc:${site.name}` : undefined,
+      renderTargetButton(
+        isSelectable ? `dc:${site.name}` : undefined,
         'datacenter',
         name,
-        `datacenter ${name}, ${count(nodes, 'node')}`,
+        `datacenter ${name}, ${pluralize(nodeCount, 'node')}`,
       ),
-      inside ? linkButton(inside, events) : undefined,
+      internalLink ? renderLinkButton(internalLink, events) : undefined,
     ),
-    ...racks.map(rack => rackBox(rack, site, cell)),
+    ...racks.map(rack => renderRack(rack, site, cell)),
     site.gateways.length > 0
-      ? element(
+      ? createElement(
           'div',
           { class: 'gateways' },
-          ...site.gateways.map(host => thing(`gateway:${host}`, 'gateway', `⇄ ${host}`, `gateway ${host}`)),
+          ...site.gateways.map(host =>
+            renderTargetButton(`gateway:${host}`, 'gateway', `⇄ ${host}`, `gateway ${host}`),
+          ),
         )
       : undefined,
   )
 }
 
-function rackBox(placed: PlacedRack, site: MapSite, cell: CellSize): HTMLElement {
-  const { rack, columns } = placed
+function renderRack(box: RackBox, site: MapSite, cell: CellSize): HTMLElement {
+  const { rack, columns } = box
   const name = rack.name || 'rack unknown'
-  const canBeLost = rack.name !== '' && site.name !== ''
-  const nodes = rack.nodes.map(node => {
+  const isSelectable = rack.name !== '' && site.name !== ''
+  const nodeButtons = rack.nodes.map(node => {
     const label = `node ${node.name}${node.isGateway ? ', a gateway' : ''}${node.address ? `, ${node.address}` : ''}`
-    const button = thing(`node:${node.name}`, `node${node.isGateway ? ' passes-on' : ''}`, node.name, label)
+    const button = renderTargetButton(
+      `node:${node.name}`,
+      `node${node.isGateway ? ' passes-on' : ''}`,
+      node.name,
+      label,
+    )
     button.dataset.search = `${node.name} ${node.address}`.toLowerCase()
     return button
   })
-  return element(
+  return createElement(
     'div',
-    { class: 'rack', style: place(placed), role: 'group', 'aria-label': `rack ${name}` },
-    thing(canBeLost ? `rack:${site.name}/${rack.name}` : undefined, 'rack-name', name, `rack ${name} of ${site.name}`),
-    element(
+    { class: 'rack', style: toBoxStyle(box), role: 'group', 'aria-label': `rack ${name}` },
+    renderTargetButton(
+      isSelectable ? `rack:${site.name}/${rack.name}` : undefined,
+      'rack-name',
+      name,
+      `rack ${name} of ${site.name}`,
+    ),
+    createElement(
       'div',
       {
         class: 'nodes',
         style: `grid-template-columns:repeat(${columns},${cell.width}px);grid-auto-rows:${cell.height}px`,
       },
-      ...nodes,
+      ...nodeButtons,
     ),
   )
 }
 
 /** Without an id it cannot be lost by itself. */
-function thing(id: string | undefined, kind: string, name: string, label: string): HTMLButtonElement {
-  return element(
+function renderTargetButton(id: string | undefined, kind: string, name: string, label: string): HTMLButtonElement {
+  return createElement(
     'button',
     {
       class: `thing ${kind}`,
@@ -127,72 +157,77 @@ function thing(id: string | undefined, kind: string, name: string, label: string
       title: label,
       disabled: id === undefined,
     },
-    element('span', { class: 'name' }, name),
+    createElement('span', { class: 'name' }, name),
   )
 }
 
-function linkButton(link: MapLink, events: MapEvents, style?: string): HTMLElement {
+function renderLinkButton(link: MapLink, events: MapEvents, style?: string): HTMLElement {
   const [a, b] = link.between
-  const where = a === b ? `inside ${a}` : `between ${a} and ${b}`
-  const label = `${count(link.count, 'tunnel')} ${where}`
-  return element(
+  const location = a === b ? `inside ${a}` : `between ${a} and ${b}`
+  const label = `${pluralize(link.count, 'tunnel')} ${location}`
+  return createElement(
     'button',
     {
       class: 'link',
       type: 'button',
       tabindex: -1,
       style,
-      'data-link': linkId(link),
+      'data-link': getLinkId(link),
       'data-label': label,
       'aria-label': label,
       title: label,
       onclick: () => events.openLink(link),
     },
-    element('span', { 'aria-hidden': 'true' }, '⇄ '),
+    createElement('span', { 'aria-hidden': 'true' }, '⇄ '),
     String(link.count),
   )
 }
 
-function showLost(stage: HTMLElement, map: ClusterMap, lost: ReadonlySet<string>): void {
+function markDownTargets(stage: HTMLElement, map: ClusterMap, downIds: ReadonlySet<string>): void {
   for (const button of stage.querySelectorAll<HTMLElement>('[data-lose]')) {
     const id = button.dataset.lose!
-    const isPressed = lost.has(id) || (id.startsWith('node:') && lost.has(`gateway:${id.slice(5)}`))
-    const isGone = isPressed || isLostAbove(button, lost)
-    if (button.classList.contains('lost') === isGone && button.ariaPressed === String(isPressed)) continue
-    button.classList.toggle('lost', isGone)
+    const isPressed = downIds.has(id) || (id.startsWith('node:') && downIds.has(`gateway:${id.slice(5)}`))
+    const isDown = isPressed || isAncestorDown(button, downIds)
+    if (button.classList.contains('lost') === isDown && button.ariaPressed === String(isPressed)) continue
+    button.classList.toggle('lost', isDown)
     button.ariaPressed = String(isPressed)
-    const how = isPressed ? ', down' : ', down with its rack or datacenter'
-    button.setAttribute('aria-label', `${button.dataset.label}${isGone ? how : ''}`)
+    const labelSuffix = isPressed ? ', down' : ', down with its rack or datacenter'
+    button.setAttribute('aria-label', `${button.dataset.label}${isDown ? labelSuffix : ''}`)
   }
-  for (const link of map.links) showLostTunnels(stage, link, lost)
+  for (const link of map.links) markDownTunnels(stage, link, downIds)
 }
 
-function showLostTunnels(stage: HTMLElement, link: MapLink, lost: ReadonlySet<string>): void {
-  const gone = link.tunnels.filter(name => lost.has(`tunnel:${name}`)).length
-  for (const shown of stage.querySelectorAll(`[data-link="${CSS.escape(linkId(link))}"]`)) {
-    shown.classList.toggle('lost', gone > 0 && gone === link.count)
-    shown.classList.toggle('partly', gone > 0 && gone < link.count)
-    if (shown instanceof HTMLElement)
-      shown.setAttribute('aria-label', `${shown.dataset.label}${gone > 0 ? `, ${gone} down` : ''}`)
+function markDownTunnels(stage: HTMLElement, link: MapLink, downIds: ReadonlySet<string>): void {
+  const downCount = link.tunnels.filter(name => downIds.has(`tunnel:${name}`)).length
+  for (const linkElement of stage.querySelectorAll(`[data-link="${CSS.escape(getLinkId(link))}"]`)) {
+    linkElement.classList.toggle('lost', downCount > 0 && downCount === link.count)
+    linkElement.classList.toggle('partly', downCount > 0 && downCount < link.count)
+    if (linkElement instanceof HTMLElement)
+      linkElement.setAttribute(
+        'aria-label',
+        `${linkElement.dataset.label}${downCount > 0 ? `, ${downCount} down` : ''}`,
+      )
   }
 }
 
-function isLostAbove(button: HTMLElement, lost: ReadonlySet<string>): boolean {
-  const above = [
+function isAncestorDown(button: HTMLElement, downIds: ReadonlySet<string>): boolean {
+  const ancestors = [
     button.closest('.rack')?.querySelector('.rack-name'),
     button.closest('.site')?.querySelector('.datacenter'),
   ]
-  return above.some(other => other instanceof HTMLElement && other !== button && lost.has(other.dataset.lose ?? ''))
+  return ancestors.some(
+    ancestor => ancestor instanceof HTMLElement && ancestor !== button && downIds.has(ancestor.dataset.lose ?? ''),
+  )
 }
 
-function search(stage: HTMLElement, text: string): ReturnType<DrawnMap['search']> {
-  const wanted = text.trim().toLowerCase()
-  stage.classList.toggle('searched', wanted !== '')
-  const found: HTMLElement[] = []
+function searchNodes(stage: HTMLElement, text: string): ReturnType<RenderedMap['search']> {
+  const query = text.trim().toLowerCase()
+  stage.classList.toggle('searched', query !== '')
+  const matches: HTMLElement[] = []
   for (const node of stage.querySelectorAll<HTMLElement>('[data-search]')) {
-    const isFound = wanted !== '' && node.dataset.search!.includes(wanted)
-    node.classList.toggle('found', isFound)
-    if (isFound) found.push(node)
+    const isMatch = query !== '' && node.dataset.search!.includes(query)
+    node.classList.toggle('found', isMatch)
+    if (isMatch) matches.push(node)
   }
-  return { found: found.length, first: found[0] }
+  return { matchCount: matches.length, firstMatch: matches[0] }
 }

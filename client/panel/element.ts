@@ -5,35 +5,37 @@ type Attributes = Readonly<Record<string, Attribute>>
 type Child = Node | string | undefined
 
 /** `on…` attributes are listeners; `false` and `undefined` leave an attribute out. */
-export function element<K extends keyof HTMLElementTagNameMap>(
+export function createElement<K extends keyof HTMLElementTagNameMap>(
   name: K,
   attributes: Attributes = {},
   ...children: readonly Child[]
 ): HTMLElementTagNameMap[K] {
-  return filled(document.createElement(name), attributes, children)
+  return populateElement(document.createElement(name), attributes, children)
 }
 
 /** A text in which backticks mark commands, as children of an element. */
-export function withCode(text: string): readonly Child[] {
+export function renderInlineCode(text: string): readonly Child[] {
   const parts = text.split('`')
-  return parts.length % 2 === 0 ? [text] : parts.map((part, index) => (index % 2 ? element('code', {}, part) : part))
+  return parts.length % 2 === 0
+    ? [text]
+    : parts.map((part, index) => (index % 2 ? createElement('code', {}, part) : part))
 }
 
 /** Like `element`, for SVG. */
-export function drawing<K extends keyof SVGElementTagNameMap>(
+export function createSvgElement<K extends keyof SVGElementTagNameMap>(
   name: K,
   attributes: Attributes = {},
   ...children: readonly Child[]
 ): SVGElementTagNameMap[K] {
-  return filled(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, children)
+  return populateElement(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, children)
 }
 
-function filled<E extends Element>(made: E, attributes: Attributes, children: readonly Child[]): E {
+function populateElement<E extends Element>(element: E, attributes: Attributes, children: readonly Child[]): E {
   for (const [key, value] of Object.entries(attributes)) {
     if (value === undefined || value === false) continue
-    if (typeof value === 'function') made.addEventListener(key.slice(2), value)
-    else made.setAttribute(key, value === true ? '' : String(value))
+    if (typeof value === 'function') element.addEventListener(key.slice(2), value)
+    else element.setAttribute(key, value === true ? '' : String(value))
   }
-  for (const child of children) if (child !== undefined) made.append(child)
-  return made
+  for (const child of children) if (child !== undefined) element.append(child)
+  return element
 }

@@ -1,82 +1,85 @@
 /** The part of the page that the map lies on: it zooms, scrolls, and draws the map as it fits best. */
 
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import { type DrawnMap, drawMap, type MapEvents } from './cluster-map.ts'
-import { element } from './element.ts'
-import { type MapNumbers, showBadges } from './map-badges.ts'
-import { bestLayout, scaleOf } from './map-layout.ts'
+import { type MapEvents, type RenderedMap, renderMap } from './cluster-map.ts'
+import { createElement } from './element.ts'
+import { type MapEstimates, showBadges } from './map-badges.ts'
+import { chooseBestLayout, computeFitScale } from './map-layout.ts'
 
-const [smallest, biggest] = [0.15, 8]
+const [minZoom, maxZoom] = [0.15, 8]
 
 export interface MapCanvas {
   readonly view: HTMLElement
   /** `map` is drawn anew only when it is another one. */
-  show(map: ClusterMap, lose: readonly string[], numbers: MapNumbers | undefined): void
+  show(map: ClusterMap, lose: readonly string[], estimates: MapEstimates | undefined): void
   zoomBy(factor: number): void
-  showAll(): void
-  search(text: string): ReturnType<DrawnMap['search']>
+  zoomToFit(): void
+  search(text: string): ReturnType<RenderedMap['search']>
 }
 
-interface Drawn {
+interface CurrentMap {
   readonly map: ClusterMap
-  readonly picture: DrawnMap
+  readonly rendered: RenderedMap
 }
 
-export function mapCanvas(events: MapEvents): MapCanvas {
-  const view = element('div', { class: 'view' })
-  let drawn: Drawn | undefined
-  let [lost, wanted, zoom]: [readonly string[], string, number] = [[], '', 1]
-  let badges: MapNumbers | undefined
-  const room = () => ({ width: Math.max(1, view.clientWidth - 24), height: Math.max(1, view.clientHeight - 24) })
-  const draw = (map: ClusterMap): Drawn => {
-    drawn = { map, picture: drawMap(map, bestLayout(map, room()), events) }
-    view.replaceChildren(drawn.picture.stage)
-    drawn.picture.show(lost)
-    showBadges(drawn.picture.stage, badges)
-    drawn.picture.search(wanted)
-    return drawn
+export function createMapCanvas(events: MapEvents): MapCanvas {
+  const view = createElement('div', { class: 'view' })
+  let current: CurrentMap | undefined
+  let [downIds, query, zoom]: [readonly string[], string, number] = [[], '', 1]
+  let badges: MapEstimates | undefined
+  const getAvailableSize = () => ({
+    width: Math.max(1, view.clientWidth - 24),
+    height: Math.max(1, view.clientHeight - 24),
+  })
+  const draw = (map: ClusterMap): CurrentMap => {
+    current = { map, rendered: renderMap(map, chooseBestLayout(map, getAvailableSize()), events) }
+    view.replaceChildren(current.rendered.stage)
+    current.rendered.show(downIds)
+    showBadges(current.rendered.stage, badges)
+    current.rendered.search(query)
+    return current
   }
   const zoomTo = (factor: number) => {
-    zoom = Math.min(biggest, Math.max(smallest, factor))
-    if (!drawn) return
-    const { stage, layout } = drawn.picture
+    zoom = Math.min(maxZoom, Math.max(minZoom, factor))
+    if (!current) return
+    const { stage, layout } = current.rendered
     stage.style.zoom = String(zoom)
     // Names that nobody can read only blur the dots.
     stage.classList.toggle('far', layout.cell.name === 'dot' && zoom < 2.2)
   }
-  const showAll = () => {
-    if (!drawn || view.clientWidth === 0) return
-    const isShaped = bestLayout(drawn.map, room()).width === drawn.picture.layout.width
-    const { layout } = (isShaped ? drawn : draw(drawn.map)).picture
-    zoomTo(Math.min(1.25, Math.max(scaleOf(layout, room()), 0.35)))
+  const zoomToFit = () => {
+    if (!current || view.clientWidth === 0) return
+    const isBestLayout = chooseBestLayout(current.map, getAvailableSize()).width === current.rendered.layout.width
+    const { layout } = (isBestLayout ? current : draw(current.map)).rendered
+    zoomTo(Math.min(1.25, Math.max(computeFitScale(layout, getAvailableSize()), 0.35)))
   }
-  const wheel = (event: WheelEvent) => {
+  const onWheel = (event: WheelEvent) => {
     if (!event.ctrlKey && !event.metaKey) return
     event.preventDefault()
     zoomTo(zoom * (event.deltaY < 0 ? 1.15 : 1 / 1.15))
   }
-  view.addEventListener('wheel', wheel, { passive: false })
-  new ResizeObserver(showAll).observe(view)
+  view.addEventListener('wheel', onWheel, { passive: false })
+  new ResizeObserver(zoomToFit).observe(view)
   return {
     view,
-    show(map, lose, numbers) {
-      lost = lose
-      badges = numbers
-      if (drawn?.map === map) {
-        drawn.picture.show(lose)
-        showBadges(drawn.picture.stage, badges)
+    show(map, lose, estimates) {
+      downIds = lose
+      badges = estimates
+      if (current?.map === map) {
+        current.rendered.show(lose)
+        showBadges(current.rendered.stage, badges)
         return
       }
-      const isOther = drawn?.map.cluster !== map.cluster
+      const isNewCluster = current?.map.cluster !== map.cluster
       draw(map)
-      if (isOther) showAll()
+      if (isNewCluster) zoomToFit()
       else zoomTo(zoom)
     },
     zoomBy: factor => zoomTo(zoom * factor),
-    showAll,
+    zoomToFit,
     search(text) {
-      wanted = text
-      return drawn?.picture.search(text) ?? { found: 0, first: undefined }
+      query = text
+      return current?.rendered.search(text) ?? { matchCount: 0, firstMatch: undefined }
     },
   }
 }

@@ -21,39 +21,41 @@ export interface MatrixRows {
   readonly groups: readonly MatrixGroup[]
 }
 
-const rank = (column: string) => levelOrder.indexOf(column.split(',')[0] as Outcome['level'])
+const getColumnRank = (column: string) => levelOrder.indexOf(column.split(',')[0] as Outcome['level'])
 
-export function columnOf({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
+export function getColumnLabel({ level, commitLevel }: Pick<Outcome, 'level' | 'commitLevel'>): string {
   return commitLevel === undefined ? level : `${level}, commit ${commitLevel}`
 }
 
-export function matrixRows(outcomes: readonly Outcome[]): MatrixRows {
-  const columns = [...new Set(outcomes.map(columnOf))].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
+export function buildMatrixRows(outcomes: readonly Outcome[]): MatrixRows {
+  const columns = [...new Set(outcomes.map(getColumnLabel))].sort(
+    (a, b) => getColumnRank(a) - getColumnRank(b) || (a < b ? -1 : 1),
+  )
   const groups = new Map<string, { keyspaces: string[]; rows: readonly MatrixRow[] }>()
-  for (const [keyspace, own] of groupBy(outcomes, outcome => outcome.keyspace)) {
-    const rows = rowsOf(own, columns)
+  for (const [keyspace, keyspaceOutcomes] of groupBy(outcomes, outcome => outcome.keyspace)) {
+    const rows = mergeClientRows(keyspaceOutcomes, columns)
     const key = JSON.stringify(
-      rows.map(({ clients, cells }) => [clients, cells.map(looks), cells.map(cell => cell?.because)]),
+      rows.map(({ clients, cells }) => [clients, cells.map(getDisplayedValues), cells.map(cell => cell?.because)]),
     )
-    const there = groups.get(key)
-    if (there) there.keyspaces.push(keyspace)
+    const existing = groups.get(key)
+    if (existing) existing.keyspaces.push(keyspace)
     else groups.set(key, { keyspaces: [keyspace], rows })
   }
   return { columns, groups: [...groups.values()] }
 }
 
-function rowsOf(outcomes: readonly Outcome[], columns: readonly string[]): readonly MatrixRow[] {
+function mergeClientRows(outcomes: readonly Outcome[], columns: readonly string[]): readonly MatrixRow[] {
   const rows = new Map<string, { clients: string[]; cells: MatrixRow['cells'] }>()
-  for (const [client, own] of groupBy(outcomes, outcome => outcome.clientDatacenter)) {
-    const cells = columns.map(column => own.find(outcome => columnOf(outcome) === column))
-    const key = JSON.stringify(cells.map(looks))
-    const there = rows.get(key)
-    if (there) there.clients.push(client)
+  for (const [client, clientOutcomes] of groupBy(outcomes, outcome => outcome.clientDatacenter)) {
+    const cells = columns.map(column => clientOutcomes.find(outcome => getColumnLabel(outcome) === column))
+    const key = JSON.stringify(cells.map(getDisplayedValues))
+    const existing = rows.get(key)
+    if (existing) existing.clients.push(client)
     else rows.set(key, { clients: [client], cells })
   }
   return [...rows.values()]
 }
 
 /** What a cell shows: equal ones need no cell each. */
-const looks = (outcome: Outcome | undefined) =>
+const getDisplayedValues = (outcome: Outcome | undefined) =>
   outcome && [outcome.verdict, outcome.before, outcome.onBase, outcome.dependsOnCoordinator, outcome.ring]

@@ -5,20 +5,20 @@
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { ClusterFailure } from '../../server/src/core/reports/failure-report.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
-import type { PageAnswers } from '../../server/src/core/reports/page-answers.ts'
-import type { SmallestLoss } from '../../server/src/core/reports/smallest-loss.ts'
-import type { SmallestLossParams } from '../../server/src/lsp/custom-requests.ts'
+import type { PrecomputedSimulations } from '../../server/src/core/reports/page-answers.ts'
+import type { SmallestFailure } from '../../server/src/core/reports/smallest-loss.ts'
+import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 
 /** Host → page: what has changed; what is missing is as before. */
 export interface HostMessage {
   /** Comes when files have changed, not with every press. */
   readonly clusters?: readonly ClusterMap[]
-  readonly now?: WhatIf
+  readonly now?: WhatIfState
   /** In a page that works alone: it answers itself, with what it was given. */
-  readonly answers?: PageAnswers
+  readonly answers?: PrecomputedSimulations
 }
 
-export interface WhatIf {
+export interface WhatIfState {
   /** The cluster that is looked at. */
   readonly cluster: string
   readonly lose: readonly string[]
@@ -28,15 +28,15 @@ export interface WhatIf {
   readonly replication?: string | undefined
   /** `asking`: the answer is the one before. */
   readonly phase: 'loading' | 'asking' | 'ready' | 'cancelled' | 'failed'
-  readonly answer?: WhatIfAnswer
+  readonly answer?: WhatIfResult
   /** Why there is no answer. */
   readonly problem?: string
-  readonly smallest?: SmallestLoss
+  readonly smallest?: SmallestFailure
   /** Of a page that was saved as a file: nobody answers it. */
   readonly savedOn?: string
 }
 
-export interface WhatIfAnswer {
+export interface WhatIfResult {
   /** What was lost in it. */
   readonly lose: readonly string[]
   readonly failure: ClusterFailure
@@ -55,4 +55,4 @@ export type PageMessage =
       readonly keyspace?: string
       readonly replication?: string
     }
-  | { readonly kind: 'break'; readonly request: SmallestLossParams }
+  | { readonly kind: 'break'; readonly request: SmallestFailureParams }

@@ -2,81 +2,94 @@
 import { formatDuration } from '../../server/src/core/format/duration.ts'
 import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
 import type { TimelineEntry } from '../../server/src/core/simulation/loss-timeline.ts'
-import type { ForetoldNumber } from '../../server/src/core/simulation/time/foretold-number.ts'
-import { element, withCode } from './element.ts'
+import type { ClusterEstimate } from '../../server/src/core/simulation/time/foretold-number.ts'
+import { createElement, renderInlineCode } from './element.ts'
 
 /** Seconds at the ends of the slider; between them each step is a few percent more. */
-const [shortest, longest] = [10, 30 * 86_400]
-const steps = 400
-const secondsAt = (step: number) => shortest * (longest / shortest) ** (step / steps)
-const stepAt = (seconds: number) =>
-  Math.round((steps * Math.log(Math.max(shortest, seconds) / shortest)) / Math.log(longest / shortest))
+const [minSeconds, maxSeconds] = [10, 30 * 86_400]
+const stepCount = 400
+const stepToSeconds = (step: number) => minSeconds * (maxSeconds / minSeconds) ** (step / stepCount)
+const secondsToStep = (seconds: number) =>
+  Math.round((stepCount * Math.log(Math.max(minSeconds, seconds) / minSeconds)) / Math.log(maxSeconds / minSeconds))
 
 /** What the slider stands at, kept while the page is drawn anew. */
-let chosen = stepAt(3600)
+let selectedStep = secondsToStep(3600)
 
-export function outageClock(
+export function renderOutageTimeline(
   timeline: readonly TimelineEntry[],
   advice: readonly OutageAdvice[],
-  numbers: readonly ForetoldNumber[],
+  estimates: readonly ClusterEstimate[],
 ): HTMLElement {
-  const wayBack = deliveryAfter(timeline, numbers)
-  const back = element('div', { class: 'lanes', 'aria-live': 'polite' })
-  const lasts = element('output', { class: 'lasts' })
-  const todo = element('ul', { class: 'todo', 'aria-live': 'polite' })
-  const moments = timeline.map(({ after, event, text }) =>
-    element('li', { class: event }, element('time', {}, formatElapsed(after)), element('span', {}, text)),
+  const estimateDelivery = createDeliveryEstimator(timeline, estimates)
+  const bars = createElement('div', { class: 'lanes', 'aria-live': 'polite' })
+  const durationOutput = createElement('output', { class: 'lasts' })
+  const adviceList = createElement('ul', { class: 'todo', 'aria-live': 'polite' })
+  const eventItems = timeline.map(({ after, event, text }) =>
+    createElement(
+      'li',
+      { class: event },
+      createElement('time', {}, formatElapsed(after)),
+      createElement('span', {}, text),
+    ),
   )
-  const show = () => {
-    const seconds = secondsAt(chosen)
-    lasts.textContent = formatElapsed(seconds)
+  const update = () => {
+    const seconds = stepToSeconds(selectedStep)
+    durationOutput.textContent = formatElapsed(seconds)
     slider.setAttribute('aria-valuetext', formatElapsed(seconds))
-    for (const [i, moment] of moments.entries()) moment.classList.toggle('passed', timeline[i]!.after <= seconds)
-    const delivery = wayBack?.(seconds)
-    back.replaceChildren(...(delivery ? lanes(seconds, delivery) : []))
-    const says = advice.filter(({ after }) => after <= seconds).at(-1)?.says ?? []
-    if (todo.textContent !== says.join('').replaceAll('`', ''))
-      todo.replaceChildren(...says.map(text => element('li', {}, ...withCode(text))))
+    for (const [i, item] of eventItems.entries()) item.classList.toggle('passed', timeline[i]!.after <= seconds)
+    const deliverySeconds = estimateDelivery?.(seconds)
+    bars.replaceChildren(...(deliverySeconds ? renderDurationBars(seconds, deliverySeconds) : []))
+    const adviceLines = advice.filter(({ after }) => after <= seconds).at(-1)?.says ?? []
+    if (adviceList.textContent !== adviceLines.join('').replaceAll('`', ''))
+      adviceList.replaceChildren(...adviceLines.map(text => createElement('li', {}, ...renderInlineCode(text))))
   }
-  const slider = element('input', {
+  const slider = createElement('input', {
     type: 'range',
     min: 0,
-    max: steps,
-    value: chosen,
+    max: stepCount,
+    value: selectedStep,
     'data-id': 'duration',
     'aria-label': 'Duration of the outage',
     oninput: () => {
-      chosen = Number(slider.value)
-      show()
+      selectedStep = Number(slider.value)
+      update()
     },
   })
-  show()
-  return element(
+  update()
+  return createElement(
     'section',
     { class: 'clock', 'aria-label': 'Timeline' },
-    element('h2', {}, 'If the outage lasts ', lasts),
+    createElement('h2', {}, 'If the outage lasts ', durationOutput),
     slider,
-    ...(wayBack ? [back] : []),
-    todo,
-    element('ol', {}, ...moments),
+    ...(estimateDelivery ? [bars] : []),
+    adviceList,
+    createElement('ol', {}, ...eventItems),
   )
 }
 
 /** The loss, and below it the way back, on one scale. */
-function lanes(away: number, delivery: number): readonly HTMLElement[] {
-  const percent = (seconds: number) => `${(100 * seconds) / (away + delivery)}%`
-  const lane = (name: string, from: number, seconds: number, says: string) => [
-    element('span', { class: 'quiet' }, name === 'away' ? 'Outage' : 'Hint delivery'),
-    element(
+function renderDurationBars(outageSeconds: number, deliverySeconds: number): readonly HTMLElement[] {
+  const toPercent = (seconds: number) => `${(100 * seconds) / (outageSeconds + deliverySeconds)}%`
+  const renderBar = (name: string, start: number, seconds: number, caption: string) => [
+    createElement('span', { class: 'quiet' }, name === 'away' ? 'Outage' : 'Hint delivery'),
+    createElement(
       'span',
       {},
-      element('span', { class: `bar ${name}`, style: `margin-left:${percent(from)};width:${percent(seconds)}` }),
+      createElement('span', {
+        class: `bar ${name}`,
+        style: `margin-left:${toPercent(start)};width:${toPercent(seconds)}`,
+      }),
     ),
-    element('span', {}, says),
+    createElement('span', {}, caption),
   ]
   return [
-    ...lane('away', 0, away, formatElapsed(away)),
-    ...lane('back', away, delivery, `at least ${formatDuration(delivery * 1000, 'lowerBound')}`),
+    ...renderBar('away', 0, outageSeconds, formatElapsed(outageSeconds)),
+    ...renderBar(
+      'back',
+      outageSeconds,
+      deliverySeconds,
+      `at least ${formatDuration(deliverySeconds * 1000, 'lowerBound')}`,
+    ),
   ]
 }
 
@@ -84,18 +97,18 @@ function lanes(away: number, delivery: number): readonly HTMLElement[] {
  * Seconds that hints take at least to deliver after a loss of so many seconds: in proportion to what an hour takes,
  * up to when hints are no longer stored. Undefined where foretell.yaml declares no writes.
  */
-function deliveryAfter(
+function createDeliveryEstimator(
   timeline: readonly TimelineEntry[],
-  numbers: readonly ForetoldNumber[],
+  estimates: readonly ClusterEstimate[],
 ): ((seconds: number) => number) | undefined {
-  const hour = numbers.find(
+  const oneHourEstimate = estimates.find(
     ({ what, assuming }) => what === 'hintDelivery' && assuming.includes('The outage lasts 1 h.'),
   )
-  if (!hour) return undefined
-  const ends = timeline
+  if (!oneHourEstimate) return undefined
+  const hintCutoffs = timeline
     .filter(({ event }) => event === 'hints-stop' || event === 'hints-full')
     .map(({ after }) => after)
-  return seconds => (hour.value * Math.min(seconds, ...ends)) / 3600
+  return seconds => (oneHourEstimate.value * Math.min(seconds, ...hintCutoffs)) / 3600
 }
 
 function formatElapsed(seconds: number): string {

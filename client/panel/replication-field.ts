@@ -1,5 +1,5 @@
 /** The field in which the user tries a replication other than the one in the files. */
-import { element } from './element.ts'
+import { createElement } from './element.ts'
 
 export interface ReplicationField {
   readonly form: HTMLElement
@@ -8,21 +8,21 @@ export interface ReplicationField {
 }
 
 /** `apply` is called on Enter and when the field is cleared. The empty text stands for the replication in the files. */
-export function replicationField(apply: (replication: string) => void): ReplicationField {
-  let inEffect = ''
-  const input = element('input', {
+export function createReplicationField(apply: (replication: string) => void): ReplicationField {
+  let appliedReplication = ''
+  const input = createElement('input', {
     type: 'search',
     'data-id': 'replication',
     spellcheck: 'false',
     title: 'For example dc1:3,dc2:2 or 3 or SimpleStrategy:3. Press Enter to apply. Clear it to use your schema.',
     onkeydown: event => (event as KeyboardEvent).key === 'Enter' && apply(input.value.trim()),
-    oninput: () => input.value === '' && inEffect !== '' && apply(''),
+    oninput: () => input.value === '' && appliedReplication !== '' && apply(''),
   })
   return {
-    form: element('label', { class: 'replication' }, 'Try replication ', input),
+    form: createElement('label', { class: 'replication' }, 'Try replication ', input),
     show(replication, example) {
-      if (replication !== inEffect) input.value = replication
-      inEffect = replication
+      if (replication !== appliedReplication) input.value = replication
+      appliedReplication = replication
       input.placeholder = `e.g. ${example}`
     },
   }

@@ -1,47 +1,49 @@
 /** The summary above the map: what is down, and which workloads fail or succeed, failures first. */
-import { count, listFirst } from '../../server/src/core/format/words.ts'
-import { element, withCode } from './element.ts'
-import type { WhatIfAnswer } from './messages.ts'
+import { formatTruncatedList, pluralize } from '../../server/src/core/format/words.ts'
+import { createElement, renderInlineCode } from './element.ts'
+import type { WhatIfResult } from './messages.ts'
 
 /** A screen reader announces these after every change, and the map must not move. The rest opens on request. */
 const maxLines = 4
 
 /** A saved page has room for every line. */
-export function summaryPane({ lose, failure: { says } }: WhatIfAnswer, isSaved: boolean): HTMLElement {
-  const worst = says.find(({ status }) => status !== 'NOTE')?.status ?? 'UNKNOWN'
+export function renderSummaryPane({ lose, failure: { says } }: WhatIfResult, isSaved: boolean): HTMLElement {
+  const worstStatus = says.find(({ status }) => status !== 'NOTE')?.status ?? 'UNKNOWN'
   const shownCount = isSaved || says.length <= maxLines ? says.length : maxLines - 1
-  const hidden = says.slice(shownCount)
-  const hiddenFailures = hidden.filter(({ status }) => status === 'FAIL').length
-  const list = (lines: typeof says) =>
-    element(
+  const collapsedLines = says.slice(shownCount)
+  const collapsedFailures = collapsedLines.filter(({ status }) => status === 'FAIL').length
+  const renderLines = (lines: typeof says) =>
+    createElement(
       'ul',
       {},
       ...lines.map(({ status, says }) =>
-        element(
+        createElement(
           'li',
           { class: status.toLowerCase() },
-          element('b', { class: 'status' }, status),
+          createElement('b', { class: 'status' }, status),
           ' ',
-          element('span', {}, ...withCode(says)),
+          createElement('span', {}, ...renderInlineCode(says)),
         ),
       ),
     )
-  const more = `${hidden.length} more${hiddenFailures > 0 ? `, including ${count(hiddenFailures, 'failure')}` : ''}`
-  return element(
+  const moreLabel = `${collapsedLines.length} more${collapsedFailures > 0 ? `, including ${pluralize(collapsedFailures, 'failure')}` : ''}`
+  return createElement(
     'div',
     {
-      class: `sentence ${worst.toLowerCase()}${lose.length === 0 ? ' whole' : ''}`,
+      class: `sentence ${worstStatus.toLowerCase()}${lose.length === 0 ? ' whole' : ''}`,
       tabindex: 0,
       'aria-live': 'polite',
       'aria-atomic': 'true',
     },
-    element(
+    createElement(
       'strong',
       {},
       lose.length === 0 ? 'No failure selected. Click a node, rack or datacenter.' : `Down: ${describeTargets(lose)}`,
     ),
-    list(says.slice(0, shownCount)),
-    hidden.length > 0 ? element('details', {}, element('summary', {}, more), list(hidden)) : undefined,
+    renderLines(says.slice(0, shownCount)),
+    collapsedLines.length > 0
+      ? createElement('details', {}, createElement('summary', {}, moreLabel), renderLines(collapsedLines))
+      : undefined,
   )
 }
 
@@ -54,5 +56,5 @@ function describeTargets(targets: readonly string[]): string {
     if (kind === 'tunnel') return `tunnel ${name.replace('/', ' ⇄ ')}`
     return `${kind === 'dc' ? 'datacenter' : kind} ${name}`
   })
-  return listFirst(tunnels.length > 3 ? [...names, count(tunnels.length, 'tunnel')] : names, 6)
+  return formatTruncatedList(tunnels.length > 3 ? [...names, pluralize(tunnels.length, 'tunnel')] : names, 6)
 }

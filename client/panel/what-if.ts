@@ -4,157 +4,198 @@
  * screen readers work.
  */
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import type { PageAnswer, PageAnswers } from '../../server/src/core/reports/page-answers.ts'
-import { answerPane } from './answer-pane.ts'
-import { element } from './element.ts'
-import { mapPane } from './map-pane.ts'
-import type { HostMessage, PageMessage, WhatIf, WhatIfAnswer } from './messages.ts'
-import { replicationField } from './replication-field.ts'
-import { summaryPane } from './summary-pane.ts'
+import type { PrecomputedSimulation, PrecomputedSimulations } from '../../server/src/core/reports/page-answers.ts'
+import { renderResultPane } from './answer-pane.ts'
+import { createElement } from './element.ts'
+import { createMapPane } from './map-pane.ts'
+import type { HostMessage, PageMessage, WhatIfResult, WhatIfState } from './messages.ts'
+import { createReplicationField } from './replication-field.ts'
+import { renderSummaryPane } from './summary-pane.ts'
 
-interface Host {
+interface WebviewHost {
   postMessage(message: PageMessage): void
   setState(state: unknown): void
 }
-declare const acquireVsCodeApi: undefined | (() => Host)
+declare const acquireVsCodeApi: undefined | (() => WebviewHost)
 
 /** A page that was saved as a file has its data in itself, and nobody to ask. */
-const saved = document.querySelector('#saved')?.textContent
-const host: Host =
+const embeddedJson = document.querySelector('#saved')?.textContent
+const host: WebviewHost =
   typeof acquireVsCodeApi === 'function'
     ? acquireVsCodeApi()
     : { postMessage: () => undefined, setState: () => undefined }
 const page = document.querySelector('main')!
-const map = mapPane(lose => choose({ lose }))
-const replicationInput = replicationField(replication => choose({ replication }))
-const bar = element('header', {})
-const told = element('div', { class: 'told' })
-const answer = element('div', { class: 'answer' })
+const mapView = createMapPane(lose => updateSelection({ lose }))
+const replicationInput = createReplicationField(replication => updateSelection({ replication }))
+const headerBar = createElement('header', {})
+const summaryContainer = createElement('div', { class: 'told' })
+const resultContainer = createElement('div', { class: 'answer' })
 let clusters: readonly ClusterMap[] = []
-let now: WhatIf | undefined
-let answers: PageAnswers | undefined
+let state: WhatIfState | undefined
+let precomputed: PrecomputedSimulations | undefined
 
-function choose(wanted: { cluster?: string; lose?: readonly string[]; keyspace?: string; replication?: string }): void {
-  if (!now) return
-  if (saved) {
-    answerFromPage(wanted)
+function updateSelection(change: {
+  cluster?: string
+  lose?: readonly string[]
+  keyspace?: string
+  replication?: string
+}): void {
+  if (!state) return
+  if (embeddedJson) {
+    showPrecomputedResult(change)
     return
   }
-  const { cluster, lose } = { cluster: now.cluster, lose: now.lose, ...wanted }
-  const { keyspace, replication } = wanted.cluster === undefined ? { ...now, ...wanted } : wanted
+  const { cluster, lose } = { cluster: state.cluster, lose: state.lose, ...change }
+  const { keyspace, replication } = change.cluster === undefined ? { ...state, ...change } : change
   const next = { cluster, lose, ...(keyspace ? { keyspace } : {}), ...(replication ? { replication } : {}) }
   host.setState(next)
   host.postMessage({ kind: 'lose', ...next })
 }
 
 /** A page that works alone knows what each single loss does: a press loses that thing, and brings back another. */
-function answerFromPage({ cluster = now!.cluster, lose = [] }: { cluster?: string; lose?: readonly string[] }): void {
-  if (!answers || !now) return
-  const pressed = lose.filter(id => !now!.lose.includes(id))
-  const found = answers.answers.find(({ lose: [lost], failure }) => failure.cluster === cluster && lost === pressed[0])
-  const { outcomes } = answers
-  const { problem: _, answer: before, ...rest } = now
-  now = found
-    ? { ...rest, cluster, lose: found.lose, phase: 'ready', answer: withOutcomes(found, outcomes) }
+function showPrecomputedResult({
+  cluster = state!.cluster,
+  lose = [],
+}: {
+  cluster?: string
+  lose?: readonly string[]
+}): void {
+  if (!precomputed || !state) return
+  const clickedIds = lose.filter(id => !state!.lose.includes(id))
+  const simulation = precomputed.answers.find(
+    ({ lose: [targetId], failure }) => failure.cluster === cluster && targetId === clickedIds[0],
+  )
+  const { outcomes } = precomputed
+  const { problem: _, answer: previousResult, ...rest } = state
+  state = simulation
+    ? { ...rest, cluster, lose: simulation.lose, phase: 'ready', answer: expandSimulation(simulation, outcomes) }
     : {
         ...rest,
-        ...(before ? { answer: before } : {}),
+        ...(previousResult ? { answer: previousResult } : {}),
         phase: 'failed',
-        problem: `This report has no result for ${pressed[0]}. Run foretell simulate --lose ${pressed[0]} instead.`,
+        problem: `This report has no result for ${clickedIds[0]}. Run foretell simulate --lose ${clickedIds[0]} instead.`,
       }
-  show()
+  render()
 }
 
-function withOutcomes({ lose, failure, advice }: PageAnswer, outcomes: PageAnswers['outcomes']): WhatIfAnswer {
+function expandSimulation(
+  { lose, failure, advice }: PrecomputedSimulation,
+  outcomes: PrecomputedSimulations['outcomes'],
+): WhatIfResult {
   return { lose, advice, failure: { ...failure, outcomes: failure.outcomes.map(index => outcomes[index]!) } }
 }
 
-function show(): void {
-  if (!now) return
-  const current = clusters.find(({ cluster }) => cluster === now!.cluster)
-  if (!current) {
-    page.replaceChildren(element('div', { class: 'state', role: 'status' }, ...emptyState(now)))
+function render(): void {
+  if (!state) return
+  const clusterMap = clusters.find(({ cluster }) => cluster === state!.cluster)
+  if (!clusterMap) {
+    page.replaceChildren(createElement('div', { class: 'state', role: 'status' }, ...renderEmptyState(state)))
     return
   }
-  if (!map.pane.isConnected) page.replaceChildren(bar, told, map.pane, answer)
-  const focused = (document.activeElement as HTMLElement | null)?.dataset.id
-  const inMap = map.pane.contains(document.activeElement)
-  page.classList.toggle('asking', now.phase === 'asking')
-  page.classList.toggle('saved', now.savedOn !== undefined)
-  page.ariaBusy = String(now.phase === 'asking')
-  bar.replaceChildren(...header(now, current))
-  map.show(current, now.lose, String(now.answer?.lose) === String(now.lose) ? now.answer?.failure : undefined)
-  told.replaceChildren(...state(now), ...(now.answer ? [summaryPane(now.answer, now.savedOn !== undefined)] : []))
-  answer.replaceChildren(
-    ...answerPane(now, {
-      breakIt: request => host.postMessage({ kind: 'break', request }),
-      lose: lose => choose({ lose }),
-      redraw: show,
+  if (!mapView.pane.isConnected) page.replaceChildren(headerBar, summaryContainer, mapView.pane, resultContainer)
+  const focusedId = (document.activeElement as HTMLElement | null)?.dataset.id
+  const isFocusInMap = mapView.pane.contains(document.activeElement)
+  page.classList.toggle('asking', state.phase === 'asking')
+  page.classList.toggle('saved', state.savedOn !== undefined)
+  page.ariaBusy = String(state.phase === 'asking')
+  headerBar.replaceChildren(...renderHeader(state, clusterMap))
+  mapView.show(
+    clusterMap,
+    state.lose,
+    String(state.answer?.lose) === String(state.lose) ? state.answer?.failure : undefined,
+  )
+  summaryContainer.replaceChildren(
+    ...renderPhaseNotice(state),
+    ...(state.answer ? [renderSummaryPane(state.answer, state.savedOn !== undefined)] : []),
+  )
+  resultContainer.replaceChildren(
+    ...renderResultPane(state, {
+      findSmallestFailure: request => host.postMessage({ kind: 'break', request }),
+      setFailure: lose => updateSelection({ lose }),
+      redraw: render,
     }),
   )
-  const again = focused && (inMap ? map.pane : page).querySelector<HTMLElement>(`[data-id="${CSS.escape(focused)}"]`)
-  if (again && again !== document.activeElement) again.focus({ preventScroll: true })
+  const focusTarget =
+    focusedId && (isFocusInMap ? mapView.pane : page).querySelector<HTMLElement>(`[data-id="${CSS.escape(focusedId)}"]`)
+  if (focusTarget && focusTarget !== document.activeElement) focusTarget.focus({ preventScroll: true })
 }
 
-function button(text: string, kind: Exclude<PageMessage['kind'], 'lose' | 'break'>, disabled = false): HTMLElement {
+function renderButton(
+  text: string,
+  kind: Exclude<PageMessage['kind'], 'lose' | 'break'>,
+  disabled = false,
+): HTMLElement {
   const onclick = () => host.postMessage({ kind })
-  return element('button', { type: 'button', class: 'plain', 'data-id': kind, disabled, onclick }, text)
+  return createElement('button', { type: 'button', class: 'plain', 'data-id': kind, disabled, onclick }, text)
 }
 
-function header(
-  { cluster, lose, keyspace, replication, answer: told, savedOn }: WhatIf,
-  current: ClusterMap,
+function renderHeader(
+  { cluster, lose, keyspace, replication, answer: result, savedOn }: WhatIfState,
+  clusterMap: ClusterMap,
 ): readonly HTMLElement[] {
-  const select = (name: string, options: readonly (readonly [string, string])[], pick: (value: string) => void) =>
-    element(
+  const renderSelect = (
+    name: string,
+    options: readonly (readonly [string, string])[],
+    onSelect: (value: string) => void,
+  ) =>
+    createElement(
       'select',
-      { 'aria-label': name, 'data-id': name, onchange: event => pick((event.target as HTMLSelectElement).value) },
+      { 'aria-label': name, 'data-id': name, onchange: event => onSelect((event.target as HTMLSelectElement).value) },
       ...options.map(([value, text]) =>
-        element('option', { value, selected: value === (name === 'Cluster' ? cluster : (keyspace ?? '')) }, text),
+        createElement('option', { value, selected: value === (name === 'Cluster' ? cluster : (keyspace ?? '')) }, text),
       ),
     )
   const title =
-    clusters.length > 1 && (savedOn === undefined || answers !== undefined)
-      ? select(
+    clusters.length > 1 && (savedOn === undefined || precomputed !== undefined)
+      ? renderSelect(
           'Cluster',
-          clusters.map(each => [each.cluster, each.cluster]),
-          value => choose({ cluster: value, lose: [] }),
+          clusters.map(map => [map.cluster, map.cluster]),
+          value => updateSelection({ cluster: value, lose: [] }),
         )
-      : element('span', { class: 'cluster' }, cluster)
+      : createElement('span', { class: 'cluster' }, cluster)
   if (savedOn !== undefined)
-    return [element('h1', {}, 'What if… ', title), element('span', { class: 'quiet' }, `saved on ${savedOn}`)]
-  const keyspaces = [['', 'All keyspaces'], ...current.keyspaces.map(name => [name, name])] as const
-  const back = () => choose({ lose: [] })
-  const sites = current.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)
+    return [
+      createElement('h1', {}, 'What if… ', title),
+      createElement('span', { class: 'quiet' }, `saved on ${savedOn}`),
+    ]
+  const keyspaces = [['', 'All keyspaces'], ...clusterMap.keyspaces.map(name => [name, name])] as const
+  const resetFailures = () => updateSelection({ lose: [] })
+  const sites = clusterMap.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)
   replicationInput.show(replication ?? '', sites.map(({ name }) => `${name}:3`).join(',') || '3')
   return [
-    element('h1', {}, 'What if… ', title),
-    ...(current.keyspaces.length > 1
-      ? [select('Keyspace', keyspaces as readonly (readonly [string, string])[], value => choose({ keyspace: value }))]
+    createElement('h1', {}, 'What if… ', title),
+    ...(clusterMap.keyspaces.length > 1
+      ? [
+          renderSelect('Keyspace', keyspaces as readonly (readonly [string, string])[], value =>
+            updateSelection({ keyspace: value }),
+          ),
+        ]
       : []),
     replicationInput.form,
-    element(
+    createElement(
       'div',
       { class: 'actions' },
-      element(
+      createElement(
         'button',
-        { type: 'button', class: 'plain', 'data-id': 'back', disabled: lose.length === 0, onclick: back },
+        { type: 'button', class: 'plain', 'data-id': 'back', disabled: lose.length === 0, onclick: resetFailures },
         'Reset failures',
       ),
-      button('Copy as Markdown', 'copy', !told),
-      button('Save as HTML…', 'save', !told),
-      button('Open as text', 'text', !told),
+      renderButton('Copy as Markdown', 'copy', !result),
+      renderButton('Save as HTML…', 'save', !result),
+      renderButton('Open as text', 'text', !result),
     ),
   ]
 }
 
 /** What is to be said before there is a map. */
-function emptyState({ phase, problem }: WhatIf): readonly HTMLElement[] {
-  if (phase === 'loading' || phase === 'asking') return [element('p', { class: 'busy' }, 'Reading the cluster files…')]
-  if (phase === 'failed') return [element('p', { class: 'problem' }, problem ?? ''), button('Try again', 'ask')]
+function renderEmptyState({ phase, problem }: WhatIfState): readonly HTMLElement[] {
+  if (phase === 'loading' || phase === 'asking')
+    return [createElement('p', { class: 'busy' }, 'Reading the cluster files…')]
+  if (phase === 'failed')
+    return [createElement('p', { class: 'problem' }, problem ?? ''), renderButton('Try again', 'ask')]
   return [
-    element('h1', {}, 'No Cassandra cluster was found'),
-    element(
+    createElement('h1', {}, 'No Cassandra cluster was found'),
+    createElement(
       'p',
       {},
       'Open a folder with the cassandra.yaml and cassandra-rackdc.properties files of your nodes, or with a compose file, a manifest or an inventory that declares them.',
@@ -163,33 +204,33 @@ function emptyState({ phase, problem }: WhatIf): readonly HTMLElement[] {
 }
 
 /** What is to be said of the answer below it. */
-function state({ phase, problem }: WhatIf): readonly HTMLElement[] {
+function renderPhaseNotice({ phase, problem }: WhatIfState): readonly HTMLElement[] {
   if (phase === 'asking')
-    return [element('p', { class: 'busy', role: 'status' }, 'Simulating… ', button('Cancel', 'cancel'))]
+    return [createElement('p', { class: 'busy', role: 'status' }, 'Simulating… ', renderButton('Cancel', 'cancel'))]
   if (phase === 'cancelled')
     return [
-      element(
+      createElement(
         'p',
         { class: 'stale', role: 'status' },
         'Canceled. These are the previous results. ',
-        button('Run again', 'ask'),
+        renderButton('Run again', 'ask'),
       ),
     ]
   if (phase === 'failed')
-    return [element('p', { class: 'problem', role: 'alert' }, `${problem} `, button('Try again', 'ask'))]
+    return [createElement('p', { class: 'problem', role: 'alert' }, `${problem} `, renderButton('Try again', 'ask'))]
   return []
 }
 
-function take(message: HostMessage): void {
+function handleHostMessage(message: HostMessage): void {
   clusters = message.clusters ?? clusters
-  now = message.now ?? now
-  answers = message.answers
-  if (answers) answerFromPage({})
-  else show()
+  state = message.now ?? state
+  precomputed = message.answers
+  if (precomputed) showPrecomputedResult({})
+  else render()
 }
 
-if (saved) take(JSON.parse(saved) as HostMessage)
+if (embeddedJson) handleHostMessage(JSON.parse(embeddedJson) as HostMessage)
 else {
-  window.addEventListener('message', ({ data }: MessageEvent<HostMessage>) => take(data))
+  window.addEventListener('message', ({ data }: MessageEvent<HostMessage>) => handleHostMessage(data))
   host.postMessage({ kind: 'ready' })
 }

@@ -1,11 +1,11 @@
 /** The edits of a comparison in the panel, by when running clusters take them up; the verdict stands above. */
 import * as vscode from 'vscode'
-import { opening } from './cluster-tree.ts'
-import type { CompareAnswer, ComparedGroup } from './server-requests.ts'
+import { createOpenCommand } from './cluster-tree.ts'
+import type { ChangeGroupItem, CompareResponse } from './server-requests.ts'
 
-type Entry = ComparedGroup | ComparedGroup['rows'][number]
+type TreeEntry = ChangeGroupItem | ChangeGroupItem['rows'][number]
 
-const icons: { readonly [K in ComparedGroup['kind']]: readonly [icon: string, colour?: string] } = {
+const icons: { readonly [K in ChangeGroupItem['kind']]: readonly [icon: string, color?: string] } = {
   refused: ['error', 'problemsErrorIcon.foreground'],
   'loses-data': ['trash', 'problemsErrorIcon.foreground'],
   ordered: ['list-ordered', 'problemsWarningIcon.foreground'],
@@ -18,33 +18,33 @@ const icons: { readonly [K in ComparedGroup['kind']]: readonly [icon: string, co
 
 export function createChangeTree() {
   const changed = new vscode.EventEmitter<undefined>()
-  let groups: readonly ComparedGroup[] = []
-  const view = vscode.window.createTreeView<Entry>('foretell.changes', {
+  let groups: readonly ChangeGroupItem[] = []
+  const view = vscode.window.createTreeView<TreeEntry>('foretell.changes', {
     treeDataProvider: {
       onDidChangeTreeData: changed.event,
       getChildren: parent => [...(parent && 'rows' in parent ? parent.rows : groups)],
-      getTreeItem: treeItem,
+      getTreeItem: toTreeItem,
     },
   })
   return {
-    show(base: string, answer: CompareAnswer) {
-      groups = answer.groups
-      view.message = answer.problem ?? `Against ${base}: ${answer.verdict}`
+    show(base: string, result: CompareResponse) {
+      groups = result.groups
+      view.message = result.problem ?? `Against ${base}: ${result.verdict}`
       changed.fire(undefined)
     },
     dispose: () => vscode.Disposable.from(view, changed).dispose(),
   }
 }
 
-function treeItem(entry: Entry): vscode.TreeItem {
+function toTreeItem(entry: TreeEntry): vscode.TreeItem {
   if (!('rows' in entry))
-    return { label: entry.text, tooltip: entry.text, ...(entry.at ? { command: opening(entry.at) } : {}) }
-  const [icon, colour] = icons[entry.kind]
+    return { label: entry.text, tooltip: entry.text, ...(entry.at ? { command: createOpenCommand(entry.at) } : {}) }
+  const [icon, color] = icons[entry.kind]
   return {
     id: entry.kind,
     label: entry.title,
     description: String(entry.rows.length),
-    iconPath: new vscode.ThemeIcon(icon, colour === undefined ? undefined : new vscode.ThemeColor(colour)),
+    iconPath: new vscode.ThemeIcon(icon, color === undefined ? undefined : new vscode.ThemeColor(color)),
     collapsibleState: vscode.TreeItemCollapsibleState.Expanded,
   }
 }

@@ -5,30 +5,30 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { ListFilesParams, ReadFileParams } from '../../server/src/lsp/custom-requests.ts'
-import { listFiles, readFile } from './server-requests.ts'
+import { listFilesMethod, readFileMethod } from './server-requests.ts'
 
 /** Bytes; a bigger file is no configuration. */
-const biggest = 32 * 2 ** 20
+const maxFileBytes = 32 * 2 ** 20
 /** More files than that are no configuration either. */
-const mostFiles = 20_000
+const maxFiles = 20_000
 
-export function serveFiles(client: BaseLanguageClient): vscode.Disposable {
+export function registerFileHandlers(client: BaseLanguageClient): vscode.Disposable {
   return vscode.Disposable.from(
-    client.onRequest(listFiles, async ({ folder, include, exclude }: ListFilesParams) => {
+    client.onRequest(listFilesMethod, async ({ folder, include, exclude }: ListFilesParams) => {
       const base = vscode.Uri.parse(folder)
-      const found = await vscode.workspace.findFiles(
+      const uris = await vscode.workspace.findFiles(
         new vscode.RelativePattern(base, include),
         new vscode.RelativePattern(base, exclude),
-        mostFiles,
+        maxFiles,
       )
-      return found.map(uri => uri.toString())
+      return uris.map(uri => uri.toString())
     }),
-    client.onRequest(readFile, async ({ uri, isNamed }: ReadFileParams) => {
+    client.onRequest(readFileMethod, async ({ uri, isNamed }: ReadFileParams) => {
       try {
-        const parsed = vscode.Uri.parse(uri)
-        const found = await vscode.workspace.fs.stat(parsed)
-        if (found.size > biggest || (isNamed && found.type !== vscode.FileType.File)) return null
-        return new TextDecoder().decode(await vscode.workspace.fs.readFile(parsed))
+        const fileUri = vscode.Uri.parse(uri)
+        const stat = await vscode.workspace.fs.stat(fileUri)
+        if (stat.size > maxFileBytes || (isNamed && stat.type !== vscode.FileType.File)) return null
+        return new TextDecoder().decode(await vscode.workspace.fs.readFile(fileUri))
       } catch {
         return null
       }

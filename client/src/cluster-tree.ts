@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { askClusterTree, type ClusterTreeNode, type PlaceInFile, type Status } from './server-requests.ts'
+import { type ClusterTreeNode, type FileLocation, requestClusterTree, type WorkspaceStatus } from './server-requests.ts'
 
 const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   cluster: 'globe',
@@ -15,32 +15,35 @@ const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   file: 'file',
 }
 
-export function createClusterTree(client: BaseLanguageClient, refreshed: vscode.Event<Status>): vscode.Disposable {
+export function createClusterTree(
+  client: BaseLanguageClient,
+  onStatus: vscode.Event<WorkspaceStatus>,
+): vscode.Disposable {
   const changed = new vscode.EventEmitter<undefined>()
   const provider: vscode.TreeDataProvider<ClusterTreeNode> = {
     onDidChangeTreeData: changed.event,
     async getChildren(parent) {
       if (parent) return [...parent.children]
-      return client.isRunning() ? [...(await askClusterTree(client)).clusters] : []
+      return client.isRunning() ? [...(await requestClusterTree(client)).clusters] : []
     },
-    getTreeItem: treeItem,
+    getTreeItem: toTreeItem,
   }
   return vscode.Disposable.from(
     vscode.window.createTreeView('foretell.clusters', { treeDataProvider: provider, showCollapseAll: true }),
-    refreshed(() => changed.fire(undefined)),
+    onStatus(() => changed.fire(undefined)),
     changed,
   )
 }
 
 /** Clusters and datacenters stand open; what has nothing in it cannot be opened. */
-function foldingOf({ kind, children }: ClusterTreeNode): vscode.TreeItemCollapsibleState {
+function getCollapsibleState({ kind, children }: ClusterTreeNode): vscode.TreeItemCollapsibleState {
   const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState
   if (children.length === 0) return None
   return kind === 'cluster' || kind === 'datacenter' ? Expanded : Collapsed
 }
 
-function treeItem(node: ClusterTreeNode): vscode.TreeItem {
-  const item = new vscode.TreeItem(node.name, foldingOf(node))
+function toTreeItem(node: ClusterTreeNode): vscode.TreeItem {
+  const item = new vscode.TreeItem(node.name, getCollapsibleState(node))
   item.description = node.detail
   item.iconPath = new vscode.ThemeIcon(icons[node.kind])
   item.contextValue = node.loseId ? `${node.kind} losable` : node.kind
@@ -48,14 +51,18 @@ function treeItem(node: ClusterTreeNode): vscode.TreeItem {
   if (node.at) {
     // Then the editor colours it by its problems, as in the explorer.
     if (node.kind === 'file' || node.kind === 'node') item.resourceUri = vscode.Uri.parse(node.at.uri)
-    item.command = opening(node.at)
+    item.command = createOpenCommand(node.at)
   }
   return item
 }
 
-export const rangeOf = ({ range: { start, end } }: PlaceInFile) =>
+export const toEditorRange = ({ range: { start, end } }: FileLocation) =>
   new vscode.Range(start.line, start.character, end.line, end.character)
 
-export function opening(at: PlaceInFile): vscode.Command {
-  return { title: 'Open', command: 'vscode.open', arguments: [vscode.Uri.parse(at.uri), { selection: rangeOf(at) }] }
+export function createOpenCommand(location: FileLocation): vscode.Command {
+  return {
+    title: 'Open',
+    command: 'vscode.open',
+    arguments: [vscode.Uri.parse(location.uri), { selection: toEditorRange(location) }],
+  }
 }

@@ -6,11 +6,16 @@ import type { Comparison } from './comparison.ts'
 import { openLesson } from './lesson-picker.ts'
 import { explainRule, showKeyspace } from './pages.ts'
 import { planChange } from './plan-picker.ts'
-import { migrateToRelease, setCassandraRelease } from './release-picker.ts'
+import { migrateToVersion, setCassandraVersion } from './release-picker.ts'
 import type { ReportDocuments } from './report-documents.ts'
-import type { ServerLife } from './server-life.ts'
-import { askLosableThings, askRestartPlan, type ClusterTreeNode, type SimulateParams } from './server-requests.ts'
-import { pickThingsToLose } from './thing-picker.ts'
+import type { ServerLifecycle } from './server-life.ts'
+import {
+  type ClusterTreeNode,
+  requestFailureTargets,
+  requestRestartPlan,
+  type SimulateParams,
+} from './server-requests.ts'
+import { pickFailureTargets } from './thing-picker.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
 interface Views {
@@ -20,42 +25,47 @@ interface Views {
 }
 
 export function registerCommands(
-  server: ServerLife,
+  server: ServerLifecycle,
   extensionUri: vscode.Uri,
   { reports, whatIf, comparison }: Views,
 ): readonly vscode.Disposable[] {
   const { client } = server
-  const command = (name: string, run: (...given: never[]) => Promise<void>) =>
-    vscode.commands.registerCommand(name, async (...given: never[]) => {
+  const command = (name: string, run: (...args: never[]) => Promise<void>) =>
+    vscode.commands.registerCommand(name, async (...args: never[]) => {
       try {
-        if (!withoutServer.has(name)) await server.started()
-        await run(...given)
+        if (!serverlessCommands.has(name)) await server.ensureStarted()
+        await run(...args)
       } catch (error) {
         client.error(`The command ${name} failed`, error, false)
-        const said = 'Foretell could not do that; its log says where it failed.'
-        if ((await vscode.window.showErrorMessage(said, 'Show Log')) !== undefined) client.outputChannel.show()
+        const message = 'Foretell could not do that; its log says where it failed.'
+        if ((await vscode.window.showErrorMessage(message, 'Show Log')) !== undefined) client.outputChannel.show()
       }
     })
 
   return [
-    command('foretell.simulate', async (given?: Partial<SimulateParams> | ClusterTreeNode) =>
-      simulateFailure(client, whatIf, paramsOf(given)),
+    command('foretell.simulate', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
+      simulateFailure(client, whatIf, toSimulateParams(argument)),
     ),
-    command('foretell.showKeyspace', async (given?: Partial<SimulateParams>) => showKeyspace(client, reports, given)),
+    command('foretell.showKeyspace', async (params?: Partial<SimulateParams>) => showKeyspace(client, reports, params)),
     command('foretell.showClusterMap', async () => whatIf.show()),
     command('foretell.planRollingRestart', async () =>
-      reports.show('Rolling restart', (await askRestartPlan(client)).markdown),
+      reports.show('Rolling restart', (await requestRestartPlan(client)).markdown),
     ),
     command('foretell.compareWithBranch', async (base?: string | vscode.Uri) => comparison.compare(base)),
     command('foretell.clearComparison', async () => comparison.clear()),
     command('foretell.explainRule', async (rule?: string) => explainRule(client, reports, rule)),
-    command('foretell.setCassandraRelease', setCassandraRelease),
-    command('foretell.migrateToRelease', async () => migrateToRelease(client, reports)),
+    command('foretell.setCassandraRelease', setCassandraVersion),
+    command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
     command('foretell.planChange', async () => planChange(client, reports)),
-    command('foretell.showPlaces', async (uri: string, position: Position, places: Location[]) => {
+    command('foretell.showPlaces', async (uri: string, position: Position, locations: Location[]) => {
       const { asUri, asPosition, asLocation } = client.protocol2CodeConverter
-      const listed = places.map(place => asLocation(place))
-      await vscode.commands.executeCommand('editor.action.showReferences', asUri(uri), asPosition(position), listed)
+      const editorLocations = locations.map(location => asLocation(location))
+      await vscode.commands.executeCommand(
+        'editor.action.showReferences',
+        asUri(uri),
+        asPosition(position),
+        editorLocations,
+      )
     }),
     command('foretell.openLesson', async () => openLesson(extensionUri)),
     command('foretell.restartServer', async () => server.restart()),
@@ -65,7 +75,7 @@ export function registerCommands(
 }
 
 /** These work while the server does not. */
-const withoutServer: ReadonlySet<string> = new Set([
+const serverlessCommands: ReadonlySet<string> = new Set([
   'foretell.menu',
   'foretell.openLesson',
   'foretell.restartServer',
@@ -74,37 +84,37 @@ const withoutServer: ReadonlySet<string> = new Set([
 ])
 
 /** A lens or a tree node gives what it knows; the rest is asked for. */
-function paramsOf(given: Partial<SimulateParams> | ClusterTreeNode | undefined): Partial<SimulateParams> {
-  if (!given) return {}
-  if (!('kind' in given)) return given
+function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | undefined): Partial<SimulateParams> {
+  if (!argument) return {}
+  if (!('kind' in argument)) return argument
   return {
-    cluster: given.cluster,
-    ...(given.loseId ? { lose: [given.loseId] } : {}),
-    ...(given.kind === 'keyspace' ? { keyspace: given.name } : {}),
+    cluster: argument.cluster,
+    ...(argument.loseId ? { lose: [argument.loseId] } : {}),
+    ...(argument.kind === 'keyspace' ? { keyspace: argument.name } : {}),
   }
 }
 
 async function simulateFailure(
   client: BaseLanguageClient,
   whatIf: WhatIfPanel,
-  given: Partial<SimulateParams>,
+  params: Partial<SimulateParams>,
 ): Promise<void> {
-  const things = (await askLosableThings(client)).filter(
-    thing => given.cluster === undefined || thing.cluster === given.cluster,
+  const targets = (await requestFailureTargets(client)).filter(
+    target => params.cluster === undefined || target.cluster === params.cluster,
   )
-  if (things.length === 0) {
+  if (targets.length === 0) {
     void vscode.window.showInformationMessage(
       'Foretell found no nodes here: open a folder with cassandra.yaml files or a foretell.yaml.',
     )
     return
   }
-  const lose = given.lose?.length ? given.lose : await pickThingsToLose(things)
+  const lose = params.lose?.length ? params.lose : await pickFailureTargets(targets)
   if (!lose) return
-  const cluster = given.cluster ?? things.find(thing => lose.includes(thing.id))?.cluster
+  const cluster = params.cluster ?? targets.find(target => lose.includes(target.id))?.cluster
   whatIf.show({
     lose,
     ...(cluster === undefined ? {} : { cluster }),
-    ...(given.keyspace ? { keyspace: given.keyspace } : {}),
+    ...(params.keyspace ? { keyspace: params.keyspace } : {}),
   })
 }
 

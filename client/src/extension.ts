@@ -4,14 +4,14 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
-import { serveFiles } from './client-files.ts'
+import { registerFileHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
 import { createComparison } from './comparison.ts'
-import { whenConcerned } from './first-look.ts'
+import { watchForRelevantFiles } from './first-look.ts'
 import { createReportDocuments } from './report-documents.ts'
-import { createServerLife } from './server-life.ts'
-import { type Status, status } from './server-requests.ts'
+import { createServerLifecycle } from './server-life.ts'
+import { statusMethod, type WorkspaceStatus } from './server-requests.ts'
 import { createStatusItem } from './status-item.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
 
@@ -33,26 +33,28 @@ export const clientOptions: LanguageClientOptions = {
   markdown: { isTrusted: false, supportHtml: false },
 }
 
-export function start(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
+export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
   const reports = createReportDocuments(context.extensionUri)
   // One listener for each kind of notification: a second would take the first one's place.
-  const refreshed = new vscode.EventEmitter<Status>()
-  const listening = client.onNotification(status, (now: Status) => refreshed.fire(now))
-  const server = createServerLife(client, refreshed.event)
-  const comparison = createComparison(server, reports, refreshed.event)
-  const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [refreshed.event, comparison.changed])
+  const statusEmitter = new vscode.EventEmitter<WorkspaceStatus>()
+  const statusSubscription = client.onNotification(statusMethod, (status: WorkspaceStatus) =>
+    statusEmitter.fire(status),
+  )
+  const server = createServerLifecycle(client, statusEmitter.event)
+  const comparison = createComparison(server, reports, statusEmitter.event)
+  const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [statusEmitter.event, comparison.onDidChange])
   context.subscriptions.push(
     reports,
     comparison,
-    refreshed,
-    listening,
+    statusEmitter,
+    statusSubscription,
     server,
     createStatusItem(server),
-    createClusterTree(client, refreshed.event),
-    serveFiles(client),
+    createClusterTree(client, statusEmitter.event),
+    registerFileHandlers(client),
     whatIf,
     ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison }),
-    whenConcerned(() => void server.started().catch(() => undefined)),
+    watchForRelevantFiles(() => void server.ensureStarted().catch(() => undefined)),
     client,
   )
 }

@@ -4,65 +4,69 @@
  */
 import * as vscode from 'vscode'
 
-const candidates =
+const candidateGlob =
   '**/{*cassandra*,foretell.yaml,foretell.yml,*.conf,*.conf.*,*.cql,*.cqlsh,docker-compose*,compose*.yml,compose*.yaml}'
-const elsewhere = '**/{.git,node_modules}/**'
-const isElsewhere = /\/(?:\.git|node_modules)(?:\/|$)/
-const mostFiles = 400
+const excludeGlob = '**/{.git,node_modules}/**'
+const excludedPathPattern = /\/(?:\.git|node_modules)(?:\/|$)/
+const maxFiles = 400
 /** Bytes. */
-const biggest = 2 ** 20
+const maxFileBytes = 2 ** 20
 
-const tellingName = /(?:^|\/)(?:foretell\.ya?ml|[^/]*cassandra-(?:rackdc|topology)\.properties|cassandra\.yaml)$/
-const tellingText =
+const conclusiveNamePattern =
+  /(?:^|\/)(?:foretell\.ya?ml|[^/]*cassandra-(?:rackdc|topology)\.properties|cassandra\.yaml)$/
+const relevantTextPattern =
   /cassandra|scylla|^[ \t]*\[(?:Interface|Peer)\]|\b(?:CREATE|ALTER)\s+(?:KEYSPACE|TABLE|TYPE|MATERIALIZED)\b/im
 
 /** Calls `found` once: now, or when such a file comes or is opened. */
-export function whenConcerned(found: () => void): vscode.Disposable {
-  const listening: vscode.Disposable[] = []
-  let isFound = false
-  const tell = () => {
-    if (isFound) return
-    isFound = true
-    for (const each of listening.splice(0)) each.dispose()
-    found()
+export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable {
+  const subscriptions: vscode.Disposable[] = []
+  let isDone = false
+  const notify = () => {
+    if (isDone) return
+    isDone = true
+    for (const subscription of subscriptions.splice(0)) subscription.dispose()
+    onDetected()
   }
-  const look = (document: vscode.TextDocument) => {
-    if (/^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && isTelling(document.uri, document.getText())) tell()
+  const checkDocument = (document: vscode.TextDocument) => {
+    if (/^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && isRelevantText(document.uri, document.getText()))
+      notify()
   }
-  const read = async (uri: vscode.Uri) => {
-    if (!isFound && (await concerns(uri))) tell()
+  const checkFile = async (uri: vscode.Uri) => {
+    if (!isDone && (await isRelevantFile(uri))) notify()
   }
-  const watcher = vscode.workspace.createFileSystemWatcher(candidates, false, false, true)
+  const watcher = vscode.workspace.createFileSystemWatcher(candidateGlob, false, false, true)
   // Of a folder that comes with files in it, as by git checkout, only its own name is sure to be reported.
   const folderWatcher = vscode.workspace.createFileSystemWatcher('**/*', false, true, true)
-  listening.push(
+  subscriptions.push(
     watcher,
-    watcher.onDidCreate(read),
-    watcher.onDidChange(read),
+    watcher.onDidCreate(checkFile),
+    watcher.onDidChange(checkFile),
     folderWatcher,
     folderWatcher.onDidCreate(async uri => {
-      if (!isFound && !isElsewhere.test(uri.path) && (await isFolder(uri)))
-        await lookAround(read, new vscode.RelativePattern(uri, candidates))
+      if (!isDone && !excludedPathPattern.test(uri.path) && (await isFolder(uri)))
+        await scanFiles(checkFile, new vscode.RelativePattern(uri, candidateGlob))
     }),
-    vscode.workspace.onDidOpenTextDocument(look),
-    vscode.workspace.onDidChangeTextDocument(({ document }) => look(document)),
+    vscode.workspace.onDidOpenTextDocument(checkDocument),
+    vscode.workspace.onDidChangeTextDocument(({ document }) => checkDocument(document)),
   )
-  vscode.workspace.textDocuments.forEach(look)
-  void lookAround(read)
+  vscode.workspace.textDocuments.forEach(checkDocument)
+  void scanFiles(checkFile)
   return new vscode.Disposable(() => {
-    isFound = true
-    for (const each of listening.splice(0)) each.dispose()
+    isDone = true
+    for (const subscription of subscriptions.splice(0)) subscription.dispose()
   })
 }
 
 /** Files with telling names first: then one is enough. */
-async function lookAround(
-  read: (uri: vscode.Uri) => Promise<void>,
-  where: vscode.GlobPattern = candidates,
+async function scanFiles(
+  checkFile: (uri: vscode.Uri) => Promise<void>,
+  glob: vscode.GlobPattern = candidateGlob,
 ): Promise<void> {
-  const files = await vscode.workspace.findFiles(where, elsewhere, mostFiles)
-  const [telling, others] = [true, false].map(wanted => files.filter(({ path }) => tellingName.test(path) === wanted))
-  for (const uri of [...telling!, ...others!]) await read(uri)
+  const files = await vscode.workspace.findFiles(glob, excludeGlob, maxFiles)
+  const [conclusive, others] = [true, false].map(isConclusive =>
+    files.filter(({ path }) => conclusiveNamePattern.test(path) === isConclusive),
+  )
+  for (const uri of [...conclusive!, ...others!]) await checkFile(uri)
 }
 
 async function isFolder(uri: vscode.Uri): Promise<boolean> {
@@ -73,16 +77,19 @@ async function isFolder(uri: vscode.Uri): Promise<boolean> {
   }
 }
 
-async function concerns(uri: vscode.Uri): Promise<boolean> {
-  if (tellingName.test(uri.path)) return true
+async function isRelevantFile(uri: vscode.Uri): Promise<boolean> {
+  if (conclusiveNamePattern.test(uri.path)) return true
   try {
-    if ((await vscode.workspace.fs.stat(uri)).size > biggest) return false
-    return isTelling(uri, new TextDecoder().decode(await vscode.workspace.fs.readFile(uri)))
+    if ((await vscode.workspace.fs.stat(uri)).size > maxFileBytes) return false
+    return isRelevantText(uri, new TextDecoder().decode(await vscode.workspace.fs.readFile(uri)))
   } catch {
     return false
   }
 }
 
-function isTelling({ path }: vscode.Uri, text: string): boolean {
-  return tellingName.test(path) || (/\.(?:cql|cqlsh|conf|ya?ml|j2|tmpl)\b/.test(path) && tellingText.test(text))
+function isRelevantText({ path }: vscode.Uri, text: string): boolean {
+  return (
+    conclusiveNamePattern.test(path) ||
+    (/\.(?:cql|cqlsh|conf|ya?ml|j2|tmpl)\b/.test(path) && relevantTextPattern.test(text))
+  )
 }

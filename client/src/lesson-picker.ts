@@ -13,7 +13,7 @@ export async function openLesson(extensionUri: vscode.Uri): Promise<void> {
   const course = await fs.readFile(vscode.Uri.joinPath(extensionUri, 'dist/course.json'))
   const lessons = JSON.parse(new TextDecoder().decode(course)) as readonly Lesson[]
   const lesson = await vscode.window.showQuickPick(
-    lessons.map(each => ({ ...each, label: each.title, detail: each.question })),
+    lessons.map(entry => ({ ...entry, label: entry.title, detail: entry.question })),
     { title: 'Small clusters with one mistake each', matchOnDetail: true },
   )
   if (!lesson) return
@@ -28,7 +28,7 @@ export async function openLesson(extensionUri: vscode.Uri): Promise<void> {
   const name = `foretell-${lesson.name}`
   const folder = vscode.Uri.joinPath(parent, name)
   // A lesson that was begun is opened as it was left.
-  if (!(await fs.readDirectory(parent)).some(([there]) => there === name))
+  if (!(await fs.readDirectory(parent)).some(([entryName]) => entryName === name))
     for (const { path, text } of lesson.files)
       await fs.writeFile(vscode.Uri.joinPath(folder, path), new TextEncoder().encode(text))
   await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow: true })

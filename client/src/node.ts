@@ -1,11 +1,11 @@
 /** The extension in the desktop's host: the server is a process of its own. */
 import type * as vscode from 'vscode'
 import { LanguageClient, TransportKind } from 'vscode-languageclient/node'
-import { clientOptions, start } from './extension.ts'
+import { activateExtension, clientOptions } from './extension.ts'
 
 export function activate(context: vscode.ExtensionContext): void {
   const module = context.asAbsolutePath('dist/server.cjs')
   const server = { module, transport: TransportKind.ipc }
   const client = new LanguageClient('foretell', 'Foretell', { run: server, debug: server }, clientOptions)
-  start(context, client)
+  activateExtension(context, client)
 }

@@ -2,16 +2,16 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { ReportDocuments } from './report-documents.ts'
-import { askClusterTree, askRulePage, askSimulation, type SimulateParams } from './server-requests.ts'
+import { requestClusterTree, requestRulePage, requestSimulation, type SimulateParams } from './server-requests.ts'
 
 export async function showKeyspace(
   client: BaseLanguageClient,
   reports: ReportDocuments,
-  given: Partial<SimulateParams> | undefined,
+  initialParams: Partial<SimulateParams> | undefined,
 ): Promise<void> {
-  let wanted: Partial<SimulateParams> | undefined = given
-  if (!wanted?.keyspace) {
-    const { clusters } = await askClusterTree(client)
+  let params: Partial<SimulateParams> | undefined = initialParams
+  if (!params?.keyspace) {
+    const { clusters } = await requestClusterTree(client)
     const keyspaces = clusters.flatMap(cluster => cluster.children.filter(child => child.kind === 'keyspace'))
     const picked = await vscode.window.showQuickPick(
       keyspaces.map(({ name, detail, cluster }) => ({
@@ -26,42 +26,42 @@ export async function showKeyspace(
         placeHolder: keyspaces.length ? 'Pick a keyspace' : 'No file here makes a keyspace',
       },
     )
-    wanted = picked
+    params = picked
   }
-  if (!wanted?.keyspace) return
-  const { keyspace, cluster } = wanted
-  await showAnswer(
+  if (!params?.keyspace) return
+  const { keyspace, cluster } = params
+  await showReportOrWarning(
     reports,
     `What ${keyspace} survives`,
-    await askSimulation(client, { lose: [], keyspace, ...(cluster ? { cluster } : {}) }),
+    await requestSimulation(client, { lose: [], keyspace, ...(cluster ? { cluster } : {}) }),
   )
 }
 
-async function showAnswer(
+async function showReportOrWarning(
   reports: ReportDocuments,
   title: string,
-  answer: { readonly problem?: string; readonly markdown: string },
+  result: { readonly problem?: string; readonly markdown: string },
 ): Promise<void> {
-  if (answer.problem !== undefined) void vscode.window.showWarningMessage(answer.problem)
-  else await reports.show(title, answer.markdown)
+  if (result.problem !== undefined) void vscode.window.showWarningMessage(result.problem)
+  else await reports.show(title, result.markdown)
 }
 
 export async function explainRule(
   client: BaseLanguageClient,
   reports: ReportDocuments,
-  given: string | undefined,
+  initialRuleId: string | undefined,
 ): Promise<void> {
-  let wanted = given
-  if (wanted === undefined) {
-    const { rules } = await askRulePage(client, '')
+  let ruleId = initialRuleId
+  if (ruleId === undefined) {
+    const { rules } = await requestRulePage(client, '')
     const picked = await vscode.window.showQuickPick(
       rules.map(({ id, title }) => ({ label: id, description: title })),
       { title: 'Explain a rule of Foretell', placeHolder: 'Type a part of its name', matchOnDescription: true },
     )
-    wanted = picked?.label
+    ruleId = picked?.label
   }
-  if (wanted === undefined) return
-  const { markdown } = await askRulePage(client, wanted)
-  if (markdown === '') void vscode.window.showWarningMessage(`Foretell has no rule ${wanted}.`)
-  else await reports.show(wanted, markdown)
+  if (ruleId === undefined) return
+  const { markdown } = await requestRulePage(client, ruleId)
+  if (markdown === '') void vscode.window.showWarningMessage(`Foretell has no rule ${ruleId}.`)
+  else await reports.show(ruleId, markdown)
 }

@@ -4,12 +4,12 @@
  */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { count } from '../../server/src/core/format/words.ts'
+import { pluralize } from '../../server/src/core/format/words.ts'
 import type { ReportDocuments } from './report-documents.ts'
-import { askPlan, type PlanParams } from './server-requests.ts'
+import { type PlanParams, requestPlan } from './server-requests.ts'
 
 export async function planChange(client: BaseLanguageClient, reports: ReportDocuments): Promise<void> {
-  const { procedures, clusters } = await askPlan(client, {})
+  const { procedures, clusters } = await requestPlan(client, {})
   const cluster = clusters.length > 1 ? await vscode.window.showQuickPick(clusters, { title: 'Which cluster?' }) : ''
   if (cluster === undefined) return
   const picked = await vscode.window.showQuickPick(
@@ -17,37 +17,44 @@ export async function planChange(client: BaseLanguageClient, reports: ReportDocu
     { title: 'What is to change?', matchOnDescription: true },
   )
   if (!picked) return
-  const asked = { name: picked.label, ...(cluster === '' ? {} : { cluster }) }
-  const options = await askOptions(client, asked, picked.usage)
-  if (options !== undefined) await showPlan(client, reports, { ...asked, options })
+  const params = { name: picked.label, ...(cluster === '' ? {} : { cluster }) }
+  const options = await promptForOptions(client, params, picked.usage)
+  if (options !== undefined) await showPlan(client, reports, { ...params, options })
 }
 
 /** What is wrong with the options is said below the field, and they can be mended there. */
-async function askOptions(client: BaseLanguageClient, asked: PlanParams, usage: string): Promise<string | undefined> {
+async function promptForOptions(
+  client: BaseLanguageClient,
+  params: PlanParams,
+  usage: string,
+): Promise<string | undefined> {
   let value = ''
   for (let problem = usage; ; ) {
-    const typed = await vscode.window.showInputBox({ title: `${asked.name} ${usage}`, prompt: problem, value })
-    if (typed === undefined) return undefined
-    const answer = await askPlan(client, { ...asked, options: typed })
-    if (answer.problem === undefined) return typed
-    problem = answer.problem
-    value = typed
+    const input = await vscode.window.showInputBox({ title: `${params.name} ${usage}`, prompt: problem, value })
+    if (input === undefined) return undefined
+    const result = await requestPlan(client, { ...params, options: input })
+    if (result.problem === undefined) return input
+    problem = result.problem
+    value = input
   }
 }
 
-async function showPlan(client: BaseLanguageClient, reports: ReportDocuments, asked: PlanParams): Promise<void> {
-  const { markdown, next } = await askPlan(client, asked)
-  await reports.show(`Plan: ${asked.name}`, markdown)
+async function showPlan(client: BaseLanguageClient, reports: ReportDocuments, params: PlanParams): Promise<void> {
+  const { markdown, next } = await requestPlan(client, params)
+  await reports.show(`Plan: ${params.name}`, markdown)
   if (!next) return
-  const write = 'Write the Files'
-  const chosen = await vscode.window.showInformationMessage(
-    `Step ${next.number}, ${next.title}, changes ${count(next.files, 'file')}.`,
-    write,
+  const writeAction = 'Write the Files'
+  const action = await vscode.window.showInformationMessage(
+    `Step ${next.number}, ${next.title}, changes ${pluralize(next.files, 'file')}.`,
+    writeAction,
   )
-  if (chosen !== write) return
+  if (action !== writeAction) return
   // Asked again: a file may have changed while the question stood.
-  const { next: now } = await askPlan(client, asked)
-  const edit = now?.title === next.title ? await client.protocol2CodeConverter.asWorkspaceEdit(now.edit) : undefined
+  const { next: currentStep } = await requestPlan(client, params)
+  const edit =
+    currentStep?.title === next.title
+      ? await client.protocol2CodeConverter.asWorkspaceEdit(currentStep.edit)
+      : undefined
   if (!edit || !(await vscode.workspace.applyEdit(edit)))
     void vscode.window.showWarningMessage('The files have changed meanwhile, or could not be written: plan again.')
 }

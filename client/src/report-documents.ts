@@ -12,36 +12,36 @@ export interface ReportDocuments extends vscode.Disposable {
 }
 
 export function createReportDocuments(extensionUri: vscode.Uri): ReportDocuments {
-  const pages = new Map<string, vscode.WebviewPanel>()
-  const plain = createPlainPages()
+  const panelsByTitle = new Map<string, vscode.WebviewPanel>()
+  const fallback = createPlainTextDocuments()
   return {
     async show(title, markdown) {
-      if (!styleFolder()) return plain.show(title, markdown)
-      const panel = pages.get(title) ?? openPage(title, extensionUri)
-      if (!pages.has(title)) {
-        pages.set(title, panel)
-        panel.onDidDispose(() => pages.delete(title))
+      if (!findStyleFolder()) return fallback.show(title, markdown)
+      const panel = panelsByTitle.get(title) ?? createReportPanel(title, extensionUri)
+      if (!panelsByTitle.has(title)) {
+        panelsByTitle.set(title, panel)
+        panel.onDidDispose(() => panelsByTitle.delete(title))
       }
       panel.reveal()
       // The page is there at once; its text waits for the editor to start its Markdown extension.
       const html = await vscode.commands.executeCommand<string>('markdown.api.render', markdown)
-      if (pages.get(title) === panel) panel.webview.html = pageOf(panel.webview, title, html)
+      if (panelsByTitle.get(title) === panel) panel.webview.html = renderReportHtml(panel.webview, title, html)
     },
     dispose() {
-      for (const panel of pages.values()) panel.dispose()
-      plain.dispose()
+      for (const panel of panelsByTitle.values()) panel.dispose()
+      fallback.dispose()
     },
   }
 }
 
 /** Undefined in an editor without its Markdown extension. */
-const styleFolder = () => {
+const findStyleFolder = () => {
   const markdown = vscode.extensions.getExtension('vscode.markdown-language-features')
   return markdown && vscode.Uri.joinPath(markdown.extensionUri, 'media')
 }
 
-function openPage(title: string, extensionUri: vscode.Uri): vscode.WebviewPanel {
-  const styles = styleFolder()
+function createReportPanel(title: string, extensionUri: vscode.Uri): vscode.WebviewPanel {
+  const styles = findStyleFolder()
   const panel = vscode.window.createWebviewPanel('foretell.report', title, vscode.ViewColumn.Active, {
     enableFindWidget: true,
     localResourceRoots: styles ? [styles] : [],
@@ -50,8 +50,8 @@ function openPage(title: string, extensionUri: vscode.Uri): vscode.WebviewPanel 
   return panel
 }
 
-function pageOf(webview: vscode.Webview, title: string, html: string): string {
-  const folder = styleFolder()
+function renderReportHtml(webview: vscode.Webview, title: string, html: string): string {
+  const folder = findStyleFolder()
   const styles = folder ? ['markdown.css', 'highlight.css'].map(name => vscode.Uri.joinPath(folder, name)) : []
   const links = styles.map(uri => `<link rel="stylesheet" href="${webview.asWebviewUri(uri)}">`).join('\n')
   return `<!DOCTYPE html>
@@ -68,7 +68,7 @@ ${links}
 }
 
 /** The text itself, which reads well enough. */
-function createPlainPages(): ReportDocuments {
+function createPlainTextDocuments(): ReportDocuments {
   const texts = new Map<string, string>()
   const changed = new vscode.EventEmitter<vscode.Uri>()
   const registration = vscode.workspace.registerTextDocumentContentProvider(scheme, {

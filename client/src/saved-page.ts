@@ -2,7 +2,7 @@
 import * as vscode from 'vscode'
 import type { HostMessage } from '../panel/messages.ts'
 
-export async function savePage(extensionUri: vscode.Uri, shown: HostMessage): Promise<void> {
+export async function saveWhatIfPage(extensionUri: vscode.Uri, message: HostMessage): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri
   const target = await vscode.window.showSaveDialog({
     filters: { 'Web page': ['html'] },
@@ -10,19 +10,22 @@ export async function savePage(extensionUri: vscode.Uri, shown: HostMessage): Pr
     ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, 'what-if.html') } : {}),
   })
   if (!target) return
-  const read = async (name: string) =>
+  const readAsset = async (name: string) =>
     new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extensionUri, 'dist/panel', name)))
-  const [style, script] = [await read('what-if.css'), await read('what-if.js')]
+  const [style, script] = [await readAsset('what-if.css'), await readAsset('what-if.js')]
   const today = new Date().toISOString().slice(0, 10)
-  const data = { ...shown, now: { ...shown.now, savedOn: today } }
-  await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(savedPage(style, script, data)))
-  const open = 'Open'
-  const said = await vscode.window.showInformationMessage('The page is saved; it works without an editor.', open)
-  if (said === open) await vscode.env.openExternal(target)
+  const data = { ...message, now: { ...message.now, savedOn: today } }
+  await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(renderStandaloneHtml(style, script, data)))
+  const openAction = 'Open'
+  const action = await vscode.window.showInformationMessage(
+    'The page is saved; it works without an editor.',
+    openAction,
+  )
+  if (action === openAction) await vscode.env.openExternal(target)
 }
 
 /** What files say stays text: nothing in it ends the element that holds it. */
-function savedPage(style: string, script: string, data: object): string {
+function renderStandaloneHtml(style: string, script: string, data: object): string {
   const json = JSON.stringify(data).replaceAll('<', '\\u003c')
   return `<!DOCTYPE html>
 <html lang="en">

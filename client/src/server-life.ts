@@ -1,56 +1,59 @@
 /** The language server from its start to its end: started once it is needed, started again on request. */
 import * as vscode from 'vscode'
 import { type BaseLanguageClient, State } from 'vscode-languageclient'
-import type { Status } from './server-requests.ts'
+import type { WorkspaceStatus } from './server-requests.ts'
 
 export type ServerState =
   | { readonly kind: 'idle' | 'starting' | 'failed' }
-  | { readonly kind: 'ready'; readonly status: Status }
+  | { readonly kind: 'ready'; readonly status: WorkspaceStatus }
 
-export interface ServerLife extends vscode.Disposable {
+export interface ServerLifecycle extends vscode.Disposable {
   readonly client: BaseLanguageClient
-  readonly changed: vscode.Event<ServerState>
+  readonly onDidChangeState: vscode.Event<ServerState>
   /** Starts it where nobody has; rejects when it does not start. */
-  started(): Promise<void>
+  ensureStarted(): Promise<void>
   restart(): Promise<void>
 }
 
-export function createServerLife(client: BaseLanguageClient, refreshed: vscode.Event<Status>): ServerLife {
+export function createServerLifecycle(
+  client: BaseLanguageClient,
+  onStatus: vscode.Event<WorkspaceStatus>,
+): ServerLifecycle {
   const changed = new vscode.EventEmitter<ServerState>()
-  let starting: Promise<void> | undefined
-  const listening = [
-    refreshed(status => changed.fire({ kind: 'ready', status })),
+  let startPromise: Promise<void> | undefined
+  const subscriptions = [
+    onStatus(status => changed.fire({ kind: 'ready', status })),
     client.onDidChangeState(({ newState }) => {
       if (newState === State.Starting) changed.fire({ kind: 'starting' })
       else if (newState !== State.Running) changed.fire({ kind: 'failed' })
     }),
   ]
-  const begin = async () => {
+  const start = async () => {
     changed.fire({ kind: 'starting' })
     try {
       await client.start()
       await vscode.commands.executeCommand('setContext', 'foretell.started', true)
     } catch (error) {
-      starting = undefined
+      startPromise = undefined
       changed.fire({ kind: 'failed' })
       throw error
     }
   }
-  const started = () => {
-    starting ??= begin()
-    return starting
+  const ensureStarted = () => {
+    startPromise ??= start()
+    return startPromise
   }
   return {
     client,
-    changed: changed.event,
-    started,
+    onDidChangeState: changed.event,
+    ensureStarted,
     async restart() {
       if (client.isRunning()) await client.stop()
-      starting = undefined
-      await started()
+      startPromise = undefined
+      await ensureStarted()
     },
     dispose() {
-      for (const each of listening) each.dispose()
+      for (const subscription of subscriptions) subscription.dispose()
       changed.dispose()
     },
   }

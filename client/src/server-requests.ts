@@ -4,79 +4,79 @@ import type { BaseLanguageClient } from 'vscode-languageclient'
 import type * as requests from '../../server/src/lsp/custom-requests.ts'
 
 export type {
+  ChangeGroupItem,
+  ChangeLensItem,
   ClusterTreeNode,
-  CompareAnswer,
-  ComparedGroup,
-  ComparedLine,
   CompareParams,
-  LosableThingAnswer,
-  MigrateAnswer,
-  PlaceInFile,
+  CompareResponse,
+  FailureTargetItem,
+  FileLocation,
+  MigrateResponse,
   PlanParams,
   SimulateParams,
-  Status,
+  WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
 
-const losableThings: typeof requests.losableThingsRequest = 'foretell/losableThings'
-const simulate: typeof requests.simulateRequest = 'foretell/simulate'
-const explainRule: typeof requests.explainRuleRequest = 'foretell/explainRule'
-const restartPlan: typeof requests.restartPlanRequest = 'foretell/restartPlan'
-const clusterMaps: typeof requests.clusterMapsRequest = 'foretell/clusterMaps'
-const smallestLoss: typeof requests.smallestLossRequest = 'foretell/smallestLoss'
-const migrate: typeof requests.migrateRequest = 'foretell/migrateToRelease'
-const plan: typeof requests.planRequest = 'foretell/plan'
-const compare: typeof requests.compareRequest = 'foretell/compare'
-const clusterTree: typeof requests.clusterTreeRequest = 'foretell/clusterTree'
-export const listFiles: typeof requests.listFilesRequest = 'foretell/listFiles'
-export const readFile: typeof requests.readFileRequest = 'foretell/readFile'
-export const status: typeof requests.statusNotification = 'foretell/status'
+const failureTargetsMethod: typeof requests.failureTargetsRequest = 'foretell/losableThings'
+const simulateMethod: typeof requests.simulateRequest = 'foretell/simulate'
+const explainRuleMethod: typeof requests.explainRuleRequest = 'foretell/explainRule'
+const restartPlanMethod: typeof requests.restartPlanRequest = 'foretell/restartPlan'
+const clusterMapsMethod: typeof requests.clusterMapsRequest = 'foretell/clusterMaps'
+const smallestFailureMethod: typeof requests.smallestFailureRequest = 'foretell/smallestLoss'
+const migrateMethod: typeof requests.migrateRequest = 'foretell/migrateToRelease'
+const planMethod: typeof requests.planRequest = 'foretell/plan'
+const compareMethod: typeof requests.compareRequest = 'foretell/compare'
+const clusterTreeMethod: typeof requests.clusterTreeRequest = 'foretell/clusterTree'
+export const listFilesMethod: typeof requests.listFilesRequest = 'foretell/listFiles'
+export const readFileMethod: typeof requests.readFileRequest = 'foretell/readFile'
+export const statusMethod: typeof requests.statusNotification = 'foretell/status'
 
-export function askLosableThings(client: BaseLanguageClient): Promise<readonly requests.LosableThingAnswer[]> {
-  return client.sendRequest(losableThings)
+export function requestFailureTargets(client: BaseLanguageClient): Promise<readonly requests.FailureTargetItem[]> {
+  return client.sendRequest(failureTargetsMethod)
 }
 
-export function askSimulation(
+export function requestSimulation(
   client: BaseLanguageClient,
   params: requests.SimulateParams,
-  cancelled?: CancellationToken,
-): Promise<requests.SimulateAnswer> {
-  return client.sendRequest(simulate, params, cancelled)
+  token?: CancellationToken,
+): Promise<requests.SimulateResponse> {
+  return client.sendRequest(simulateMethod, params, token)
 }
 
-export function askClusterMaps(client: BaseLanguageClient): Promise<requests.ClusterMapsAnswer> {
-  return client.sendRequest(clusterMaps)
+export function requestClusterMaps(client: BaseLanguageClient): Promise<requests.ClusterMapsResponse> {
+  return client.sendRequest(clusterMapsMethod)
 }
 
-export function askSmallestLoss(
+export function requestSmallestFailure(
   client: BaseLanguageClient,
-  params: requests.SmallestLossParams,
-): Promise<requests.SmallestLossAnswer> {
-  return client.sendRequest(smallestLoss, params)
+  params: requests.SmallestFailureParams,
+): Promise<requests.SmallestFailureResponse> {
+  return client.sendRequest(smallestFailureMethod, params)
 }
 
-export function askRulePage(client: BaseLanguageClient, rule: string): Promise<requests.ExplainRuleAnswer> {
-  return client.sendRequest(explainRule, { rule } satisfies requests.ExplainRuleParams)
+export function requestRulePage(client: BaseLanguageClient, rule: string): Promise<requests.ExplainRuleResponse> {
+  return client.sendRequest(explainRuleMethod, { rule } satisfies requests.ExplainRuleParams)
 }
 
-export function askClusterTree(client: BaseLanguageClient): Promise<requests.ClusterTreeAnswer> {
-  return client.sendRequest(clusterTree)
+export function requestClusterTree(client: BaseLanguageClient): Promise<requests.ClusterTreeResponse> {
+  return client.sendRequest(clusterTreeMethod)
 }
 
-export function askRestartPlan(client: BaseLanguageClient): Promise<requests.RestartPlanAnswer> {
-  return client.sendRequest(restartPlan)
+export function requestRestartPlan(client: BaseLanguageClient): Promise<requests.RestartPlanResponse> {
+  return client.sendRequest(restartPlanMethod)
 }
 
-export function askComparison(
+export function requestComparison(
   client: BaseLanguageClient,
   params: requests.CompareParams,
-): Promise<requests.CompareAnswer> {
-  return client.sendRequest(compare, params)
+): Promise<requests.CompareResponse> {
+  return client.sendRequest(compareMethod, params)
 }
 
-export function askMigration(client: BaseLanguageClient, release: string): Promise<requests.MigrateAnswer> {
-  return client.sendRequest(migrate, { release } satisfies requests.MigrateParams)
+export function requestMigration(client: BaseLanguageClient, version: string): Promise<requests.MigrateResponse> {
+  return client.sendRequest(migrateMethod, { release: version } satisfies requests.MigrateParams)
 }
 
-export function askPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanAnswer> {
-  return client.sendRequest(plan, params)
+export function requestPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanResponse> {
+  return client.sendRequest(planMethod, params)
 }

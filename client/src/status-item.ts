@@ -3,45 +3,45 @@
  * them. A click opens the menu.
  */
 import * as vscode from 'vscode'
-import { count } from '../../server/src/core/format/words.ts'
-import type { ServerLife, ServerState } from './server-life.ts'
-import type { Status } from './server-requests.ts'
+import { pluralize } from '../../server/src/core/format/words.ts'
+import type { ServerLifecycle, ServerState } from './server-life.ts'
+import type { WorkspaceStatus } from './server-requests.ts'
 
-export function createStatusItem(server: ServerLife): vscode.Disposable {
+export function createStatusItem(server: ServerLifecycle): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('foretell.status', vscode.StatusBarAlignment.Left, 0)
   item.name = 'Foretell'
   item.command = 'foretell.menu'
-  const listening = server.changed(now => {
-    const isQuiet = now.kind === 'idle' || (now.kind === 'ready' && now.status.files === 0)
-    if (isQuiet) {
+  const subscription = server.onDidChangeState(state => {
+    const isHidden = state.kind === 'idle' || (state.kind === 'ready' && state.status.files === 0)
+    if (isHidden) {
       item.hide()
       return
     }
-    const { text, tooltip, label } = shown(now)
+    const { text, tooltip, label } = describeServerState(state)
     item.text = text
     item.tooltip = tooltip
     item.accessibilityInformation = { label }
-    item.backgroundColor = now.kind === 'failed' ? new vscode.ThemeColor('statusBarItem.errorBackground') : undefined
+    item.backgroundColor = state.kind === 'failed' ? new vscode.ThemeColor('statusBarItem.errorBackground') : undefined
     item.show()
   })
-  return vscode.Disposable.from(item, listening)
+  return vscode.Disposable.from(item, subscription)
 }
 
-interface Shown {
+interface StatusItemContent {
   readonly text: string
   readonly tooltip: string | vscode.MarkdownString
   /** What a screen reader says. */
   readonly label: string
 }
 
-function shown(now: ServerState): Shown {
-  if (now.kind === 'ready') {
-    const { nodes, datacenters, errors, warnings } = now.status
-    const text = nodes > 0 ? `${count(nodes, 'node')} in ${count(datacenters, 'datacenter')}` : 'Foretell'
-    const label = `Foretell: ${count(nodes, 'node')}, ${count(errors, 'error')}, ${count(warnings, 'warning')}`
-    return { text: `$(telescope) ${text}`, tooltip: tooltipOf(now.status), label }
+function describeServerState(state: ServerState): StatusItemContent {
+  if (state.kind === 'ready') {
+    const { nodes, datacenters, errors, warnings } = state.status
+    const text = nodes > 0 ? `${pluralize(nodes, 'node')} in ${pluralize(datacenters, 'datacenter')}` : 'Foretell'
+    const label = `Foretell: ${pluralize(nodes, 'node')}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}`
+    return { text: `$(telescope) ${text}`, tooltip: buildTooltip(state.status), label }
   }
-  if (now.kind === 'failed') {
+  if (state.kind === 'failed') {
     const tooltip = 'The language server of Foretell is not running. Click to restart it or to read its log.'
     return { text: '$(error) Foretell stopped', tooltip, label: tooltip }
   }
@@ -49,21 +49,21 @@ function shown(now: ServerState): Shown {
   return { text: '$(loading~spin) Foretell', tooltip, label: tooltip }
 }
 
-function tooltipOf(now: Status): vscode.MarkdownString {
-  const releases = now.releases.map(release =>
-    release.endsWith('?') ? `${release.slice(0, -1)} (taken from the keys present)` : release,
+function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
+  const versions = status.releases.map(version =>
+    version.endsWith('?') ? `${version.slice(0, -1)} (taken from the keys present)` : version,
   )
-  const understood = [
-    count(now.clusters, 'cluster'),
-    count(now.datacenters, 'datacenter'),
-    count(now.nodes, 'node'),
-    count(now.keyspaces, 'keyspace'),
+  const counts = [
+    pluralize(status.clusters, 'cluster'),
+    pluralize(status.datacenters, 'datacenter'),
+    pluralize(status.nodes, 'node'),
+    pluralize(status.keyspaces, 'keyspace'),
   ]
   return new vscode.MarkdownString(
     [
-      `**Foretell**: ${understood.join(', ')}`,
-      `${count(now.files, 'configuration file')}: ${count(now.errors, 'error')}, ${count(now.warnings, 'warning')}, ${count(now.infos, 'note')}`,
-      releases.length ? `Cassandra ${releases.join(', ')}` : '',
+      `**Foretell**: ${counts.join(', ')}`,
+      `${pluralize(status.files, 'configuration file')}: ${pluralize(status.errors, 'error')}, ${pluralize(status.warnings, 'warning')}, ${pluralize(status.infos, 'note')}`,
+      versions.length ? `Cassandra ${versions.join(', ')}` : '',
     ]
       .filter(Boolean)
       .join('\n\n'),

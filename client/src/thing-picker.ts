@@ -1,30 +1,35 @@
 /** The pick list of what to lose: datacenters, racks, nodes, tunnels and gateways, several at once. */
 import * as vscode from 'vscode'
-import type { LosableThingAnswer } from './server-requests.ts'
+import type { FailureTargetItem } from './server-requests.ts'
 
-const groups: readonly { readonly kind: LosableThingAnswer['kind']; readonly title: string; readonly icon: string }[] =
-  [
-    { kind: 'node', title: 'nodes', icon: 'server' },
-    { kind: 'rack', title: 'racks', icon: 'layers' },
-    { kind: 'datacenter', title: 'datacenters', icon: 'home' },
-    { kind: 'tunnel', title: 'tunnels', icon: 'plug' },
-    { kind: 'gateway', title: 'gateways', icon: 'broadcast' },
-  ]
+const groups: readonly { readonly kind: FailureTargetItem['kind']; readonly title: string; readonly icon: string }[] = [
+  { kind: 'node', title: 'nodes', icon: 'server' },
+  { kind: 'rack', title: 'racks', icon: 'layers' },
+  { kind: 'datacenter', title: 'datacenters', icon: 'home' },
+  { kind: 'tunnel', title: 'tunnels', icon: 'plug' },
+  { kind: 'gateway', title: 'gateways', icon: 'broadcast' },
+]
 
-interface ThingItem extends vscode.QuickPickItem {
+interface TargetItem extends vscode.QuickPickItem {
   readonly id?: string
 }
 
 /** Ids as `simulate` takes them; undefined when the operator changed their mind. */
-export async function pickThingsToLose(things: readonly LosableThingAnswer[]): Promise<readonly string[] | undefined> {
-  const severalClusters = new Set(things.map(thing => thing.cluster)).size > 1
-  const items: ThingItem[] = []
+export async function pickFailureTargets(
+  targets: readonly FailureTargetItem[],
+): Promise<readonly string[] | undefined> {
+  const hasSeveralClusters = new Set(targets.map(target => target.cluster)).size > 1
+  const items: TargetItem[] = []
   for (const { kind, title, icon } of groups) {
-    const group = things.filter(thing => thing.kind === kind)
+    const group = targets.filter(target => target.kind === kind)
     if (group.length === 0) continue
     items.push({ label: title, kind: vscode.QuickPickItemKind.Separator })
     for (const { id, name, detail, cluster } of group) {
-      items.push({ label: `$(${icon}) ${name}`, description: severalClusters ? `${detail} · ${cluster}` : detail, id })
+      items.push({
+        label: `$(${icon}) ${name}`,
+        description: hasSeveralClusters ? `${detail} · ${cluster}` : detail,
+        id,
+      })
     }
   }
   const picked = await vscode.window.showQuickPick(items, {

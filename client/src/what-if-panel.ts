@@ -2,15 +2,15 @@
 import * as vscode from 'vscode'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
-import type { HostMessage, PageMessage, WhatIf, WhatIfAnswer } from '../panel/messages.ts'
+import type { HostMessage, PageMessage, WhatIfResult, WhatIfState } from '../panel/messages.ts'
 import type { ReportDocuments } from './report-documents.ts'
-import { savePage } from './saved-page.ts'
-import type { ServerLife } from './server-life.ts'
-import { askClusterMaps, askSimulation, askSmallestLoss } from './server-requests.ts'
+import { saveWhatIfPage } from './saved-page.ts'
+import type { ServerLifecycle } from './server-life.ts'
+import { requestClusterMaps, requestSimulation, requestSmallestFailure } from './server-requests.ts'
 
 const viewType = 'foretell.whatIf'
 
-export interface Scenario {
+export interface WhatIfSelection {
   readonly cluster?: string
   readonly lose: readonly string[]
   readonly keyspace?: string
@@ -19,192 +19,201 @@ export interface Scenario {
 
 export interface WhatIfPanel extends vscode.Disposable {
   /** Opens the page with a loss; without one as it was last. */
-  show(scenario?: Scenario): void
+  show(selection?: WhatIfSelection): void
 }
 
 /** What the page shows, and what is being asked for it. */
-interface Shown {
+interface PanelState {
   panel: vscode.WebviewPanel | undefined
-  wanted: Scenario
+  selection: WhatIfSelection
   clusters: readonly ClusterMap[]
-  answer: WhatIfAnswer | undefined
-  smallest: WhatIf['smallest']
+  result: WhatIfResult | undefined
+  smallestFailure: WhatIfState['smallest']
   /** The answer as text. */
-  text: string
-  asked: vscode.CancellationTokenSource | undefined
+  markdown: string
+  pendingRequest: vscode.CancellationTokenSource | undefined
 }
 
 export function createWhatIfPanel(
-  server: ServerLife,
+  server: ServerLifecycle,
   extensionUri: vscode.Uri,
   reports: ReportDocuments,
-  reasonsToAsk: readonly vscode.Event<unknown>[],
+  refreshEvents: readonly vscode.Event<unknown>[],
 ): WhatIfPanel {
-  const shown: Shown = {
+  const state: PanelState = {
     panel: undefined,
-    wanted: { lose: [] },
+    selection: { lose: [] },
     clusters: [],
-    answer: undefined,
-    smallest: undefined,
-    text: '',
-    asked: undefined,
+    result: undefined,
+    smallestFailure: undefined,
+    markdown: '',
+    pendingRequest: undefined,
   }
-  const open = (panel: vscode.WebviewPanel) => {
-    shown.panel = panel
+  const attachPanel = (panel: vscode.WebviewPanel) => {
+    state.panel = panel
     const { webview } = panel
     webview.options = { enableScripts: true, localResourceRoots: [vscode.Uri.joinPath(extensionUri, 'dist/panel')] }
-    webview.onDidReceiveMessage((message: PageMessage) => void hear(server, shown, message, { reports, extensionUri }))
+    webview.onDidReceiveMessage(
+      (message: PageMessage) => void handlePageMessage(server, state, message, { reports, extensionUri }),
+    )
     panel.onDidDispose(() => {
-      shown.asked?.cancel()
-      shown.panel = undefined
+      state.pendingRequest?.cancel()
+      state.panel = undefined
     })
-    webview.html = pageOf(webview, extensionUri)
+    webview.html = renderPanelHtml(webview, extensionUri)
   }
-  const askAgain = () => shown.panel?.visible && void ask(server, shown, true)
-  const listening = vscode.Disposable.from(...reasonsToAsk.map(event => event(askAgain)))
+  const refreshIfVisible = () => state.panel?.visible && void refreshPanel(server, state, true)
+  const subscriptions = vscode.Disposable.from(...refreshEvents.map(event => event(refreshIfVisible)))
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
-    async deserializeWebviewPanel(panel, saved: Partial<Scenario> | undefined) {
-      shown.wanted = { ...saved, lose: saved?.lose ?? [] }
-      open(panel)
+    async deserializeWebviewPanel(panel, savedSelection: Partial<WhatIfSelection> | undefined) {
+      state.selection = { ...savedSelection, lose: savedSelection?.lose ?? [] }
+      attachPanel(panel)
     },
   })
   return {
-    show(scenario) {
-      if (scenario) shown.wanted = scenario
-      if (shown.panel) {
-        shown.panel.reveal()
-        void ask(server, shown, false)
+    show(selection) {
+      if (selection) state.selection = selection
+      if (state.panel) {
+        state.panel.reveal()
+        void refreshPanel(server, state, false)
         return
       }
       const panel = vscode.window.createWebviewPanel(viewType, 'What if…', vscode.ViewColumn.Active, {
         enableFindWidget: true,
       })
       panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')
-      open(panel)
+      attachPanel(panel)
     },
     dispose() {
-      listening.dispose()
+      subscriptions.dispose()
       serializer.dispose()
-      shown.panel?.dispose()
+      state.panel?.dispose()
     },
   }
 }
 
-interface Surroundings {
+interface PanelContext {
   readonly reports: ReportDocuments
   readonly extensionUri: vscode.Uri
 }
 
-async function hear(
-  server: ServerLife,
-  shown: Shown,
+async function handlePageMessage(
+  server: ServerLifecycle,
+  state: PanelState,
   message: PageMessage,
-  { reports, extensionUri }: Surroundings,
+  { reports, extensionUri }: PanelContext,
 ): Promise<void> {
   switch (message.kind) {
     case 'ready':
     case 'ask':
-      return ask(server, shown, true)
+      return refreshPanel(server, state, true)
     case 'lose': {
-      const { kind: _, ...wanted } = message
-      shown.wanted = wanted
-      return ask(server, shown, false)
+      const { kind: _, ...selection } = message
+      state.selection = selection
+      return refreshPanel(server, state, false)
     }
     case 'cancel':
-      shown.asked?.cancel()
+      state.pendingRequest?.cancel()
       return
     case 'break':
-      shown.smallest = await askSmallestLoss(server.client, message.request)
-      if (shown.smallest.sets[0])
-        shown.wanted = { ...shown.wanted, lose: shown.smallest.sets[0].map(name => `node:${name}`) }
-      return ask(server, shown, false)
+      state.smallestFailure = await requestSmallestFailure(server.client, message.request)
+      if (state.smallestFailure.sets[0])
+        state.selection = { ...state.selection, lose: state.smallestFailure.sets[0].map(name => `node:${name}`) }
+      return refreshPanel(server, state, false)
     case 'text':
-      return reports.show('What if', shown.text)
+      return reports.show('What if', state.markdown)
     case 'copy':
-      await vscode.env.clipboard.writeText(shown.text)
+      await vscode.env.clipboard.writeText(state.markdown)
       void vscode.window.setStatusBarMessage('$(check) Copied as Markdown', 3000)
       return
     case 'save':
-      return savePage(extensionUri, messageOf(shown, 'ready', true))
+      return saveWhatIfPage(extensionUri, buildHostMessage(state, 'ready', true))
   }
 }
 
 /** Asks for the answer to what is wanted now; a later press gives up what an earlier one asked for. */
-async function ask(server: ServerLife, shown: Shown, filesChanged: boolean): Promise<void> {
-  shown.asked?.cancel()
-  const mine = new vscode.CancellationTokenSource()
-  shown.asked = mine
-  const tell = (phase: WhatIf['phase'], withMap = false, problem?: string) => {
-    if (shown.asked === mine) void shown.panel?.webview.postMessage(messageOf(shown, phase, withMap, problem))
+async function refreshPanel(server: ServerLifecycle, state: PanelState, filesChanged: boolean): Promise<void> {
+  state.pendingRequest?.cancel()
+  const request = new vscode.CancellationTokenSource()
+  state.pendingRequest = request
+  const postState = (phase: WhatIfState['phase'], includeMaps = false, problem?: string) => {
+    if (state.pendingRequest === request)
+      void state.panel?.webview.postMessage(buildHostMessage(state, phase, includeMaps, problem))
   }
   try {
-    if (filesChanged || shown.clusters.length === 0) {
-      if (shown.clusters.length === 0) tell('loading', true)
-      await server.started()
-      const { clusters } = await askClusterMaps(server.client)
-      if (shown.asked !== mine) return
-      shown.clusters = clusters
+    if (filesChanged || state.clusters.length === 0) {
+      if (state.clusters.length === 0) postState('loading', true)
+      await server.ensureStarted()
+      const { clusters } = await requestClusterMaps(server.client)
+      if (state.pendingRequest !== request) return
+      state.clusters = clusters
     }
-    const map = shown.clusters.find(({ cluster }) => cluster === shown.wanted.cluster) ?? shown.clusters[0]
+    const map = state.clusters.find(({ cluster }) => cluster === state.selection.cluster) ?? state.clusters[0]
     if (!map) {
-      tell('ready', true)
+      postState('ready', true)
       return
     }
     const { cluster } = map
-    shown.wanted = { ...shown.wanted, cluster, lose: shown.wanted.lose.filter(isOn(map)) }
-    tell('asking', filesChanged)
-    const { lose, replication } = shown.wanted
-    const answer = await askSimulation(server.client, { lose, cluster, replication }, mine.token)
-    if (shown.asked !== mine) return
-    const failure = (answer.report as FailureReport | undefined)?.clusters[0]
+    state.selection = { ...state.selection, cluster, lose: state.selection.lose.filter(createTargetFilter(map)) }
+    postState('asking', filesChanged)
+    const { lose, replication } = state.selection
+    const response = await requestSimulation(server.client, { lose, cluster, replication }, request.token)
+    if (state.pendingRequest !== request) return
+    const failure = (response.report as FailureReport | undefined)?.clusters[0]
     // The previous results must not stand in for those of a request that was rejected.
-    shown.answer = failure && { lose, failure, advice: answer.advice ?? [], compared: answer.compared }
-    shown.text = answer.markdown
-    tell(failure ? 'ready' : 'failed', false, answer.problem)
+    state.result = failure && { lose, failure, advice: response.advice ?? [], compared: response.compared }
+    state.markdown = response.markdown
+    postState(failure ? 'ready' : 'failed', false, response.problem)
   } catch (error) {
-    if (mine.token.isCancellationRequested) tell('cancelled')
+    if (request.token.isCancellationRequested) postState('cancelled')
     else {
       server.client.error('The what-if page could not be refreshed', error, false)
-      tell('failed', true, 'The simulation failed. See the Foretell log for details.')
+      postState('failed', true, 'The simulation failed. See the Foretell log for details.')
     }
   }
 }
 
-function messageOf(shown: Shown, phase: WhatIf['phase'], withMap: boolean, problem?: string): HostMessage {
-  const { wanted, clusters, answer, smallest } = shown
+function buildHostMessage(
+  state: PanelState,
+  phase: WhatIfState['phase'],
+  includeMaps: boolean,
+  problem?: string,
+): HostMessage {
+  const { selection, clusters, result, smallestFailure } = state
   return {
-    ...(withMap ? { clusters } : {}),
+    ...(includeMaps ? { clusters } : {}),
     now: {
-      cluster: wanted.cluster ?? '',
-      lose: wanted.lose,
-      ...(wanted.keyspace ? { keyspace: wanted.keyspace } : {}),
-      replication: wanted.replication,
+      cluster: selection.cluster ?? '',
+      lose: selection.lose,
+      ...(selection.keyspace ? { keyspace: selection.keyspace } : {}),
+      replication: selection.replication,
       phase,
-      ...(answer && answer.failure.cluster === wanted.cluster ? { answer } : {}),
-      ...(smallest ? { smallest } : {}),
+      ...(result && result.failure.cluster === selection.cluster ? { answer: result } : {}),
+      ...(smallestFailure ? { smallest: smallestFailure } : {}),
       ...(problem === undefined ? {} : { problem }),
     },
   }
 }
 
 /** Whether a thing that is to be lost is still there: files may have gone meanwhile. */
-function isOn({ sites, links }: ClusterMap): (id: string) => boolean {
-  const known = new Set<string>()
+function createTargetFilter({ sites, links }: ClusterMap): (id: string) => boolean {
+  const targetIds = new Set<string>()
   for (const site of sites) {
-    known.add(`dc:${site.name}`)
-    for (const host of site.gateways) known.add(`gateway:${host}`)
+    targetIds.add(`dc:${site.name}`)
+    for (const host of site.gateways) targetIds.add(`gateway:${host}`)
     for (const rack of site.racks) {
-      known.add(`rack:${site.name}/${rack.name}`)
-      for (const { name } of rack.nodes) known.add(`node:${name}`).add(`gateway:${name}`)
+      targetIds.add(`rack:${site.name}/${rack.name}`)
+      for (const { name } of rack.nodes) targetIds.add(`node:${name}`).add(`gateway:${name}`)
     }
   }
-  const isWhole = links.every(({ count, tunnels }) => count === tunnels.length)
-  for (const { tunnels } of links) for (const name of tunnels) known.add(`tunnel:${name}`)
-  return id => known.has(id) || (id.startsWith('tunnel:') && !isWhole)
+  const areAllTunnelsListed = links.every(({ count, tunnels }) => count === tunnels.length)
+  for (const { tunnels } of links) for (const name of tunnels) targetIds.add(`tunnel:${name}`)
+  return id => targetIds.has(id) || (id.startsWith('tunnel:') && !areAllTunnelsListed)
 }
 
-function pageOf(webview: vscode.Webview, extensionUri: vscode.Uri): string {
-  const file = (name: string) => webview.asWebviewUri(vscode.Uri.joinPath(extensionUri, 'dist/panel', name)).toString()
+function renderPanelHtml(webview: vscode.Webview, extensionUri: vscode.Uri): string {
+  const getAssetUri = (name: string) =>
+    webview.asWebviewUri(vscode.Uri.joinPath(extensionUri, 'dist/panel', name)).toString()
   // Places on the map are styles of their elements.
   const policy = `default-src 'none'; style-src ${webview.cspSource} 'unsafe-inline'; script-src ${webview.cspSource}`
   return `<!DOCTYPE html>
@@ -213,9 +222,9 @@ function pageOf(webview: vscode.Webview, extensionUri: vscode.Uri): string {
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<link rel="stylesheet" href="${file('what-if.css')}">
+<link rel="stylesheet" href="${getAssetUri('what-if.css')}">
 <title>What if…</title>
 </head>
-<body><main aria-label="What if"></main><script src="${file('what-if.js')}"></script></body>
+<body><main aria-label="What if"></main><script src="${getAssetUri('what-if.js')}"></script></body>
 </html>`
 }

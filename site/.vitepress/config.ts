@@ -1,7 +1,7 @@
 /** The site: its pages are staged by tasks/site.mjs, which runs every command that they show. */
 import { defineConfig } from 'vitepress'
 
-const guide = [
+const guideLinks = [
   { text: 'Start', link: '/start' },
   { text: 'What it reads', link: '/reads' },
   { text: 'Simulating a failure', link: '/foretelling' },
@@ -10,7 +10,7 @@ const guide = [
   { text: 'Twelve lessons', link: '/samples/course/README' },
   { text: 'How it knows', link: '/proven' },
 ]
-const everywhere = [
+const usageLinks = [
   { text: 'Command line', link: '/commands' },
   { text: 'Simulation reference', link: '/docs/simulation' },
   { text: 'Editors', link: '/docs/editors' },
@@ -19,7 +19,7 @@ const everywhere = [
   { text: 'Library', link: '/docs/library' },
   { text: 'Rules', link: '/rules/' },
 ]
-const behind = [
+const backgroundLinks = [
   { text: 'What real nodes taught', link: '/docs/taught' },
   { text: 'Measured times', link: '/docs/measured-times' },
   { text: 'Compared with others', link: '/docs/compared' },
@@ -51,9 +51,9 @@ export default defineConfig({
       { text: 'Try it', link: '/playground' },
     ],
     sidebar: [
-      { text: 'Guide', items: guide },
-      { text: 'Where it is used', items: everywhere },
-      { text: 'Behind it', items: behind },
+      { text: 'Guide', items: guideLinks },
+      { text: 'Where it is used', items: usageLinks },
+      { text: 'Behind it', items: backgroundLinks },
     ],
     outline: { level: [2, 3] },
   },

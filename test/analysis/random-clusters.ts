@@ -1,52 +1,52 @@
 /** Random small clusters for property tests: places, tokens, replications, networks with gateways. */
 import fc from 'fast-check'
-import { type Chain, type Network, route } from '../../server/src/core/analysis/network/reachability.ts'
-import { routesOfGroups, routesOfPairs, wayBetween } from '../../server/src/core/analysis/network/routes.ts'
+import { type GatewayChain, type Network, routeKind } from '../../server/src/core/analysis/network/reachability.ts'
+import { createGroupRoutes, createPairwiseRoutes, getRoute } from '../../server/src/core/analysis/network/routes.ts'
 import {
-  type ClusterShape,
-  clusterShape,
-  type PlacedReplication,
+  type ClusterTopology,
+  createTopology,
   type RingNode,
+  type RingReplication,
 } from '../../server/src/core/analysis/ring/cluster-shape.ts'
 
 export interface RandomCluster {
   readonly nodes: readonly RingNode[]
-  readonly shape: ClusterShape
+  readonly topology: ClusterTopology
 }
 
 const token = fc.bigInt({ min: -(1n << 63n) + 1n, max: (1n << 63n) - 1n })
 
-export const randomCluster = (mostNodes = 7): fc.Arbitrary<RandomCluster> =>
+export const randomCluster = (maxNodes = 7): fc.Arbitrary<RandomCluster> =>
   fc
     .record({
-      places: fc.array(fc.record({ datacenter: fc.nat(1), rack: fc.nat(2) }), { minLength: 1, maxLength: mostNodes }),
+      places: fc.array(fc.record({ datacenter: fc.nat(1), rack: fc.nat(2) }), { minLength: 1, maxLength: maxNodes }),
       tokenCount: fc.integer({ min: 1, max: 3 }),
     })
-    .chain(({ places, tokenCount }) =>
+    .chain(({ places: locations, tokenCount }) =>
       fc
-        .uniqueArray(token, { minLength: places.length * tokenCount, maxLength: places.length * tokenCount })
+        .uniqueArray(token, { minLength: locations.length * tokenCount, maxLength: locations.length * tokenCount })
         .map(tokens => {
-          const nodes = places.map((place, i) => ({
+          const nodes = locations.map((location, i) => ({
             name: `n${i + 1}`,
-            datacenter: `dc${place.datacenter + 1}`,
-            rack: `r${place.rack + 1}`,
+            datacenter: `dc${location.datacenter + 1}`,
+            rack: `r${location.rack + 1}`,
             tokens: tokens.slice(i * tokenCount, (i + 1) * tokenCount),
             tokenCount,
           }))
-          return { nodes, shape: clusterShape(nodes) }
+          return { nodes, topology: createTopology(nodes) }
         }),
     )
 
-export const randomReplication: fc.Arbitrary<PlacedReplication> = fc.oneof(
+export const randomReplication: fc.Arbitrary<RingReplication> = fc.oneof(
   {
     weight: 4,
     arbitrary: fc.tuple(fc.nat(4), fc.nat(3)).map(
-      ([a, b]): PlacedReplication => ({
+      ([a, b]): RingReplication => ({
         kind: 'networkTopology',
-        factors: new Map(
+        rfByDatacenter: new Map(
           [
-            a > 0 ? [['dc1', { all: a, transient: 0 }] as const] : [],
-            b > 0 ? [['dc2', { all: b, transient: 0 }] as const] : [],
+            a > 0 ? [['dc1', { total: a, transient: 0 }] as const] : [],
+            b > 0 ? [['dc2', { total: b, transient: 0 }] as const] : [],
           ].flat(),
         ),
       }),
@@ -56,42 +56,47 @@ export const randomReplication: fc.Arbitrary<PlacedReplication> = fc.oneof(
     weight: 1,
     arbitrary: fc
       .integer({ min: 1, max: 4 })
-      .map((all): PlacedReplication => ({ kind: 'simple', factor: { all, transient: 0 } })),
+      .map((rf): RingReplication => ({ kind: 'simple', rf: { total: rf, transient: 0 } })),
   },
 )
 
 /** full mesh; one gateway for each datacenter; a hub; or any mixture of ways. */
-export function randomNetwork(shape: ClusterShape): fc.Arbitrary<Network | undefined> {
-  const size = shape.nodes.length
-  const hosts = [...shape.nodes.map(node => node.name), 'gw1', 'gw2']
-  const network = (way: (a: number, b: number) => number, chains: readonly Chain[]): Network => ({
+export function randomNetwork(topology: ClusterTopology): fc.Arbitrary<Network | undefined> {
+  const size = topology.nodes.length
+  const hosts = [...topology.nodes.map(node => node.name), 'gw1', 'gw2']
+  const createNetwork = (getRoute: (a: number, b: number) => number, chains: readonly GatewayChain[]): Network => ({
     hosts,
     chains,
-    assuming: [],
-    routes: routesOfPairs(Int32Array.from({ length: size * size }, (_, i) => way(Math.floor(i / size), i % size))),
+    assumptions: [],
+    routes: createPairwiseRoutes(
+      Int32Array.from({ length: size * size }, (_, i) => getRoute(Math.floor(i / size), i % size)),
+    ),
   })
-  const dc = (node: number) => shape.nodes[node]!.datacenter
-  const mesh = network(() => route.tunnel, [])
-  const meshBetween = network((a, b) => (dc(a) === dc(b) ? route.underlay : route.tunnel), [])
-  const sites = network(
-    (a, b) => (dc(a) === dc(b) ? route.underlay : dc(a) === 'dc1' ? 0 : 1),
+  const getDatacenter = (node: number) => topology.nodes[node]!.datacenter
+  const mesh = createNetwork(() => routeKind.tunnel, [])
+  const crossDatacenterMesh = createNetwork(
+    (a, b) => (getDatacenter(a) === getDatacenter(b) ? routeKind.underlay : routeKind.tunnel),
+    [],
+  )
+  const dedicatedGateways = createNetwork(
+    (a, b) => (getDatacenter(a) === getDatacenter(b) ? routeKind.underlay : getDatacenter(a) === 'dc1' ? 0 : 1),
     [
       { via: [size, size + 1], tunnels: [false, true, false] },
       { via: [size + 1, size], tunnels: [false, true, false] },
     ],
   )
-  const first = (name: string) => shape.nodes.findIndex(node => node.datacenter === name)
-  const [g1, g2] = [first('dc1'), first('dc2')]
+  const findFirstNode = (name: string) => topology.nodes.findIndex(node => node.datacenter === name)
+  const [g1, g2] = [findFirstNode('dc1'), findFirstNode('dc2')]
   const nodeGateways =
     g1 < 0 || g2 < 0
       ? mesh
-      : network(
+      : createNetwork(
           (a, b) => {
-            if (dc(a) === dc(b)) return route.underlay
-            const [mine, theirs] = dc(a) === 'dc1' ? [g1, g2] : [g2, g1]
-            if (a === mine && b === theirs) return route.tunnel
-            const back = dc(a) === 'dc1' ? 0 : 3
-            return a === mine ? back + 1 : b === theirs ? back + 2 : back
+            if (getDatacenter(a) === getDatacenter(b)) return routeKind.underlay
+            const [localGateway, remoteGateway] = getDatacenter(a) === 'dc1' ? [g1, g2] : [g2, g1]
+            if (a === localGateway && b === remoteGateway) return routeKind.tunnel
+            const chainOffset = getDatacenter(a) === 'dc1' ? 0 : 3
+            return a === localGateway ? chainOffset + 1 : b === remoteGateway ? chainOffset + 2 : chainOffset
           },
           [
             { via: [g1, g2], tunnels: [false, true, false] },
@@ -102,42 +107,50 @@ export function randomNetwork(shape: ClusterShape): fc.Arbitrary<Network | undef
             { via: [g2], tunnels: [false, true] },
           ],
         )
-  const hub = network((a, b) => (a === 0 || b === 0 ? route.tunnel : 0), [{ via: [0], tunnels: [true, true] }])
+  const hub = createNetwork(
+    (a, b) => (a === 0 || b === 0 ? routeKind.tunnel : 0),
+    [{ via: [0], tunnels: [true, true] }],
+  )
   const mixed = fc
-    .array(fc.constantFrom(route.tunnel, route.underlay, route.tunnel, route.none, 0), {
+    .array(fc.constantFrom(routeKind.tunnel, routeKind.underlay, routeKind.tunnel, routeKind.none, 0), {
       minLength: size * size,
       maxLength: size * size,
     })
-    .map(ways =>
-      network((a, b) => ways[Math.min(a, b) * size + Math.max(a, b)]!, [{ via: [size], tunnels: [true, true] }]),
+    .map(pairRoutes =>
+      createNetwork(
+        (a, b) => pairRoutes[Math.min(a, b) * size + Math.max(a, b)]!,
+        [{ via: [size], tunnels: [true, true] }],
+      ),
     )
-  const some = fc.oneof(
+  const anyNetwork = fc.oneof(
     fc.constant(undefined),
     fc.constant(mesh),
-    fc.constant(meshBetween),
-    fc.constant(sites),
+    fc.constant(crossDatacenterMesh),
+    fc.constant(dedicatedGateways),
     fc.constant(nodeGateways),
     fc.constant(hub),
     mixed,
   )
-  return fc.tuple(some, fc.boolean()).map(([one, isGrouped]) => (one && isGrouped ? inGroups(one) : one))
+  return fc
+    .tuple(anyNetwork, fc.boolean())
+    .map(([network, isGrouped]) => (network && isGrouped ? groupEquivalentNodes(network) : network))
 }
 
 /** The same ways, between groups of nodes that all others treat alike. */
-function inGroups(network: Network): Network {
-  const way = (from: number, to: number) => wayBetween(network.routes, from, to)
+function groupEquivalentNodes(network: Network): Network {
+  const way = (from: number, to: number) => getRoute(network.routes, from, to)
   const nodes = network.routes.groups.flat()
-  const isAlike = (a: number, b: number) =>
+  const isEquivalent = (a: number, b: number) =>
     way(a, b) === way(b, a) &&
     nodes.every(
       other => other === a || other === b || (way(a, other) === way(b, other) && way(other, a) === way(other, b)),
     )
   const groups: number[][] = []
   for (const node of nodes) {
-    const there = groups.find(group => group.every(other => isAlike(node, other)))
-    if (there) there.push(node)
+    const existing = groups.find(group => group.every(other => isEquivalent(node, other)))
+    if (existing) existing.push(node)
     else groups.push([node])
   }
-  const routes = routesOfGroups(groups, (from, to) => way(groups[from]![0]!, groups[to]![from === to ? 1 : 0] ?? 0))
+  const routes = createGroupRoutes(groups, (from, to) => way(groups[from]![0]!, groups[to]![from === to ? 1 : 0] ?? 0))
   return { ...network, routes }
 }

@@ -1,86 +1,85 @@
 /** Promises: how they are read, with places, and that their verdicts are the simulator's. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type LossUnit, lossOf } from '../../server/src/core/analysis/network/reachability.ts'
+import { type FailureUnit, resolveFailureUnits } from '../../server/src/core/analysis/network/reachability.ts'
 import type { ConsistencyLevel } from '../../server/src/core/analysis/requests/consistency-level.ts'
-import { judgeAssertion } from '../../server/src/core/assertions/promise-kept.ts'
+import { evaluateAssertion } from '../../server/src/core/assertions/promise-kept.ts'
 import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
 import { projectCluster } from '../../server/src/core/simulation/cluster-projection.ts'
-import { simulateLoss } from '../../server/src/core/simulation/simulated-loss.ts'
-import { located, spanOf, textAt } from '../../server/src/core/source/span.ts'
-import { snapshotOf } from '../check.ts'
+import { simulateFailure } from '../../server/src/core/simulation/simulated-loss.ts'
+import { createSpan, getSpanText, located } from '../../server/src/core/source/span.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
-const read = (text: string) => {
+const parse = (text: string) => {
   const file = { path: 'foretell.yaml', text: `- "${text}"` }
-  return parseAssertion(located(text, spanOf(file, 2, file.text.length)))
+  return parseAssertion(located(text, createSpan(file, 2, file.text.length)))
 }
 
 describe('reading', () => {
   test('keyspace, level, datacenters, any number', () => {
-    const made = read('shop LOCAL_QUORUM from dc1, dc2 survives any 2 racks')
-    expect(made).toMatchObject({
+    const assertion = parse('shop LOCAL_QUORUM from dc1, dc2 survives any 2 racks')
+    expect(assertion).toMatchObject({
       kind: 'survives',
       level: 'LOCAL_QUORUM',
-      loss: { any: [{ number: 2, unit: 'rack' }], named: [] },
+      failure: { any: [{ count: 2, unit: 'rack' }], named: [] },
     })
-    expect(made.kind === 'survives' && [made.keyspace!, ...made.from].map(({ span }) => textAt(span))).toEqual([
-      'shop',
-      'dc1',
-      'dc2',
-    ])
+    expect(
+      assertion.kind === 'survives' &&
+        [assertion.keyspace!, ...assertion.clientDatacenters].map(({ span }) => getSpanText(span)),
+    ).toEqual(['shop', 'dc1', 'dc2'])
   })
   test('what is left out', () => {
-    expect(read('shop survives any 1 datacenter')).toMatchObject({
-      from: [],
-      loss: { any: [{ number: 1, unit: 'datacenter' }] },
+    expect(parse('shop survives any 1 datacenter')).toMatchObject({
+      clientDatacenters: [],
+      failure: { any: [{ count: 1, unit: 'datacenter' }] },
     })
-    expect(read('every keyspace survives any node')).toMatchObject({
+    expect(parse('every keyspace survives any node')).toMatchObject({
       keyspace: undefined,
-      loss: { any: [{ number: 1, unit: 'node' }] },
+      failure: { any: [{ count: 1, unit: 'node' }] },
     })
-    expect(read('shop writes at each_quorum survives the loss of datacenter dc2')).toMatchObject({
+    expect(parse('shop writes at each_quorum survives the loss of datacenter dc2')).toMatchObject({
       operation: 'write',
       level: 'EACH_QUORUM',
-      loss: { any: [], named: [{ unit: 'datacenter', name: { value: 'dc2' } }] },
+      failure: { any: [], named: [{ unit: 'datacenter', name: { value: 'dc2' } }] },
     })
   })
   test('several named things, and names that are keywords', () => {
-    expect(read('shop survives nodes db1 and db2')).toMatchObject({
-      loss: { named: [{ name: { value: 'db1' } }, { unit: 'node', name: { value: 'db2' } }] },
+    expect(parse('shop survives nodes db1 and db2')).toMatchObject({
+      failure: { named: [{ name: { value: 'db1' } }, { unit: 'node', name: { value: 'db2' } }] },
     })
-    expect(read('node node reaches datacenter dc')).toMatchObject({
-      from: { kind: 'one', unit: 'node', name: { value: 'node' } },
+    expect(parse('node node reaches datacenter dc')).toMatchObject({
+      clientDatacenters: { kind: 'one', unit: 'node', name: { value: 'node' } },
       to: { name: { value: 'dc' } },
     })
   })
   test('who reaches whom', () => {
-    expect(read('every datacenter reaches every other without any 1 gateway')).toMatchObject({
+    expect(parse('every datacenter reaches every other without any 1 gateway')).toMatchObject({
       kind: 'reaches',
-      from: { kind: 'every', unit: 'datacenter' },
+      clientDatacenters: { kind: 'every', unit: 'datacenter' },
       to: { kind: 'every', unit: 'datacenter' },
-      loss: { any: [{ number: 1, unit: 'gateway' }] },
+      failure: { any: [{ count: 1, unit: 'gateway' }] },
     })
-    expect(read('db1 reaches every other node')).toMatchObject({
-      from: { kind: 'one', unit: undefined },
+    expect(parse('db1 reaches every other node')).toMatchObject({
+      clientDatacenters: { kind: 'one', unit: undefined },
       to: { kind: 'every', unit: 'node' },
-      loss: { any: [], named: [] },
+      failure: { any: [], named: [] },
     })
   })
   test('several kinds at once, operations and durations', () => {
-    expect(read('shop lwt survives any 1 rack and any 1 gateway for 6h')).toMatchObject({
+    expect(parse('shop lwt survives any 1 rack and any 1 gateway for 6h')).toMatchObject({
       operation: 'lwt',
-      loss: {
+      failure: {
         any: [
-          { number: 1, unit: 'rack' },
-          { number: 1, unit: 'gateway' },
+          { count: 1, unit: 'rack' },
+          { count: 1, unit: 'gateway' },
         ],
       },
-      forSeconds: 21_600,
+      outageSeconds: 21_600,
     })
-    expect(read('shop batches survive any 2 nodes and rack dc1/r1')).toMatchObject({
+    expect(parse('shop batches survive any 2 nodes and rack dc1/r1')).toMatchObject({
       operation: 'batch',
-      loss: { any: [{ number: 2, unit: 'node' }], named: [{ unit: 'rack', name: { value: 'dc1/r1' } }] },
+      failure: { any: [{ count: 2, unit: 'node' }], named: [{ unit: 'rack', name: { value: 'dc1/r1' } }] },
     })
   })
   test.each([
@@ -95,9 +94,12 @@ describe('reading', () => {
     ['datacentr dc1 reaches dc2', 'datacentr', 'datacenter'],
     ['LOCAL_QUORUM from dc1 survives any 1 rack', 'LOCAL_QUORUM', 'every keyspace LOCAL_QUORUM'],
     ['shop lwt LOCAL_QUORUM survives any 1 rack', 'LOCAL_QUORUM', 'LOCAL_SERIAL'],
-  ])('%s: the word that is meant', (text, at, instead) => {
-    const made = read(text)
-    expect(made.kind === 'unreadable' && [textAt(made.at), made.instead]).toEqual([at, instead])
+  ])('%s: the word that is meant', (text, token, suggestion) => {
+    const assertion = parse(text)
+    expect(assertion.kind === 'unreadable' && [getSpanText(assertion.span), assertion.replacement]).toEqual([
+      token,
+      suggestion,
+    ])
   })
   test.each([
     ['shop', 'survives'],
@@ -110,12 +112,12 @@ describe('reading', () => {
     ['every rack reaches every other', 'every datacenter'],
     ['', 'keyspace'],
   ])('%s', (text, expected) => {
-    const made = read(text)
-    expect(made.kind).toBe('unreadable')
-    expect(made.kind === 'unreadable' && made.expected).toContain(expected)
+    const assertion = parse(text)
+    expect(assertion.kind).toBe('unreadable')
+    expect(assertion.kind === 'unreadable' && assertion.expected).toContain(expected)
   })
   test('never throws', () => {
-    const words = fc.constantFrom(
+    const token = fc.constantFrom(
       'shop',
       'every',
       'keyspace',
@@ -134,18 +136,23 @@ describe('reading', () => {
       'datacenter',
     )
     fc.assert(
-      fc.property(fc.array(words, { maxLength: 9 }), list => void read(list.join(' '))),
+      fc.property(fc.array(token, { maxLength: 9 }), tokens => void parse(tokens.join(' '))),
       { numRuns: 500, seed: 3 },
     )
     fc.assert(
-      fc.property(fc.string(), text => void read(text)),
+      fc.property(fc.string(), text => void parse(text)),
       { numRuns: 300, seed: 4 },
     )
   })
 })
 
 /** Six nodes with tokens, two datacenters; racks and factors as drawn. */
-function cluster(racks: readonly number[], factors: readonly [number, number], tokens: readonly number[], more = '') {
+function createCluster(
+  racks: readonly number[],
+  factors: readonly [number, number],
+  tokens: readonly number[],
+  extraFiles = '',
+) {
   const files = racks.map((rack, i) => {
     const datacenter = i < 3 ? 1 : 2
     return `#- dc${datacenter}/db${i + 1}/cassandra.yaml
@@ -165,12 +172,12 @@ rack=r${rack}
 `
   })
   const schema = `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factors[0]}, 'dc2': ${factors[1]}};\n`
-  return snapshotOf(parseFixture(`${files.join('')}${schema}${more}`)).clusters[0]!
+  return buildSnapshot(parseFixture(`${files.join('')}${schema}${extraFiles}`)).clusters[0]!
 }
 
-function choices<T>(list: readonly T[], number: number): readonly (readonly T[])[] {
-  if (number === 0) return [[]]
-  return list.flatMap((first, i) => choices(list.slice(i + 1), number - 1).map(rest => [first, ...rest]))
+function listCombinations<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
+  if (size === 0) return [[]]
+  return items.flatMap((first, i) => listCombinations(items.slice(i + 1), size - 1).map(rest => [first, ...rest]))
 }
 
 test('any so many nodes or racks: the verdict is that of the simulator for every choice', () => {
@@ -182,29 +189,31 @@ test('any so many nodes or racks: the verdict is that of the simulator for every
       fc.constantFrom<ConsistencyLevel>('LOCAL_QUORUM', 'QUORUM', 'ONE', 'EACH_QUORUM', 'ALL'),
       fc.constantFrom('node', 'rack'),
       fc.integer({ min: 1, max: 2 }),
-      (racks, factors, tokens, level, unit, number) => {
-        const made = cluster(racks, factors, tokens)
-        const { shape, view, keyspaces } = projectCluster(made)
-        const things: LossUnit[] =
+      (racks, factors, tokens, level, unit, unitCount) => {
+        const cluster = createCluster(racks, factors, tokens)
+        const { topology, simulated, keyspaces } = projectCluster(cluster)
+        const units: FailureUnit[] =
           unit === 'node'
-            ? shape.nodes.map(({ name }) => ({ kind: 'node', name }))
-            : shape.racks.map(({ datacenter, name }) => ({
+            ? topology.nodes.map(({ name }) => ({ kind: 'node', name }))
+            : topology.racks.map(({ datacenter, name }) => ({
                 kind: 'rack',
-                datacenter: shape.datacenters[datacenter]!,
+                datacenter: topology.datacenters[datacenter]!,
                 rack: name,
               }))
-        const losses = choices(things, number).map(lost => lossOf(shape, undefined, lost).loss)
-        const survives = losses.every(loss => {
-          const [outcome] = simulateLoss(view, keyspaces, loss, {
+        const failures = listCombinations(units, unitCount).map(
+          failedUnits => resolveFailureUnits(topology, undefined, failedUnits).failure,
+        )
+        const survives = failures.every(failure => {
+          const [outcome] = simulateFailure(simulated, keyspaces, failure, {
             operations: ['read'],
             levels: [level],
             clientDatacenters: ['dc1'],
           }).outcomes
           return outcome!.verdict === 'survives'
         })
-        const assertion = read(`shop reads at ${level} from dc1 survives any ${number} ${unit}`)
-        const verdict = assertion.kind === 'unreadable' ? undefined : judgeAssertion(made, assertion)
-        expect(verdict?.kind).toBe(survives ? 'holds' : 'failed')
+        const assertion = parse(`shop reads at ${level} from dc1 survives any ${unitCount} ${unit}`)
+        const result = assertion.kind === 'unreadable' ? undefined : evaluateAssertion(cluster, assertion)
+        expect(result?.kind).toBe(survives ? 'holds' : 'failed')
       },
     ),
     { numRuns: 120, seed: 5 },
@@ -220,38 +229,40 @@ test('with a failover: clients of a datacenter that is wholly lost are served th
       fc.uniqueArray(fc.integer({ min: -1e9, max: 1e9 }), { minLength: 6, maxLength: 6 }),
       fc.constantFrom<ConsistencyLevel>('LOCAL_QUORUM', 'LOCAL_ONE', 'ONE'),
       fc.constantFrom('any 1 datacenter', 'any 1 rack', 'any 2 racks', 'any 1 rack and any 1 node'),
-      (racks, factors, tokens, level, loss) => {
-        const made = cluster(racks, factors, tokens, failover)
-        const { shape, view, keyspaces } = projectCluster(made)
-        const units: Record<string, LossUnit[]> = {
-          node: shape.nodes.map(({ name }) => ({ kind: 'node', name })),
-          rack: shape.racks.map(({ datacenter, name }) => ({
+      (racks, factors, tokens, level, failureText) => {
+        const cluster = createCluster(racks, factors, tokens, failover)
+        const { topology, simulated, keyspaces } = projectCluster(cluster)
+        const units: Record<string, FailureUnit[]> = {
+          node: topology.nodes.map(({ name }) => ({ kind: 'node', name })),
+          rack: topology.racks.map(({ datacenter, name }) => ({
             kind: 'rack',
-            datacenter: shape.datacenters[datacenter]!,
+            datacenter: topology.datacenters[datacenter]!,
             rack: name,
           })),
-          datacenter: shape.datacenters.map(name => ({ kind: 'datacenter', name })),
+          datacenter: topology.datacenters.map(name => ({ kind: 'datacenter', name })),
         }
-        const upTo = (list: readonly LossUnit[], most: number) =>
-          Array.from({ length: most + 1 }, (_, number) => choices(list, number)).flat()
-        const chosen = [...loss.matchAll(/any (\d) ([a-z]+?)s?\b/g)].reduce<readonly (readonly LossUnit[])[]>(
-          (sets, [, number, unit]) =>
-            sets.flatMap(set => upTo(units[unit!]!, Number(number)).map(more => [...set, ...more])),
+        const listSubsetsUpTo = (items: readonly FailureUnit[], maxSize: number) =>
+          Array.from({ length: maxSize + 1 }, (_, size) => listCombinations(items, size)).flat()
+        const failedSets = [...failureText.matchAll(/any (\d) ([a-z]+?)s?\b/g)].reduce<
+          readonly (readonly FailureUnit[])[]
+        >(
+          (sets, [, size, unit]) =>
+            sets.flatMap(set => listSubsetsUpTo(units[unit!]!, Number(size)).map(subset => [...set, ...subset])),
           [[]],
         )
-        const survives = chosen.every(set => {
-          const lost = lossOf(shape, undefined, set).loss
-          const isGone = shape.nodesOfDatacenter[0]!.every(node => lost.hosts.has(node))
-          const [outcome] = simulateLoss(view, keyspaces, lost, {
+        const survives = failedSets.every(set => {
+          const failure = resolveFailureUnits(topology, undefined, set).failure
+          const isDatacenterDown = topology.nodesByDatacenter[0]!.every(node => failure.hosts.has(node))
+          const [outcome] = simulateFailure(simulated, keyspaces, failure, {
             operations: ['read'],
             levels: [level],
-            clientDatacenters: [isGone ? 'dc2' : 'dc1'],
+            clientDatacenters: [isDatacenterDown ? 'dc2' : 'dc1'],
           }).outcomes
           return outcome!.verdict === 'survives'
         })
-        const promise = read(`shop reads at ${level} survives ${loss}`)
-        const verdict = promise.kind === 'unreadable' ? undefined : judgeAssertion(made, promise)
-        expect(verdict?.kind).toBe(survives ? 'holds' : 'failed')
+        const assertion = parse(`shop reads at ${level} survives ${failureText}`)
+        const result = assertion.kind === 'unreadable' ? undefined : evaluateAssertion(cluster, assertion)
+        expect(result?.kind).toBe(survives ? 'holds' : 'failed')
       },
     ),
     { numRuns: 60, seed: 6 },

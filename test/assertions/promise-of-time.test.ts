@@ -1,14 +1,14 @@
 /** Promises about time and place: refuted by what is declared, never proven by it, and undecidable without. */
 import { describe, expect, test } from 'vitest'
-import { judgeAssertion } from '../../server/src/core/assertions/promise-kept.ts'
-import { promiseOffers } from '../../server/src/core/editor/foretell-yaml/promise-completion.ts'
+import { evaluateAssertion } from '../../server/src/core/assertions/promise-kept.ts'
+import { suggestAssertionWords } from '../../server/src/core/editor/foretell-yaml/promise-completion.ts'
 import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
-import { located, spanOf } from '../../server/src/core/source/span.ts'
-import { snapshotOf } from '../check.ts'
+import { createSpan, located } from '../../server/src/core/source/span.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
-const clusterWith = (writes: string, load = '') =>
-  snapshotOf(
+const createCluster = (writes: string, load = '') =>
+  buildSnapshot(
     parseFixture(`
 #- cluster: 2x3
 #- foretell.yaml
@@ -20,38 +20,44 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 `),
   ).clusters[0]!
 
-const declared = clusterWith(', writesPerSecond: 5000, meanWriteSize: 400B', ', load: 2TB')
-const silent = clusterWith('')
+const configured = createCluster(', writesPerSecond: 5000, meanWriteSize: 400B', ', load: 2TB')
+const unconfigured = createCluster('')
 
-function verdict(text: string, cluster = declared) {
-  const promise = parseAssertion(located(text, spanOf({ path: 'foretell.yaml', text }, 0, text.length)))
-  return promise.kind === 'unreadable' ? promise : judgeAssertion(cluster, promise)
+function evaluate(text: string, cluster = configured) {
+  const assertion = parseAssertion(located(text, createSpan({ path: 'foretell.yaml', text }, 0, text.length)))
+  return assertion.kind === 'unreadable' ? assertion : evaluateAssertion(cluster, assertion)
 }
 
 describe('hints are delivered in time', () => {
-  const promise = (within: string) => `hints of a 2h loss of dc2 are delivered within ${within}`
+  const createAssertion = (within: string) => `hints of a 2h loss of dc2 are delivered within ${within}`
   test('refuted where even the bound is longer', () => {
-    expect(verdict(promise('1h'))).toMatchObject({ kind: 'failed', because: 'their delivery takes at least 4.4 h' })
+    expect(evaluate(createAssertion('1h'))).toMatchObject({
+      kind: 'failed',
+      reason: 'their delivery takes at least 4.4 h',
+    })
   })
   test('never proven', () => {
-    expect(verdict(promise('6h'))).toEqual({ kind: 'unrefuted', as: 'their delivery takes at least 4.4 h' })
+    expect(evaluate(createAssertion('6h'))).toEqual({
+      kind: 'unrefuted',
+      detail: 'their delivery takes at least 4.4 h',
+    })
   })
   test('broken where some writes have no hints at all', () => {
-    expect(verdict('hints of a 5h loss of datacenter dc2 are delivered within 9d')).toMatchObject({ kind: 'failed' })
+    expect(evaluate('hints of a 5h loss of datacenter dc2 are delivered within 9d')).toMatchObject({ kind: 'failed' })
   })
   test('not judged without the declared writes', () => {
-    expect(verdict(promise('6h'), silent)).toMatchObject({ kind: 'undecidable' })
+    expect(evaluate(createAssertion('6h'), unconfigured)).toMatchObject({ kind: 'undecidable' })
   })
 })
 
 describe('a datacenter rebuilds in time', () => {
   test.each([
-    ['dc2 rebuilds within 6h', declared, 'failed'],
-    ['datacenter dc2 rebuilds within 1d', declared, 'unrefuted'],
-    ['dc2 rebuilds within 1d', silent, 'undecidable'],
-    ['dc9 rebuilds within 1d', declared, 'elsewhere'],
+    ['dc2 rebuilds within 6h', configured, 'failed'],
+    ['datacenter dc2 rebuilds within 1d', configured, 'unrefuted'],
+    ['dc2 rebuilds within 1d', unconfigured, 'undecidable'],
+    ['dc9 rebuilds within 1d', configured, 'elsewhere'],
   ] as const)('%s', (text, cluster, kind) => {
-    expect(verdict(text, cluster).kind).toBe(kind)
+    expect(evaluate(text, cluster).kind).toBe(kind)
   })
 })
 
@@ -65,20 +71,20 @@ test.each([
   ['shop lwt LOCAL_SERIAL from dc1 stays local', 'holds'],
   ['shop lwt SERIAL from dc2 stays local', 'failed'],
 ])('%s: %s', (text, kind) => {
-  expect(verdict(text).kind).toBe(kind)
+  expect(evaluate(text).kind).toBe(kind)
 })
 
 test('what does not fit is named, with the word that is meant', () => {
-  expect(verdict('hints of a 2h loss of dc2 are deliverd within 6h')).toMatchObject({ instead: 'delivered' })
-  expect(verdict('dc2 rebuilds within soon')).toMatchObject({ expected: 'a duration such as 6h or 7d' })
-  expect(verdict('shop stays locl')).toMatchObject({ instead: 'local' })
+  expect(evaluate('hints of a 2h loss of dc2 are deliverd within 6h')).toMatchObject({ replacement: 'delivered' })
+  expect(evaluate('dc2 rebuilds within soon')).toMatchObject({ expected: 'a duration such as 6h or 7d' })
+  expect(evaluate('shop stays locl')).toMatchObject({ replacement: 'local' })
 })
 
 test('the next words are offered', () => {
-  const next = (before: string) => promiseOffers([declared], before).map(({ label }) => label)
-  expect(next('hints of')).toEqual(['3h', '6h', '1d'])
-  expect(next('hints of a 2h loss of')).toContain('dc2')
-  expect(next('dc2')).toContain('rebuilds')
-  expect(next('shop')).not.toContain('rebuilds')
-  expect(next('shop')).toContain('stays')
+  const complete = (prefix: string) => suggestAssertionWords([configured], prefix).map(({ label }) => label)
+  expect(complete('hints of')).toEqual(['3h', '6h', '1d'])
+  expect(complete('hints of a 2h loss of')).toContain('dc2')
+  expect(complete('dc2')).toContain('rebuilds')
+  expect(complete('shop')).not.toContain('rebuilds')
+  expect(complete('shop')).toContain('stays')
 })

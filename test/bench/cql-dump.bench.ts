@@ -7,7 +7,7 @@ import { parseCql } from '../../server/src/core/syntax/cql/parser.ts'
 import { looksLikeCql } from '../../server/src/core/syntax/cql/recognition.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
-const head = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+const createStatements = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer text, note text, total decimal);
 `
 const rows = Array.from(
@@ -15,10 +15,10 @@ const rows = Array.from(
   (_, i) =>
     `INSERT INTO shop.orders (id, customer, note, total) VALUES (uuid(), 'name ${i}', 'it''s ${i}; ok', ${i}.5);`,
 )
-const tail = "\nALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
-const dump = head + rows.join('\n') + tail
+const alterStatement = "\nALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
+const dump = createStatements + rows.join('\n') + alterStatement
 
-const measured: Readonly<Record<string, (text: string) => unknown>> = {
+const benchmarks: Readonly<Record<string, (text: string) => unknown>> = {
   'reading every character once': text => {
     let sum = 0
     for (let i = 0; i < text.length; i++) sum = (sum + text.charCodeAt(i)) | 0
@@ -33,19 +33,19 @@ const measured: Readonly<Record<string, (text: string) => unknown>> = {
 }
 
 /** Smallest of the runs, in turn, each with a fresh text so that nothing is remembered; milliseconds. */
-const fastest = new Map<string, number>()
+const bestTimes = new Map<string, number>()
 for (let run = 0; run < 25; run++) {
-  for (const [what, measure] of Object.entries(measured)) {
+  for (const [label, benchmark] of Object.entries(benchmarks)) {
     const text = Buffer.from(dump).toString('latin1')
     const start = performance.now()
-    measure(text)
-    fastest.set(what, Math.min(fastest.get(what) ?? Number.POSITIVE_INFINITY, performance.now() - start))
+    benchmark(text)
+    bestTimes.set(label, Math.min(bestTimes.get(label) ?? Number.POSITIVE_INFINITY, performance.now() - start))
   }
 }
 
-const [reading] = fastest.values()
+const [baselineMillis] = bestTimes.values()
 console.log(`${(dump.length / 1e6).toFixed(1)} MB, ${rows.length} INSERTs`)
-for (const [what, milliseconds] of fastest)
+for (const [label, milliseconds] of bestTimes)
   console.log(
-    `${what.padEnd(32)} ${milliseconds.toFixed(1).padStart(7)} ms  ${(milliseconds / reading!).toFixed(2).padStart(6)} × reading`,
+    `${label.padEnd(32)} ${milliseconds.toFixed(1).padStart(7)} ms  ${(milliseconds / baselineMillis!).toFixed(2).padStart(6)} × reading`,
   )

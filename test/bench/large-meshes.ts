@@ -2,7 +2,7 @@
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 
 /** A valid key from two numbers. */
-function keyOf(a: number, b: number): string {
+function createKey(a: number, b: number): string {
   const bytes = Array.from({ length: 32 }, (_, i) => (a * 31 + b * 17 + i * 7 + ((a * i) >> 3) + ((b * i) >> 2)) & 255)
   return Buffer.from(bytes).toString('base64')
 }
@@ -15,34 +15,36 @@ interface Host {
 }
 
 /** `datacenters` of `size` nodes each, in three racks; the first two of each are seeds. */
-function hostsOf(datacenters: number, size: number): readonly Host[] {
+function createHosts(datacenters: number, size: number): readonly Host[] {
   return Array.from({ length: datacenters * size }, (_, i) => {
-    const [datacenter, place] = [Math.floor(i / size) + 1, i % size]
+    const [datacenter, position] = [Math.floor(i / size) + 1, i % size]
     return {
       datacenter: `dc${datacenter}`,
       name: `db${i + 1}`,
-      rack: `r${(place % 3) + 1}`,
-      address: `10.${datacenter}.${place >> 7}.${(place & 127) + 1}`,
+      rack: `r${(position % 3) + 1}`,
+      address: `10.${datacenter}.${position >> 7}.${(position & 127) + 1}`,
     }
   })
 }
 
-const datacentersOf = (hosts: readonly Host[]) => [...new Set(hosts.map(({ datacenter }) => datacenter))]
+const listDatacenters = (hosts: readonly Host[]) => [...new Set(hosts.map(({ datacenter }) => datacenter))]
 
-const keyspaceWith = (name: string, factors: readonly string[]) =>
+const formatCreateKeyspace = (name: string, factors: readonly string[]) =>
   `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors.join(', ')}};\n`
 
 /** Three copies of three keyspaces everywhere. */
-const fewKeyspaces = (hosts: readonly Host[]) =>
+const createDefaultKeyspaces = (hosts: readonly Host[]) =>
   ['orders', 'stock', 'users'].map(name =>
-    keyspaceWith(
+    formatCreateKeyspace(
       name,
-      datacentersOf(hosts).map(one => `'${one}': 3`),
+      listDatacenters(hosts).map(datacenter => `'${datacenter}': 3`),
     ),
   )
 
-function filesOfNodes(hosts: readonly Host[], keyspaces = fewKeyspaces(hosts)): SourceFile[] {
-  const seeds = datacentersOf(hosts).flatMap(name => hosts.filter(({ datacenter }) => datacenter === name).slice(0, 2))
+function createNodeFiles(hosts: readonly Host[], keyspaces = createDefaultKeyspaces(hosts)): SourceFile[] {
+  const seeds = listDatacenters(hosts).flatMap(name =>
+    hosts.filter(({ datacenter }) => datacenter === name).slice(0, 2),
+  )
   return [
     { path: 'foretell.yaml', text: 'cassandra: "5.0"\n' },
     { path: 'schema.cql', text: keyspaces.join('') },
@@ -56,65 +58,74 @@ function filesOfNodes(hosts: readonly Host[], keyspaces = fewKeyspaces(hosts)): 
   ]
 }
 
-interface End {
+interface InterfaceSpec {
   readonly path: string
   readonly number: number
   readonly address: string
   readonly prefixes: string
 }
 
-function wireGuardFile(end: End, peers: readonly End[], publicHalf: (number: number) => string): SourceFile {
-  const blocks = peers.map(
+function createWireGuardFile(
+  iface: InterfaceSpec,
+  peers: readonly InterfaceSpec[],
+  getPublicKey: (number: number) => string,
+): SourceFile {
+  const peerSections = peers.map(
     peer =>
-      `\n[Peer]\nPublicKey = ${publicHalf(peer.number)}\nAllowedIPs = ${peer.prefixes}\nEndpoint = 192.0.${peer.number >> 7}.${(peer.number & 127) + 1}:51820\nPersistentKeepalive = 25\n`,
+      `\n[Peer]\nPublicKey = ${getPublicKey(peer.number)}\nAllowedIPs = ${peer.prefixes}\nEndpoint = 192.0.${peer.number >> 7}.${(peer.number & 127) + 1}:51820\nPersistentKeepalive = 25\n`,
   )
   return {
-    path: end.path,
-    text: `[Interface]\nPrivateKey = ${keyOf(end.number, 1000)}\nAddress = ${end.address}/32\nListenPort = 51820\nMTU = 1420\n${blocks.join('')}`,
+    path: iface.path,
+    text: `[Interface]\nPrivateKey = ${createKey(iface.number, 1000)}\nAddress = ${iface.address}/32\nListenPort = 51820\nMTU = 1420\n${peerSections.join('')}`,
   }
 }
 
 /** Keyspaces that are placed in six ways, as teams copy their maps from each other; no tunnels. */
-export function manyKeyspaces(count: number, datacenters: number, size: number): SourceFile[] {
-  const hosts = hostsOf(datacenters, size)
-  const keyspaces = Array.from({ length: count }, (_, number) => {
-    const i = number % 6
-    const placed = datacentersOf(hosts).filter((_, at) => at === i % datacenters || ((i >> at) & 1) === 0)
-    return keyspaceWith(
-      `ks${number}`,
-      placed.map(name => `'${name}': ${2 + (i % 3)}`),
+export function generateManyKeyspaces(count: number, datacenters: number, size: number): SourceFile[] {
+  const hosts = createHosts(datacenters, size)
+  const keyspaces = Array.from({ length: count }, (_, index) => {
+    const i = index % 6
+    const usedDatacenters = listDatacenters(hosts).filter(
+      (_, dcIndex) => dcIndex === i % datacenters || ((i >> dcIndex) & 1) === 0,
+    )
+    return formatCreateKeyspace(
+      `ks${index}`,
+      usedDatacenters.map(name => `'${name}': ${2 + (i % 3)}`),
     )
   })
-  return filesOfNodes(hosts, keyspaces)
+  return createNodeFiles(hosts, keyspaces)
 }
 
 /** The private key of a host, for whoever works out its public half. */
-export const privateKeyOf = (number: number) => keyOf(number, 1000)
+export const privateKeyOf = (number: number) => createKey(number, 1000)
 
 /** Every node has tunnels to `peers` neighbours on a ring, and none to the rest; to all where that is everybody. */
-export function sparseMesh(nodes: number, peers: number, publicHalf: (number: number) => string): SourceFile[] {
-  const hosts = hostsOf(2, nodes / 2)
-  const ends = hosts.map(({ datacenter, name, address }, number) => ({
+export function sparseMesh(nodes: number, peers: number, getPublicKey: (number: number) => string): SourceFile[] {
+  const hosts = createHosts(2, nodes / 2)
+  const interfaces = hosts.map(({ datacenter, name, address }, number) => ({
     path: `${datacenter}/${name}/wg0.conf`,
     number,
     address,
     prefixes: `${address}/32`,
   }))
-  const neighbours = (at: number) =>
+  const listNeighbors = (index: number) =>
     peers >= nodes - 1
-      ? ends.filter((_, other) => other !== at)
+      ? interfaces.filter((_, peerIndex) => peerIndex !== index)
       : Array.from({ length: peers / 2 }, (_, i) => i + 1).flatMap(step => [
-          ends[(at + step) % nodes]!,
-          ends[(at - step + nodes) % nodes]!,
+          interfaces[(index + step) % nodes]!,
+          interfaces[(index - step + nodes) % nodes]!,
         ])
-  return [...filesOfNodes(hosts), ...ends.map((end, at) => wireGuardFile(end, neighbours(at), publicHalf))]
+  return [
+    ...createNodeFiles(hosts),
+    ...interfaces.map((iface, index) => createWireGuardFile(iface, listNeighbors(index), getPublicKey)),
+  ]
 }
 
 /** Nodes without WireGuard files behind one gateway for each datacenter; every two gateways have a tunnel. */
-export function behindGateways(
+export function generateNodesBehindGateways(
   datacenters: number,
   size: number,
-  publicHalf: (number: number) => string,
+  getPublicKey: (number: number) => string,
 ): SourceFile[] {
   const gateways = Array.from({ length: datacenters }, (_, number) => ({
     path: `gateways/gw${number + 1}/wg0.conf`,
@@ -122,9 +133,9 @@ export function behindGateways(
     address: `10.255.0.${number + 1}`,
     prefixes: `10.255.0.${number + 1}/32, 10.${number + 1}.0.0/16`,
   }))
-  const others = (gateway: End) => gateways.filter(other => other !== gateway)
+  const listOtherGateways = (gateway: InterfaceSpec) => gateways.filter(other => other !== gateway)
   return [
-    ...filesOfNodes(hostsOf(datacenters, size)),
-    ...gateways.map(gateway => wireGuardFile(gateway, others(gateway), publicHalf)),
+    ...createNodeFiles(createHosts(datacenters, size)),
+    ...gateways.map(gateway => createWireGuardFile(gateway, listOtherGateways(gateway), getPublicKey)),
   ]
 }

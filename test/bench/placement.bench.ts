@@ -6,14 +6,14 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync } from 'node:fs'
-import { placedRanges, placeReplicas } from '../../server/src/core/analysis/replicas/replica-placement.ts'
-import { clusterShape, type PlacedReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
-import { ringOf } from '../../server/src/core/analysis/ring/token-ring.ts'
-import { generatedNodes } from '../conformance/placement/generated-rings.ts'
+import { listReplicatedRanges, placeReplicas } from '../../server/src/core/analysis/replicas/replica-placement.ts'
+import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
+import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
+import { generateRingNodes } from '../conformance/placement/generated-rings.ts'
 
-const release = process.argv[2] ?? '5.0.9'
-const jars = `.cache/cassandra/${release}/lib`
-const classes = `.cache/bench/classes-${release}`
+const version = process.argv[2] ?? '5.0.9'
+const jars = `.cache/cassandra/${version}/lib`
+const classes = `.cache/bench/classes-${version}`
 
 function run(command: string, args: readonly string[]): string {
   const result = spawnSync(command, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], timeout: 600_000 })
@@ -27,7 +27,7 @@ if (!existsSync(jars)) {
     '-B',
     '-f',
     'test/bench/java/pom.xml',
-    `-Dcassandra=${release}`,
+    `-Dcassandra=${version}`,
     'dependency:copy-dependencies',
     `-DoutputDirectory=${process.cwd()}/${jars}`,
   ])
@@ -44,7 +44,7 @@ run('javac', [
   'test/bench/java/PlacementBench.java',
 ])
 
-const open = [
+const moduleFlags = [
   'java.lang',
   'java.io',
   'java.nio',
@@ -53,73 +53,70 @@ const open = [
   'jdk.internal.ref',
   'jdk.internal.misc',
 ].flatMap(name => ['--add-opens', `java.base/${name}=ALL-UNNAMED`, '--add-exports', `java.base/${name}=ALL-UNNAMED`])
-const replication: PlacedReplication = {
+const replication: RingReplication = {
   kind: 'networkTopology',
-  factors: new Map([
-    ['dc1', { all: 3, transient: 0 }],
-    ['dc2', { all: 3, transient: 0 }],
+  rfByDatacenter: new Map([
+    ['dc1', { total: 3, transient: 0 }],
+    ['dc2', { total: 3, transient: 0 }],
   ]),
 }
 const racks = ['rack1', 'rack2', 'rack3']
 
-for (const [tokens, warm, runs] of [
+for (const [tokenCount, warmupRuns, runs] of [
   [16, 20, 31],
   [256, 4, 11],
 ] as const) {
-  const java = run('java', [
-    ...open,
+  const javaOutput = run('java', [
+    ...moduleFlags,
     '-XX:+UseSerialGC',
     '-Xms2g',
     '-Xmx2g',
     '-cp',
     `${classes}:${jars}/*`,
     'PlacementBench',
-    String(tokens),
-    String(warm),
+    String(tokenCount),
+    String(warmupRuns),
     String(runs),
   ])
     .trim()
     .split('\n')
-  const ring = ringOf(
-    clusterShape(
-      generatedNodes({
+  const ring = buildTokenRing(
+    createTopology(
+      generateRingNodes({
         name: '',
         nodes: 1000,
-        vnodes: tokens,
-        seed: String(1_000_000 + tokens),
+        vnodes: tokenCount,
+        seed: String(1_000_000 + tokenCount),
         dcs: ['dc1', 'dc2'],
         racks: { dc1: racks, dc2: racks },
       }),
     ),
   )
   const hash = createHash('sha256')
-  for (const range of placedRanges(placeReplicas(ring, replication)))
+  for (const range of listReplicatedRanges(placeReplicas(ring, replication)))
     hash.update(`${range.upTo}:${range.replicas.join(',')}\n`)
-  const same = hash.digest('hex') === java[java.length - 2]
+  const isSamePlacement = hash.digest('hex') === javaOutput[javaOutput.length - 2]
   const times: number[] = []
-  for (let i = -warm; i < runs; i++) {
+  for (let i = -warmupRuns; i < runs; i++) {
     // A new ring object each time: what is known of a ring would be remembered.
-    const fresh = { ...ring }
+    const ringCopy = { ...ring }
     const start = performance.now()
-    placeReplicas(fresh, replication)
+    placeReplicas(ringCopy, replication)
     if (i >= 0) times.push(performance.now() - start)
   }
   times.sort((a, b) => a - b)
-  const [least, median] = [times[0]!, times[runs >> 1]!]
-  const [dropped, droppedMedian, kept, keptMedian] = java[java.length - 1]!.split(' ').map(Number) as [
-    number,
-    number,
-    number,
-    number,
-  ]
+  const [min, median] = [times[0]!, times[runs >> 1]!]
+  const [droppedMin, droppedMedian, keptMin, keptMedian] = javaOutput[javaOutput.length - 1]!.split(' ').map(
+    Number,
+  ) as [number, number, number, number]
   console.log(
-    `1,000 nodes × ${tokens} tokens, ${ring.tokens.length} ranges; placements ${same ? 'are the same' : 'DIFFER'} (Cassandra ${release})`,
+    `1,000 nodes × ${tokenCount} tokens, ${ring.tokens.length} ranges; placements ${isSamePlacement ? 'are the same' : 'DIFFER'} (Cassandra ${version})`,
   )
-  console.log(`  Cassandra, results dropped  least ${dropped.toFixed(1)} ms  median ${droppedMedian.toFixed(1)} ms`)
-  console.log(`  Cassandra, results kept     least ${kept.toFixed(1)} ms  median ${keptMedian.toFixed(1)} ms`)
-  console.log(`  here, results kept          least ${least.toFixed(1)} ms  median ${median.toFixed(1)} ms`)
+  console.log(`  Cassandra, results dropped  least ${droppedMin.toFixed(1)} ms  median ${droppedMedian.toFixed(1)} ms`)
+  console.log(`  Cassandra, results kept     least ${keptMin.toFixed(1)} ms  median ${keptMedian.toFixed(1)} ms`)
+  console.log(`  here, results kept          least ${min.toFixed(1)} ms  median ${median.toFixed(1)} ms`)
   console.log(
-    `  ratio to dropped            least ${(dropped / least).toFixed(1)}   median ${(droppedMedian / median).toFixed(1)} times as fast`,
+    `  ratio to dropped            least ${(droppedMin / min).toFixed(1)}   median ${(droppedMedian / median).toFixed(1)} times as fast`,
   )
-  if (!same) process.exitCode = 1
+  if (!isSamePlacement) process.exitCode = 1
 }

@@ -5,8 +5,8 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { cpus, loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { run } from '../../server/src/cli/main.ts'
-import { hostIn } from '../../server/src/entry/node-host.ts'
+import { runCommandLine } from '../../server/src/cli/main.ts'
+import { createNodeHost } from '../../server/src/entry/node-host.ts'
 import { healthyCluster } from '../fixture.ts'
 
 const fileCount = 100_000
@@ -15,7 +15,7 @@ const pairCount = 9
 const extensions = ['py', 'java', 'ts', 'js', 'go', 'cs', 'kt', 'scala', 'tsx', 'sql', 'txt']
 /** Most source files are small, and a few are large. */
 const sizesInKilobytes = [0.5, 1, 1, 2, 2, 3, 4, 6, 10, 30]
-const page = 'docs/benchmarks.md'
+const pagePath = 'docs/benchmarks.md'
 const heading = '\n## Scanning source code\n'
 
 const code = Array.from(
@@ -61,15 +61,15 @@ async function check(root: string): Promise<void> {
   const write = (text: string): void => {
     output += text
   }
-  const host = hostIn(root, {
+  const host = createNodeHost(root, {
     write,
-    complain: write,
-    terminal: { colours: false, columns: 120 },
-    standardInput: async () => '',
+    writeStderr: write,
+    terminal: { colors: false, columns: 120 },
+    readStdin: async () => '',
     startLanguageServer: async () => undefined,
-    startToolServer: async () => undefined,
+    startMcpServer: async () => undefined,
   })
-  await run(['check'], host)
+  await runCommandLine(['check'], host)
   if (!output.includes('app/schema.py')) throw new Error(`The schema was not found:\n${output}`)
 }
 
@@ -94,8 +94,8 @@ async function measurePairs(root: string): Promise<readonly Pair[]> {
   readEveryFile(root)
   for (let i = 0; i < pairCount; i++) {
     const readBefore = i % 2 === 0 ? await measure(() => readEveryFile(root)) : undefined
-    const checked = await measure(() => check(root))
-    pairs.push({ check: checked, read: readBefore ?? (await measure(() => readEveryFile(root))) })
+    const checkTiming = await measure(() => check(root))
+    pairs.push({ check: checkTiming, read: readBefore ?? (await measure(() => readEveryFile(root))) })
   }
   return pairs
 }
@@ -127,7 +127,7 @@ ${formatRow('CPU time', pairs, 'cpu')}
 Written by \`UPDATE=1 npm run bench -- source-scan\`. Node ${process.version} on ${cpus().length} × ${cpus()[0]!.model.trim()}, load ${loadavg()[0]!.toFixed(1)} at the end.
 `
   console.log(section)
-  if (process.env.UPDATE) writeFileSync(page, readFileSync(page, 'utf8').split(heading)[0] + section)
+  if (process.env.UPDATE) writeFileSync(pagePath, readFileSync(pagePath, 'utf8').split(heading)[0] + section)
 } finally {
   rmSync(root, { recursive: true, force: true })
 }

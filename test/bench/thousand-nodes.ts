@@ -8,18 +8,18 @@ import { readCorpus } from '../read-corpus.ts'
 /**
  * Files of `count` nodes in two datacenters; every cassandra.yaml is the stock file of 5.0 with a node's own values.
  */
-export function manyNodes(count: number): SourceFile[] {
-  const stock = readCorpus('stock/5.0.1').find(file => file.path === 'cassandra.yaml')!.text
-  const address = (i: number) => `10.${Math.floor(i / 250) + 1}.${(i % 250) + 1}.1`
-  const seeds = [0, 1, 2, count / 2, count / 2 + 1, count / 2 + 2].map(address).join(',')
+export function generateManyNodes(count: number): SourceFile[] {
+  const defaultText = readCorpus('stock/5.0.1').find(file => file.path === 'cassandra.yaml')!.text
+  const getAddress = (i: number) => `10.${Math.floor(i / 250) + 1}.${(i % 250) + 1}.1`
+  const seeds = [0, 1, 2, count / 2, count / 2 + 1, count / 2 + 2].map(getAddress).join(',')
   const files: SourceFile[] = []
   for (let i = 0; i < count; i++) {
     const datacenter = i < count / 2 ? 'dc1' : 'dc2'
     const folder = `${datacenter}/db${i}`
-    const text = stock
+    const text = defaultText
       .replace(/^cluster_name: .*/m, 'cluster_name: big')
-      .replace(/^listen_address: .*/m, `listen_address: ${address(i)}`)
-      .replace(/^rpc_address: .*/m, `rpc_address: ${address(i)}`)
+      .replace(/^listen_address: .*/m, `listen_address: ${getAddress(i)}`)
+      .replace(/^rpc_address: .*/m, `rpc_address: ${getAddress(i)}`)
       .replace(/^endpoint_snitch: .*/m, 'endpoint_snitch: GossipingPropertyFileSnitch')
       .replace(/- seeds: .*/, `- seeds: "${seeds}"`)
     files.push({ path: `${folder}/cassandra.yaml`, text })

@@ -3,46 +3,56 @@
  * them, in one process: wanted is less than a tenth. The map is opened before, which asks what works with nothing lost.
  */
 
-import type { Slices } from '../../server/src/core/control-flow/in-slices.ts'
-import { publicHalf } from '../../server/src/core/syntax/wireguard/key.ts'
+import type { Task } from '../../server/src/core/control-flow/in-slices.ts'
+import { derivePublicKey } from '../../server/src/core/syntax/wireguard/key.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { simulate } from '../../server/src/lsp/simulate-answer.ts'
+import { handleSimulate } from '../../server/src/lsp/simulate-answer.ts'
 import { privateKeyOf, sparseMesh } from './large-meshes.ts'
 
-const halves = new Map<number, string>()
-const files = sparseMesh(1000, 12, number => {
-  const half = halves.get(number) ?? publicHalf(privateKeyOf(number))!
-  halves.set(number, half)
-  return half
+const publicKeys = new Map<number, string>()
+const files = sparseMesh(1000, 12, hostIndex => {
+  const publicKey = publicKeys.get(hostIndex) ?? derivePublicKey(privateKeyOf(hostIndex))!
+  publicKeys.set(hostIndex, publicKey)
+  return publicKey
 })
 
 /** Seconds of the processor. */
-function now(): number {
+function getCpuSeconds(): number {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1e6
 }
 
-function timed<A>(what: string, slices: Slices<A>, firstPass?: number): { readonly value: A; readonly took: number } {
-  const start = now()
-  let [before, longest] = [start, 0]
+function measureSlices<A>(
+  label: string,
+  slices: Task<A>,
+  firstPassSeconds?: number,
+): { readonly value: A; readonly seconds: number } {
+  const start = getCpuSeconds()
+  let [sliceStart, longestSlice] = [start, 0]
   for (;;) {
     const slice = slices.next()
-    const here = now()
-    longest = Math.max(longest, here - before)
-    before = here
+    const sliceEnd = getCpuSeconds()
+    longestSlice = Math.max(longestSlice, sliceEnd - sliceStart)
+    sliceStart = sliceEnd
     if (!slice.done) continue
-    const took = here - start
-    const ratio = firstPass ? `, ${(took / firstPass).toFixed(3)} of the first pass` : ''
-    console.log(`  ${what.padEnd(28)} ${took.toFixed(2)} s, others wait ${longest.toFixed(2)} s at most${ratio}`)
-    return { value: slice.value, took }
+    const seconds = sliceEnd - start
+    const ratio = firstPassSeconds ? `, ${(seconds / firstPassSeconds).toFixed(3)} of the first pass` : ''
+    console.log(
+      `  ${label.padEnd(28)} ${seconds.toFixed(2)} s, others wait ${longestSlice.toFixed(2)} s at most${ratio}`,
+    )
+    return { value: slice.value, seconds }
   }
 }
 
 const workspace = createWorkspace({}, true)
-const start = now()
+const start = getCpuSeconds()
 workspace.apply({ set: files })
-const read = now() - start
-const { value: snapshot, took } = timed('first pass', workspace.judge())
+const readSeconds = getCpuSeconds() - start
+const { value: snapshot, seconds } = measureSlices('first pass', workspace.check())
 const cluster = snapshot.clusters[0]!.name
 for (const lose of [[], ['node:db2'], ['node:db700'], ['node:db2', 'node:db3'], ['rack:dc1/r1'], ['dc:dc2']])
-  timed(`without ${lose.join(' ') || 'anything'}`, simulate(snapshot, { lose, cluster }), read + took)
+  measureSlices(
+    `without ${lose.join(' ') || 'anything'}`,
+    handleSimulate(snapshot, { lose, cluster }),
+    readSeconds + seconds,
+  )

@@ -5,13 +5,13 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { type Case, shortcomings } from './judge-case.ts'
+import { type CaseExpectations, checkCase } from './judge-case.ts'
 
-const here = import.meta.dirname
-const all = readdirSync(here).filter(name => existsSync(join(here, name, 'case.json')))
+const casesFolder = import.meta.dirname
+const caseNames = readdirSync(casesFolder).filter(name => existsSync(join(casesFolder, name, 'case.json')))
 
-test.each(all.filter(name => name.includes(process.env.CASE ?? '')))('%s', async name => {
-  const expected: Case = JSON.parse(readFileSync(join(here, name, 'case.json'), 'utf8'))
-  const wrong = await shortcomings(join(here, name), expected)
-  expect(wrong, expected.what).toEqual([])
+test.each(caseNames.filter(name => name.includes(process.env.CASE ?? '')))('%s', async name => {
+  const expected: CaseExpectations = JSON.parse(readFileSync(join(casesFolder, name, 'case.json'), 'utf8'))
+  const mismatches = await checkCase(join(casesFolder, name), expected)
+  expect(mismatches, expected.what).toEqual([])
 })

@@ -9,15 +9,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { loadWorkspace } from '../../server/src/cli/load-workspace.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
-import { lineStarts } from '../../server/src/core/source/line-index.ts'
+import { getLineStarts } from '../../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { hostIn } from '../../server/src/entry/node-host.ts'
-import { type Question, wrongAnswers } from './questions.ts'
-import { runCli, silent } from './run-cli.ts'
+import { createNodeHost } from '../../server/src/entry/node-host.ts'
+import { type CommandExpectation, checkCommands } from './questions.ts'
+import { runCli, silentIo } from './run-cli.ts'
 
-export interface Case {
+export interface CaseExpectations {
   /** The truth, in words. */
   readonly what: string
   /** Options of check. */
@@ -29,126 +29,152 @@ export interface Case {
   /** Errors and warnings in all, at most; and in each file. */
   readonly most?: number
   readonly mostPerFile?: number
-  readonly run?: readonly Question[]
+  readonly run?: readonly CommandExpectation[]
 }
 
-interface Place {
+interface JsonLocation {
   readonly file: string
-  readonly range: { readonly start: Position; readonly end: Position }
+  readonly range: { readonly start: JsonPosition; readonly end: JsonPosition }
 }
-interface Position {
+interface JsonPosition {
   readonly line: number
   readonly column: number
 }
-interface Found extends Place {
+interface JsonFinding extends JsonLocation {
   readonly rule: string
   readonly severity: string
-  readonly places?: readonly Place[]
-  readonly fixes: readonly { readonly title: string; readonly edits: readonly Edit[] }[]
+  readonly places?: readonly JsonLocation[]
+  readonly fixes: readonly { readonly title: string; readonly edits: readonly JsonEdit[] }[]
 }
-interface Edit extends Place {
+interface JsonEdit extends JsonLocation {
   readonly newText: string
 }
 
 /** What is not as it should be, a line each. */
-export async function shortcomings(folder: string, expected: Case): Promise<readonly string[]> {
-  const scratch = mkdtempSync(join(tmpdir(), 'foretell-case-'))
-  const workspace = join(scratch, 'files')
+export async function checkCase(folder: string, expected: CaseExpectations): Promise<readonly string[]> {
+  const tempFolder = mkdtempSync(join(tmpdir(), 'foretell-case-'))
+  const workspace = join(tempFolder, 'files')
   const args = expected.args ?? []
   try {
     cpSync(join(folder, 'files'), workspace, { recursive: true })
-    const found = await check(workspace, args)
+    const findings = await runCheck(workspace, args)
     return [
-      ...wrongFindings(found, expected),
-      ...(await wrongAnswers(workspace, expected.run ?? [])),
-      ...(await wrongFixes(found, args, workspace)),
-      ...(await leftAfterSolution(join(folder, 'solved'), found, args)),
+      ...checkFindings(findings, expected),
+      ...(await checkCommands(workspace, expected.run ?? [])),
+      ...(await checkFixes(findings, args, workspace)),
+      ...(await checkSolution(join(folder, 'solved'), findings, args)),
     ]
   } finally {
-    rmSync(scratch, { recursive: true, force: true })
+    rmSync(tempFolder, { recursive: true, force: true })
   }
 }
 
-async function check(folder: string, args: readonly string[]): Promise<readonly Found[]> {
-  const { status, output, complaint } = await runCli(folder, ['check', '--format', 'json', ...args, '.'])
-  if (output === '') throw new Error(`check exits ${status}: ${complaint}`)
+async function runCheck(folder: string, args: readonly string[]): Promise<readonly JsonFinding[]> {
+  const { status, output, errorOutput } = await runCli(folder, ['check', '--format', 'json', ...args, '.'])
+  if (output === '') throw new Error(`check exits ${status}: ${errorOutput}`)
   return JSON.parse(output).findings
 }
 
-const isLoud = ({ severity }: { readonly severity: string }) => severity === 'error' || severity === 'warning'
-const filesOf = ({ file, places = [] }: Found) => new Set([file, ...places.map(place => place.file)])
+const isErrorOrWarning = ({ severity }: { readonly severity: string }) => severity === 'error' || severity === 'warning'
+const getFindingFiles = ({ file, places = [] }: JsonFinding) =>
+  new Set([file, ...places.map(location => location.file)])
 
-function wrongFindings(found: readonly Found[], { must = [], mustNot = [], most, mostPerFile }: Case): string[] {
-  const loud = found.filter(isLoud)
-  const perFile = new Map<string, number>()
-  for (const finding of loud) for (const file of filesOf(finding)) perFile.set(file, (perFile.get(file) ?? 0) + 1)
-  const worst = Math.max(0, ...perFile.values())
+function checkFindings(
+  findings: readonly JsonFinding[],
+  { must = [], mustNot = [], most, mostPerFile }: CaseExpectations,
+): string[] {
+  const problems = findings.filter(isErrorOrWarning)
+  const countsByFile = new Map<string, number>()
+  for (const finding of problems)
+    for (const file of getFindingFiles(finding)) countsByFile.set(file, (countsByFile.get(file) ?? 0) + 1)
+  const maxCountInFile = Math.max(0, ...countsByFile.values())
   return [
     ...must
       .filter(({ rule, file, count = 1 }) => {
-        const hits = found.filter(one => rule.split('|').includes(one.rule) && (!file || filesOf(one).has(file)))
-        return hits.length < count
+        const matching = findings.filter(
+          finding => rule.split('|').includes(finding.rule) && (!file || getFindingFiles(finding).has(file)),
+        )
+        return matching.length < count
       })
       .map(({ rule, file }) => `missing ${rule}${file ? ` in ${file}` : ''}`),
     ...mustNot
-      .filter(unwanted => {
-        const [rule, severity] = unwanted.split(':')
-        return found.some(one => one.rule === rule && (!severity || one.severity === severity))
+      .filter(forbidden => {
+        const [rule, severity] = forbidden.split(':')
+        return findings.some(finding => finding.rule === rule && (!severity || finding.severity === severity))
       })
-      .map(unwanted => `false ${unwanted}`),
-    ...(most !== undefined && loud.length > most ? [`${loud.length} findings of one cause, ${most} at most`] : []),
-    ...(mostPerFile !== undefined && worst > mostPerFile ? [`${worst} findings in one file`] : []),
+      .map(forbidden => `false ${forbidden}`),
+    ...(most !== undefined && problems.length > most
+      ? [`${problems.length} findings of one cause, ${most} at most`]
+      : []),
+    ...(mostPerFile !== undefined && maxCountInFile > mostPerFile ? [`${maxCountInFile} findings in one file`] : []),
   ]
 }
 
 /** No fix may bring an error or a warning of a rule that was silent before. */
-async function wrongFixes(found: readonly Found[], args: readonly string[], folder: string): Promise<string[]> {
-  const known = new Set(found.map(({ rule }) => rule))
-  const rulesBrought = (after: readonly { readonly rule: string; readonly severity: string }[]) =>
-    [...new Set(after.filter(one => isLoud(one) && !known.has(one.rule)).map(({ rule }) => rule))].join(', ')
-  const wrong: string[] = []
-  const tryFix = fixesTriedIn(folder, args)
-  for (const { rule, fixes } of found)
+async function checkFixes(
+  findings: readonly JsonFinding[],
+  args: readonly string[],
+  folder: string,
+): Promise<string[]> {
+  const originalRules = new Set(findings.map(({ rule }) => rule))
+  const formatNewRules = (after: readonly { readonly rule: string; readonly severity: string }[]) =>
+    [
+      ...new Set(
+        after.filter(finding => isErrorOrWarning(finding) && !originalRules.has(finding.rule)).map(({ rule }) => rule),
+      ),
+    ].join(', ')
+  const mismatches: string[] = []
+  const tryFix = createFixRunner(folder, args)
+  for (const { rule, fixes } of findings)
     for (const { title, edits } of fixes) {
-      const brought = rulesBrought(tryFix(edits))
-      if (brought) wrong.push(`"${title}" of ${rule} brings ${brought}`)
+      const newRules = formatNewRules(tryFix(edits))
+      if (newRules) mismatches.push(`"${title}" of ${rule} brings ${newRules}`)
     }
   await runCli(folder, ['check', '--fix', ...args, '.'])
-  const brought = rulesBrought(await check(folder, args))
-  return [...new Set([...wrong, ...(brought ? [`--fix brings ${brought}`] : [])])]
+  const newRules = formatNewRules(await runCheck(folder, args))
+  return [...new Set([...mismatches, ...(newRules ? [`--fix brings ${newRules}`] : [])])]
 }
 
 /** Findings after the edits of one fix, which are taken back again: in memory, as there are hundreds. */
-function fixesTriedIn(folder: string, args: readonly string[]): (edits: readonly Edit[]) => readonly Finding[] {
+function createFixRunner(folder: string, args: readonly string[]): (edits: readonly JsonEdit[]) => readonly Finding[] {
   const cassandra = args[args.indexOf('--cassandra') + 1]
   const request = { paths: ['.'], cassandra: args.includes('--cassandra') ? cassandra : undefined, config: undefined }
-  const { files, options } = loadWorkspace(request, hostIn(folder, silent))
+  const { files, options } = loadWorkspace(request, createNodeHost(folder, silentIo))
   const workspace = createWorkspace(options)
   workspace.apply({ set: files })
   return edits => {
     const paths = [...new Set(edits.map(({ file }) => file))]
-    const before = paths.map(path => files.find(file => file.path === path) ?? { path, text: '' })
-    workspace.apply({ set: before.map(file => ({ path: file.path, text: textAfter(file, edits) })) })
+    const originals = paths.map(path => files.find(file => file.path === path) ?? { path, text: '' })
+    workspace.apply({ set: originals.map(file => ({ path: file.path, text: applyJsonEdits(file, edits) })) })
     const { findings } = workspace.snapshot()
-    workspace.apply({ set: before.filter(file => files.includes(file)), remove: paths })
+    workspace.apply({ set: originals.filter(file => files.includes(file)), remove: paths })
     return findings
   }
 }
 
 /** Edits as JSON has them: lines and columns from 1. */
-function textAfter(file: SourceFile, edits: readonly Edit[]): string {
-  const starts = lineStarts(file)
-  const offset = ({ line, column }: Position) => (starts[line - 1] ?? file.text.length) + column - 1
-  const own = edits.filter(edit => edit.file === file.path)
+function applyJsonEdits(file: SourceFile, edits: readonly JsonEdit[]): string {
+  const starts = getLineStarts(file)
+  const toOffset = ({ line, column }: JsonPosition) => (starts[line - 1] ?? file.text.length) + column - 1
+  const fileEdits = edits.filter(edit => edit.file === file.path)
   return applyEdits(
     file,
-    own.map(({ range, newText }) => ({ at: { file, start: offset(range.start), end: offset(range.end) }, newText })),
+    fileEdits.map(({ range, newText }) => ({
+      span: { file, start: toOffset(range.start), end: toOffset(range.end) },
+      newText,
+    })),
   )
 }
 
-async function leftAfterSolution(folder: string, found: readonly Found[], args: readonly string[]): Promise<string[]> {
+async function checkSolution(
+  folder: string,
+  findings: readonly JsonFinding[],
+  args: readonly string[],
+): Promise<string[]> {
   if (!existsSync(folder)) return []
-  const left = (await check(folder, args)).filter(isLoud)
-  const isSolved = left.every(({ severity }) => severity !== 'error') && left.length <= found.filter(isLoud).length
-  return isSolved ? [] : [`solved, and still: ${[...new Set(left.map(({ rule }) => rule))].join(', ')}`]
+  const remaining = (await runCheck(folder, args)).filter(isErrorOrWarning)
+  const isSolved =
+    remaining.every(({ severity }) => severity !== 'error') &&
+    remaining.length <= findings.filter(isErrorOrWarning).length
+  return isSolved ? [] : [`solved, and still: ${[...new Set(remaining.map(({ rule }) => rule))].join(', ')}`]
 }

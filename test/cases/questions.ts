@@ -1,7 +1,7 @@
 /** What a case asks of `simulate` and `resilience` beside `check`, and how their JSON is held against it. */
 import { runCli } from './run-cli.ts'
 
-export interface Question {
+export interface CommandExpectation {
   readonly argv: readonly string[]
   /** The verdicts that are right. */
   readonly verdict?: readonly string[]
@@ -17,53 +17,64 @@ export interface Question {
   readonly tunnels?: number
 }
 
-interface Outcome {
+interface JsonOutcome {
   readonly verdict: string
   readonly dependsOnCoordinator: boolean
   readonly ring: { readonly fraction: number | null }
   readonly assuming?: readonly string[]
 }
-interface Answer {
-  readonly outcomes?: readonly Outcome[]
+interface JsonClusterResult {
+  readonly outcomes?: readonly JsonOutcome[]
   readonly timeline?: readonly { readonly after: number; readonly event: string }[]
   readonly rows?: readonly { readonly smallestFatal: Record<string, { readonly size: number | null }> }[]
 }
 
-export async function wrongAnswers(folder: string, questions: readonly Question[]): Promise<string[]> {
-  const wrong: string[] = []
-  for (const question of questions) {
-    const { status, output, complaint } = await runCli(folder, [...question.argv, '--format', 'json'])
-    const asked = question.argv.join(' ')
-    if (status !== 0) wrong.push(`${asked} exits ${status}: ${complaint.trim()}`)
+export async function checkCommands(folder: string, expectations: readonly CommandExpectation[]): Promise<string[]> {
+  const mismatches: string[] = []
+  for (const expectation of expectations) {
+    const { status, output, errorOutput } = await runCli(folder, [...expectation.argv, '--format', 'json'])
+    const commandLine = expectation.argv.join(' ')
+    if (status !== 0) mismatches.push(`${commandLine} exits ${status}: ${errorOutput.trim()}`)
     else {
-      const answer: Answer = JSON.parse(output).clusters[0]
-      wrong.push(...[...wrongOutcomes(answer, question), ...wrongSizes(answer, question)].map(it => `${asked}: ${it}`))
+      const result: JsonClusterResult = JSON.parse(output).clusters[0]
+      mismatches.push(
+        ...[...checkOutcomes(result, expectation), ...checkCutSetSizes(result, expectation)].map(
+          mismatch => `${commandLine}: ${mismatch}`,
+        ),
+      )
     }
   }
-  return wrong
+  return mismatches
 }
 
-function wrongOutcomes({ outcomes = [], timeline = [] }: Answer, question: Question): string[] {
-  const { argv, verdict, orAssuming, dependsOnCoordinator, fraction, hintsStop } = question
+function checkOutcomes({ outcomes = [], timeline = [] }: JsonClusterResult, expectation: CommandExpectation): string[] {
+  const { argv, verdict, orAssuming, dependsOnCoordinator, fraction, hintsStop } = expectation
   const verdicts = [...new Set(outcomes.map(outcome => outcome.verdict))]
-  const isExcused = orAssuming === true && outcomes.some(({ assuming = [] }) => assuming.length > 0)
-  const stops = timeline.filter(({ event }) => event === 'hints-stop').map(({ after }) => after)
-  const isShare = ({ ring }: Outcome) => ring.fraction !== null && ring.fraction > 0 && ring.fraction < 1
-  const isOtherwise = (outcome: Outcome) => outcome.dependsOnCoordinator !== dependsOnCoordinator
+  const hasAcceptedAssumptions = orAssuming === true && outcomes.some(({ assuming = [] }) => assuming.length > 0)
+  const hintStopTimes = timeline.filter(({ event }) => event === 'hints-stop').map(({ after }) => after)
+  const hasPartialFraction = ({ ring }: JsonOutcome) => ring.fraction !== null && ring.fraction > 0 && ring.fraction < 1
+  const differsOnCoordinator = (outcome: JsonOutcome) => outcome.dependsOnCoordinator !== dependsOnCoordinator
   return [
     argv[0] === 'simulate' && outcomes.length === 0 && 'no outcome',
-    verdict && !isExcused && verdicts.some(one => !verdict.includes(one)) && `${verdicts} instead of ${verdict}`,
-    dependsOnCoordinator !== undefined && outcomes.some(isOtherwise) && 'dependsOnCoordinator is wrong',
-    fraction === 'unknown' && outcomes.some(isShare) && 'a share of the ring is given that nobody knows',
-    hintsStop !== undefined && String(stops) !== String(hintsStop) && `hints stop after ${stops}, not ${hintsStop} s`,
+    verdict &&
+      !hasAcceptedAssumptions &&
+      verdicts.some(actual => !verdict.includes(actual)) &&
+      `${verdicts} instead of ${verdict}`,
+    dependsOnCoordinator !== undefined && outcomes.some(differsOnCoordinator) && 'dependsOnCoordinator is wrong',
+    fraction === 'unknown' && outcomes.some(hasPartialFraction) && 'a share of the ring is given that nobody knows',
+    hintsStop !== undefined &&
+      String(hintStopTimes) !== String(hintsStop) &&
+      `hints stop after ${hintStopTimes}, not ${hintsStop} s`,
   ].filter(problem => typeof problem === 'string')
 }
 
-function wrongSizes({ rows = [] }: Answer, question: Question): string[] {
+function checkCutSetSizes({ rows = [] }: JsonClusterResult, expectation: CommandExpectation): string[] {
   return (['nodes', 'racks', 'tunnels'] as const).flatMap(unit => {
-    const wanted = question[unit]
-    if (wanted === undefined) return []
+    const expectedSize = expectation[unit]
+    if (expectedSize === undefined) return []
     const sizes = [...new Set(rows.map(({ smallestFatal }) => smallestFatal[unit]?.size))]
-    return sizes.length === 1 && sizes[0] === wanted ? [] : [`smallest fatal ${unit} ${sizes} instead of ${wanted}`]
+    return sizes.length === 1 && sizes[0] === expectedSize
+      ? []
+      : [`smallest fatal ${unit} ${sizes} instead of ${expectedSize}`]
   })
 }

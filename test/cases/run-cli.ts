@@ -1,28 +1,28 @@
 /** Runs the command line in this process on the folder of a case. */
 
-import { run } from '../../server/src/cli/main.ts'
-import { hostIn, type Surroundings } from '../../server/src/entry/node-host.ts'
+import { runCommandLine } from '../../server/src/cli/main.ts'
+import { createNodeHost, type ProcessIo } from '../../server/src/entry/node-host.ts'
 
-export const silent: Surroundings = {
+export const silentIo: ProcessIo = {
   write: () => undefined,
-  complain: () => undefined,
-  terminal: { colours: false, columns: 80 },
-  standardInput: async () => '',
+  writeStderr: () => undefined,
+  terminal: { colors: false, columns: 80 },
+  readStdin: async () => '',
   startLanguageServer: async () => undefined,
-  startToolServer: async () => undefined,
+  startMcpServer: async () => undefined,
 }
 
-export async function runCli(folder: string, words: readonly string[]) {
+export async function runCli(folder: string, argv: readonly string[]) {
   let output = ''
-  let complaint = ''
-  const host = hostIn(folder, {
-    ...silent,
+  let errorOutput = ''
+  const host = createNodeHost(folder, {
+    ...silentIo,
     write: text => {
       output += text
     },
-    complain: text => {
-      complaint += text
+    writeStderr: text => {
+      errorOutput += text
     },
   })
-  return { status: await run(words, host), output, complaint }
+  return { status: await runCommandLine(argv, host), output, errorOutput }
 }

@@ -9,42 +9,42 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build, type Plugin } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { releaseLines } from '../../server/src/core/catalog/releases/release-lines.ts'
+import { allVersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { parseFixture } from '../fixture.ts'
-import { corpusFolders, readCorpus } from '../read-corpus.ts'
-import { root } from '../source-files.ts'
+import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
+import { repositoryRoot } from '../source-files.ts'
 
-const newest = releaseLines.at(-1)!
-const copy = newest.replace(/\d+$/, minor => String(Number(minor) + 1))
+const newestSeries = allVersionSeries.at(-1)!
+const copiedSeries = newestSeries.replace(/\d+$/, minor => String(Number(minor) + 1))
 
 /** The product's own code, with one more release line. */
-const withCopy: Plugin = {
+const addSeriesPlugin: Plugin = {
   name: 'one more release line',
   setup({ onLoad }) {
     onLoad({ filter: /catalog\/releases\/release-lines\.ts$/ }, ({ path }) => ({
       loader: 'ts',
       contents: readFileSync(path, 'utf8')
-        .replace(`'${newest}'] as const`, `'${newest}', '${copy}'] as const`)
-        .replace(/(\n {2}'[\d.]+': )('[^']*',\n\})/, `$1$2`.replace('$2', `'copied', '${copy}': $2`)),
+        .replace(`'${newestSeries}'] as const`, `'${newestSeries}', '${copiedSeries}'] as const`)
+        .replace(/(\n {2}'[\d.]+': )('[^']*',\n\})/, `$1$2`.replace('$2', `'copied', '${copiedSeries}': $2`)),
     }))
     onLoad({ filter: /catalog\/releases\/all-catalogues\.ts$/ }, ({ path }) => ({
       loader: 'ts',
       contents: readFileSync(path, 'utf8').replace(
-        new RegExp(`'${newest}': (\\w+),`),
-        `'${newest}': $1, '${copy}': $1,`,
+        new RegExp(`'${newestSeries}': (\\w+),`),
+        `'${newestSeries}': $1, '${copiedSeries}': $1,`,
       ),
     }))
   },
 }
 
-interface Product {
-  findings(files: readonly SourceFile[], release: string | undefined): readonly string[]
+interface PatchedBuild {
+  findings(files: readonly SourceFile[], version: string | undefined): readonly string[]
 }
 
 let folder: string
-let product: Product
+let patchedBuild: PatchedBuild
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'foretell-'))
@@ -60,7 +60,7 @@ beforeAll(async () => {
           return workspace.snapshot().findings.map(({ severity, rule, span, message }) =>
             [severity, rule, span.file.path, span.start, span.end, message].join(' '))
         }`,
-      resolveDir: root,
+      resolveDir: repositoryRoot,
       loader: 'ts',
     },
     bundle: true,
@@ -68,26 +68,34 @@ beforeAll(async () => {
     format: 'esm',
     outfile,
     logLevel: 'error',
-    plugins: [withCopy],
+    plugins: [addSeriesPlugin],
   })
-  product = await import(pathToFileURL(outfile).href)
+  patchedBuild = await import(pathToFileURL(outfile).href)
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** As it would be said of the newest line. */
-const asNewest = (finding: string) => finding.replaceAll(copy, newest)
+const normalizeSeries = (finding: string) => finding.replaceAll(copiedSeries, newestSeries)
 
-function expectSame(files: readonly SourceFile[]): void {
-  const stated = files.filter(({ path }) => !/(?:^|\/)foretell\.ya?ml$/.test(path))
-  expect(product.findings(stated, copy).map(asNewest)).toEqual(product.findings(stated, newest).map(asNewest))
+function expectSameFindings(files: readonly SourceFile[]): void {
+  const inputs = files.filter(({ path }) => !/(?:^|\/)foretell\.ya?ml$/.test(path))
+  expect(patchedBuild.findings(inputs, copiedSeries).map(normalizeSeries)).toEqual(
+    patchedBuild.findings(inputs, newestSeries).map(normalizeSeries),
+  )
 }
 
 test('the line is there', () => {
-  expect(product.findings([{ path: 'foretell.yaml', text: `cassandra: "${copy}"\n` }], undefined)).toEqual([])
+  expect(patchedBuild.findings([{ path: 'foretell.yaml', text: `cassandra: "${copiedSeries}"\n` }], undefined)).toEqual(
+    [],
+  )
 })
 
-describe(`${copy}, a copy of ${newest}, is judged as ${newest}`, () => {
-  test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_id, { bad }) => expectSame(parseFixture(bad).files))
-  test.each(corpusFolders('multi-node'))('multi-node/%s', name => expectSame(readCorpus(`multi-node/${name}`)))
-  test.each(corpusFolders('stock'))('stock/%s', name => expectSame(readCorpus(`stock/${name}`)))
+describe(`${copiedSeries}, a copy of ${newestSeries}, is judged as ${newestSeries}`, () => {
+  test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_id, { invalid }) =>
+    expectSameFindings(parseFixture(invalid).files),
+  )
+  test.each(listCorpusFolders('multi-node'))('multi-node/%s', name =>
+    expectSameFindings(readCorpus(`multi-node/${name}`)),
+  )
+  test.each(listCorpusFolders('stock'))('stock/%s', name => expectSameFindings(readCorpus(`stock/${name}`)))
 })

@@ -1,9 +1,9 @@
 /** Names as Foretell writes them into CQL: the parser of every release has to read the same name again. */
 import { expect, test } from 'vitest'
-import { nameInCql } from '../../server/src/core/catalog/cql-words.ts'
-import { releaseLines } from '../../server/src/core/catalog/releases/release-lines.ts'
+import { formatCqlIdentifier } from '../../server/src/core/catalog/cql-words.ts'
+import { allVersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
 import { parseCql } from '../../server/src/core/syntax/cql/parser.ts'
-import { judgeCqlText } from '../../server/src/core/validation/cql/grammar/statement.ts'
+import { validateCqlText } from '../../server/src/core/validation/cql/grammar/statement.ts'
 
 test.each([
   ['shop', 'shop'],
@@ -16,10 +16,10 @@ test.each([
   // Reserved until 4.0 only.
   ['default', '"default"'],
   ['a "b"', '"a ""b"""'],
-])('%s', (name, written) => {
-  expect(nameInCql(name)).toBe(written)
-  const text = `DROP TABLE ks.${written}`
-  for (const line of releaseLines) expect(judgeCqlText(text, line).accepted, line).toBe(true)
+])('%s', (name, identifier) => {
+  expect(formatCqlIdentifier(name)).toBe(identifier)
+  const text = `DROP TABLE ks.${identifier}`
+  for (const series of allVersionSeries) expect(validateCqlText(text, series).accepted, series).toBe(true)
   const [statement] = parseCql({ path: 'a.cql', text }).statements
   expect(statement).toMatchObject({ name: { text: name } })
 })

@@ -1,10 +1,10 @@
 /** When an edited setting takes effect: the rows that rules and plans rest on, and commands that set the right thing. */
 import { expect, test } from 'vitest'
 import { liveSettings } from '../../server/src/core/catalog/live-settings-table.ts'
-import { releaseLines } from '../../server/src/core/catalog/releases/release-lines.ts'
-import { nameInLine } from '../../server/src/core/catalog/settings-catalogue.ts'
-import { takingUpOf } from '../../server/src/core/catalog/taking-effect.ts'
-import { takenUp } from '../../server/src/core/catalog/taking-effect-table.ts'
+import { allVersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
+import { findSettingNameInSeries } from '../../server/src/core/catalog/settings-catalogue.ts'
+import { getSettingActivation } from '../../server/src/core/catalog/taking-effect.ts'
+import { activationOverrides } from '../../server/src/core/catalog/taking-effect-table.ts'
 import commands from '../conformance/nodetool/commands.json' with { type: 'json' }
 
 test.each([
@@ -24,17 +24,19 @@ test.each([
   ['5.0', 'paxos_variant', 'ordered'],
   ['3.11', 'seed_provider', 'restart'],
   ['4.0', 'seed_provider', 'nodetool reloadseeds'],
-] as const)('%s %s: %s', (line, name, how) => {
-  const { when, command = when } = takingUpOf(line, name)
-  expect(command).toBe(how)
+] as const)('%s %s: %s', (series, name, expected) => {
+  const { when, command = when } = getSettingActivation(series, name)
+  expect(command).toBe(expected)
 })
 
-test.each(releaseLines)('nodetool of %s has every command and option that is named', line => {
-  const options = (commands as Record<string, Record<string, string[]>>)[line]!
-  for (const name of Object.keys({ ...liveSettings, ...takenUp }).filter(each => nameInLine(line, each))) {
-    const [program, command, ...words] = takingUpOf(line, name).command?.split(' ') ?? []
+test.each(allVersionSeries)('nodetool of %s has every command and option that is named', series => {
+  const optionsByCommand = (commands as Record<string, Record<string, string[]>>)[series]!
+  for (const name of Object.keys({ ...liveSettings, ...activationOverrides }).filter(setting =>
+    findSettingNameInSeries(series, setting),
+  )) {
+    const [program, command, ...args] = getSettingActivation(series, name).command?.split(' ') ?? []
     if (program !== 'nodetool') continue
-    expect(options, name).toHaveProperty(command!)
-    expect(options[command!], name).toEqual(expect.arrayContaining(words.filter(word => word.startsWith('-'))))
+    expect(optionsByCommand, name).toHaveProperty(command!)
+    expect(optionsByCommand[command!], name).toEqual(expect.arrayContaining(args.filter(arg => arg.startsWith('-'))))
   }
 })

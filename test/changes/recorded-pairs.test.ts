@@ -1,9 +1,9 @@
 /** What an edit does to a cluster, on recorded pairs of revisions: findings, tolerance, and the data that moves. */
 import { describe, expect, test } from 'vitest'
 import pairs from '../conformance/changes/pairs.json' with { type: 'json' }
-import { filesOfEdit, reportOf } from './recorded.ts'
+import { applyRecordedEdit, compareRecordedRevisions } from './recorded.ts'
 
-interface Wanted {
+interface ExpectedFinding {
   readonly rule?: string
   readonly anyOf?: readonly string[]
   readonly file?: string
@@ -12,11 +12,11 @@ interface Wanted {
   readonly contains?: string
 }
 
-interface Recorded {
+interface RecordedPair {
   readonly name: string
   readonly before: string
   readonly edit: Readonly<Record<string, string | null>>
-  readonly must?: readonly Wanted[]
+  readonly must?: readonly ExpectedFinding[]
   readonly mustNot?: readonly string[]
   readonly isHealthy: boolean
   readonly resilience?: readonly (readonly (string | number | null)[])[]
@@ -27,57 +27,64 @@ interface Recorded {
   }[]
 }
 
-describe.each((pairs as readonly Recorded[]).map(pair => [pair.name, pair] as const))('%s', (_, pair) => {
-  const { before, after } = filesOfEdit(pair.before, pair.edit)
-  const report = reportOf(before, after)
-  const said = report.added.map(({ rule, severity, message, places }) => ({
+describe.each((pairs as readonly RecordedPair[]).map(pair => [pair.name, pair] as const))('%s', (_, pair) => {
+  const { before, after } = applyRecordedEdit(pair.before, pair.edit)
+  const report = compareRecordedRevisions(before, after)
+  const findings = report.added.map(({ rule, severity, message, occurrences }) => ({
     rule,
     severity,
     message,
-    files: places.map(({ span }) => span.file.path),
+    files: occurrences.map(({ span }) => span.file.path),
   }))
 
   test('says what it must, and nothing false', () => {
-    const isSaid = ({
+    const isReported = ({
       rule,
       anyOf = [rule!],
       file,
       files = file ? [file] : undefined,
       severity,
       contains = '',
-    }: Wanted) =>
-      said.some(
-        one =>
-          anyOf.includes(one.rule) &&
-          (severity ?? one.severity) === one.severity &&
-          (!files || one.files.some(path => files.includes(path))) &&
-          one.message.toLowerCase().includes(contains.toLowerCase()),
+    }: ExpectedFinding) =>
+      findings.some(
+        finding =>
+          anyOf.includes(finding.rule) &&
+          (severity ?? finding.severity) === finding.severity &&
+          (!files || finding.files.some(path => files.includes(path))) &&
+          finding.message.toLowerCase().includes(contains.toLowerCase()),
       )
-    expect((pair.must ?? []).filter(wanted => !isSaid(wanted))).toEqual([])
+    expect((pair.must ?? []).filter(expected => !isReported(expected))).toEqual([])
     const isForbidden = (rule: string) =>
-      (pair.mustNot ?? []).some(one => (one.endsWith('*') ? rule.startsWith(one.slice(0, -1)) : rule === one))
-    const loud = (severity: string) => severity === 'error' || severity === 'warning'
-    expect(said.filter(one => isForbidden(one.rule) || (pair.isHealthy && loud(one.severity)))).toEqual([])
+      (pair.mustNot ?? []).some(pattern =>
+        pattern.endsWith('*') ? rule.startsWith(pattern.slice(0, -1)) : rule === pattern,
+      )
+    const isErrorOrWarning = (severity: string) => severity === 'error' || severity === 'warning'
+    expect(
+      findings.filter(finding => isForbidden(finding.rule) || (pair.isHealthy && isErrorOrWarning(finding.severity))),
+    ).toEqual([])
   })
 
   test('counts what is tolerated and what moves', () => {
     const rows = new Map(
-      report.resilience.flatMap(({ isExact, before: was, after: is, ...key }) =>
-        isExact ? [[Object.values(key).join(' '), [was, is]] as const] : [],
+      report.resilience.flatMap(({ isExact, before: oldValue, after: newValue, ...key }) =>
+        isExact ? [[Object.values(key).join(' '), [oldValue, newValue]] as const] : [],
       ),
     )
-    for (const [keyspace, operation, level, client, unit, was, is] of pair.resilience ?? []) {
+    for (const [keyspace, operation, level, client, unit, oldValue, newValue] of pair.resilience ?? []) {
       const key = [keyspace, operation, level, client, unit].join(' ')
-      expect([key, rows.get(key) ?? (was === is ? [was, is] : undefined)]).toEqual([key, [was, is]])
+      expect([key, rows.get(key) ?? (oldValue === newValue ? [oldValue, newValue] : undefined)]).toEqual([
+        key,
+        [oldValue, newValue],
+      ])
     }
     for (const { keyspace, ringShare, copies } of pair.moved ?? []) {
-      const found = report.moved.find(one => one.keyspace === keyspace)
-      for (const [is, wanted] of [
-        [found?.ringShare, ringShare],
-        [found?.copies, copies],
+      const movedData = report.moved.find(movement => movement.keyspace === keyspace)
+      for (const [actual, expected] of [
+        [movedData?.ringShare, ringShare],
+        [movedData?.copies, copies],
       ])
-        if (wanted === null) expect(is).toBeNull()
-        else expect(is).toBeCloseTo(wanted!, 5)
+        if (expected === null) expect(actual).toBeNull()
+        else expect(actual).toBeCloseTo(expected!, 5)
     }
   })
 })

@@ -1,43 +1,50 @@
 /** Recorded edits (test/conformance/changes): the files before and after each, and what is known of it. */
 
-import { parseRelease } from '../../server/src/core/catalog/release.ts'
-import { type ChangeReport, changeReport } from '../../server/src/core/change-review/change-report.ts'
+import { parseVersion } from '../../server/src/core/catalog/release.ts'
+import { buildChangeReport, type ChangeReport } from '../../server/src/core/change-review/change-report.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import bases from '../conformance/changes/bases.json' with { type: 'json' }
 import recordedRestarts from '../conformance/changes/restarts.json' with { type: 'json' }
 import texts from '../conformance/changes/texts.json' with { type: 'json' }
 
 /** Path → the id of its text; null takes a file away. */
-type Files = Readonly<Record<string, string | null>>
+type TextIdsByPath = Readonly<Record<string, string | null>>
 
-export const textOf = texts as Readonly<Record<string, string>>
-const baseOf = bases as Readonly<Record<string, Files>>
+export const textsById = texts as Readonly<Record<string, string>>
+const baseRevisions = bases as Readonly<Record<string, TextIdsByPath>>
 
-export function filesOfEdit(base: string, edit: Files): { readonly before: Files; readonly after: Files } {
-  return { before: baseOf[base]!, after: { ...baseOf[base], ...edit } }
+export function applyRecordedEdit(
+  base: string,
+  edit: TextIdsByPath,
+): { readonly before: TextIdsByPath; readonly after: TextIdsByPath } {
+  return { before: baseRevisions[base]!, after: { ...baseRevisions[base], ...edit } }
 }
 
 /** What an edit does, by texts of files. `line`: as `--cassandra`. */
-export function reportOf(before: Files, after: Files, line?: string): ChangeReport {
-  const release = line === undefined ? undefined : parseRelease(line)
-  const workspace = createWorkspace({ today: '2026-06-01', ...(release ? { statedRelease: release } : {}) })
-  const known = new Map<string, { readonly path: string; readonly text: string }>()
-  const filesOf = (files: Files) =>
+export function compareRecordedRevisions(
+  before: TextIdsByPath,
+  after: TextIdsByPath,
+  versionOption?: string,
+): ChangeReport {
+  const version = versionOption === undefined ? undefined : parseVersion(versionOption)
+  const workspace = createWorkspace({ today: '2026-06-01', ...(version ? { versionOverride: version } : {}) })
+  const fileCache = new Map<string, { readonly path: string; readonly text: string }>()
+  const loadFiles = (files: TextIdsByPath) =>
     Object.entries(files).flatMap(([path, id]) => {
       if (id === null) return []
-      const file = known.get(`${id} ${path}`) ?? { path, text: textOf[id]! }
-      known.set(`${id} ${path}`, file)
+      const file = fileCache.get(`${id} ${path}`) ?? { path, text: textsById[id]! }
+      fileCache.set(`${id} ${path}`, file)
       return [file]
     })
-  workspace.apply({ set: filesOf(before) })
-  const first = workspace.snapshot()
-  const gone = Object.keys(before).filter(path => (after[path] ?? null) === null)
-  workspace.apply({ set: filesOf(after), remove: gone })
-  return changeReport(first, workspace.snapshot(), '2026-06-01')
+  workspace.apply({ set: loadFiles(before) })
+  const baseSnapshot = workspace.snapshot()
+  const removedPaths = Object.keys(before).filter(path => (after[path] ?? null) === null)
+  workspace.apply({ set: loadFiles(after), remove: removedPaths })
+  return buildChangeReport(baseSnapshot, workspace.snapshot(), '2026-06-01')
 }
 
 /** A node with data that was stopped, edited and started. */
-export interface Restart {
+export interface RecordedRestart {
   readonly name: string
   readonly release: string
   readonly isRefused: boolean
@@ -46,11 +53,16 @@ export interface Restart {
   readonly after: Readonly<Record<string, string>>
 }
 
-export const restarts = recordedRestarts as readonly Restart[]
+export const restarts = recordedRestarts as readonly RecordedRestart[]
 
 /** Why the node is foretold not to start; nothing where it is to start. */
-export function refusalsOf({ release, before, after }: Restart): readonly string[] {
-  const inFolder = (files: Files) => Object.fromEntries(Object.entries(files).map(([name, id]) => [`n1/${name}`, id]))
-  const { added } = reportOf(inFolder(before), inFolder(after), /^\d+\.\d+/.exec(release)![0])
+export function predictStartupErrors({ release, before, after }: RecordedRestart): readonly string[] {
+  const moveToNodeFolder = (files: TextIdsByPath) =>
+    Object.fromEntries(Object.entries(files).map(([name, id]) => [`n1/${name}`, id]))
+  const { added } = compareRecordedRevisions(
+    moveToNodeFolder(before),
+    moveToNodeFolder(after),
+    /^\d+\.\d+/.exec(release)![0],
+  )
   return added.filter(({ effect }) => effect === 'refuses').map(({ message }) => message)
 }

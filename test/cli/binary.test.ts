@@ -13,8 +13,8 @@ const write = (path: string, text: string | Buffer) => {
   mkdirSync(dirname(join(root, path)), { recursive: true })
   writeFileSync(join(root, path), text)
 }
-const foretell = (words: readonly string[], { input = '', env = {} as Record<string, string>, cwd = root } = {}) =>
-  spawnSync(process.execPath, [binary, ...words], {
+const foretell = (argv: readonly string[], { input = '', env = {} as Record<string, string>, cwd = root } = {}) =>
+  spawnSync(process.execPath, [binary, ...argv], {
     cwd,
     input,
     encoding: 'utf8',
@@ -41,29 +41,29 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
       'long/cassandra.yaml',
       `cluster_name: a\nnum_tokens: 1\n${Array.from({ length: 400 }, (_, i) => `key_${i}: 1\n`).join('')}`,
     )
-    const into = (reader: string) =>
+    const runWithRedirect = (redirect: string) =>
       spawnSync(
         'bash',
-        ['-c', `set -o pipefail; "$0" "$1" check --format json long ${reader}`, process.execPath, binary],
+        ['-c', `set -o pipefail; "$0" "$1" check --format json long ${redirect}`, process.execPath, binary],
         { cwd: root, encoding: 'utf8' },
       )
-    expect(JSON.parse(into('| (sleep 1; cat)').stdout).findings.length).toBeGreaterThan(400)
-    expect(into('| head -1')).toMatchObject({ status: 1, stderr: '' })
-    expect(into('> /dev/full').status).toBe(2)
+    expect(JSON.parse(runWithRedirect('| (sleep 1; cat)').stdout).findings.length).toBeGreaterThan(400)
+    expect(runWithRedirect('| head -1')).toMatchObject({ status: 1, stderr: '' })
+    expect(runWithRedirect('> /dev/full').status).toBe(2)
   })
 })
 
 test('paths are relative to the working directory, also below a foretell.yaml', () => {
   write('bad/deep/cassandra-rackdc.properties', '# foretell: ignore identity/none because\ndc=dc1\nrack=r1\n')
-  const found = JSON.parse(foretell(['check', '--format', 'json'], { cwd: join(root, 'bad/deep') }).stdout).findings
-  expect(found.map(({ file }: { file: string }) => file)).toContain('cassandra-rackdc.properties')
+  const findings = JSON.parse(foretell(['check', '--format', 'json'], { cwd: join(root, 'bad/deep') }).stdout).findings
+  expect(findings.map(({ file }: { file: string }) => file)).toContain('cassandra-rackdc.properties')
 })
 
 test('no colours into a pipe; FORCE_COLOR has them, NO_COLOR wins', () => {
-  const colour = '\u001b['
-  expect(foretell(['check', 'bad']).stdout).not.toContain(colour)
-  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1' } }).stdout).toContain(colour)
-  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1', NO_COLOR: '1' } }).stdout).not.toContain(colour)
+  const escapePrefix = '\u001b['
+  expect(foretell(['check', 'bad']).stdout).not.toContain(escapePrefix)
+  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1' } }).stdout).toContain(escapePrefix)
+  expect(foretell(['check', 'bad'], { env: { FORCE_COLOR: '1', NO_COLOR: '1' } }).stdout).not.toContain(escapePrefix)
 })
 
 test.each([
@@ -81,11 +81,11 @@ test.each([
   }
   let output = ''
   server.stdout.on('data', chunk => {
-    const before = output
+    const previousOutput = output
     output += chunk
-    const arrived = (words: string) => output.includes(words) && !before.includes(words)
-    if (arrived('"id":1')) send({ id: 2, method: 'shutdown' })
-    if (arrived('"id":2')) send({ method: 'exit' })
+    const hasJustArrived = (text: string) => output.includes(text) && !previousOutput.includes(text)
+    if (hasJustArrived('"id":1')) send({ id: 2, method: 'shutdown' })
+    if (hasJustArrived('"id":2')) send({ method: 'exit' })
   })
   send({ id: 1, method: 'initialize', params: { processId: null, rootUri: null, capabilities: {} } })
   const [status] = await once(server, 'exit')
@@ -105,8 +105,8 @@ test('standard input stands for a file', () => {
 })
 
 describe('bad input gives an answer, not a crash', () => {
-  const long = 'x'.repeat(4 * 2 ** 20)
-  const names = [
+  const longText = 'x'.repeat(4 * 2 ** 20)
+  const fileNames = [
     'cassandra.yaml',
     'cassandra-rackdc.properties',
     'cassandra-topology.properties',
@@ -120,7 +120,7 @@ describe('bad input gives an answer, not a crash', () => {
   const contents: readonly (readonly [string, string | Buffer])[] = [
     ['empty', ''],
     ['binary', Buffer.from(Array.from({ length: 4096 }, (_, i) => (i * 7919) % 256))],
-    ['one long line', `cluster_name: ${long}\nlisten_address: [Interface] CREATE KEYSPACE ${long}`],
+    ['one long line', `cluster_name: ${longText}\nlisten_address: [Interface] CREATE KEYSPACE ${longText}`],
     ['brackets', `cluster_name: a\nlisten_address: b\nnodes: ${'['.repeat(200_000)}`],
     [
       'half',
@@ -134,7 +134,7 @@ describe('bad input gives an answer, not a crash', () => {
   ]
   test.each(contents)('%s', (name, content) => {
     const folder = `input-${name.replaceAll(' ', '-')}`
-    for (const file of names) write(`${folder}/${file}`, content)
+    for (const file of fileNames) write(`${folder}/${file}`, content)
     const { status, stdout, stderr } = foretell(['check', '--format', 'json', folder])
     expect([0, 1]).toContain(status)
     expect(stderr).toBe('')

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest'
 import { calculationNames } from '../../server/src/core/calculator/calculate.ts'
 import { runCommand } from './run-command.ts'
 
-const nothing = new Map<string, string>()
-const calculate = (name: string, inputs: object, ...words: string[]) =>
-  runCommand(['calculate', name, '--input', '-', ...words], nothing, { standardInput: JSON.stringify(inputs) })
+const noFiles = new Map<string, string>()
+const calculate = (name: string, inputs: object, ...args: string[]) =>
+  runCommand(['calculate', name, '--input', '-', ...args], noFiles, { standardInput: JSON.stringify(inputs) })
 
 const outage = {
   release: '5.0',
@@ -46,33 +46,33 @@ test('a file is read as well', async () => {
 })
 
 test('help lists the required and optional inputs of each calculation', async () => {
-  const { output } = await runCommand(['calculate', '--help'], nothing)
+  const { output } = await runCommand(['calculate', '--help'], noFiles)
   for (const name of calculationNames) expect(output).toContain(`\n  ${name} `)
   expect(output).toMatch(/hintBytes .*\n +Required: mutationBytes\n +Optional: gcGraceS\n/)
 })
 
 describe('status 2 and a reason for', () => {
-  const complaint = async (name: string, inputs: object) => {
-    const answer = await calculate(name, inputs)
-    expect(answer.status).toBe(2)
-    return answer.complaint
+  const getErrorOutput = async (name: string, inputs: object) => {
+    const result = await calculate(name, inputs)
+    expect(result.status).toBe(2)
+    return result.errorOutput
   }
   test('what nothing calculates', async () => {
-    expect(await complaint('hint', {})).toContain('Did you mean "hints"?')
-    expect((await runCommand(['calculate'], nothing)).complaint).toContain(calculationNames.join(', '))
+    expect(await getErrorOutput('hint', {})).toContain('Did you mean "hints"?')
+    expect((await runCommand(['calculate'], noFiles)).errorOutput).toContain(calculationNames.join(', '))
   })
   test('an input that no calculation has', async () => {
-    expect(await complaint('hints', { ...outage, writesPerSec: 1 })).toContain('"writesPerS" is meant?')
+    expect(await getErrorOutput('hints', { ...outage, writesPerSec: 1 })).toContain('"writesPerS" is meant?')
   })
   test('an input that is missing or is none', async () => {
-    expect(await complaint('hints', { ...outage, writesPerS: 'many' })).toContain('writesPerS: a number')
-    expect(await complaint('detour', {})).toContain('legsMs')
-    expect(await complaint('wg', { mtu: 20 })).toContain('an MTU from 576 bytes')
+    expect(await getErrorOutput('hints', { ...outage, writesPerS: 'many' })).toContain('writesPerS: a number')
+    expect(await getErrorOutput('detour', {})).toContain('legsMs')
+    expect(await getErrorOutput('wg', { mtu: 20 })).toContain('an MTU from 576 bytes')
   })
   test('a text that is no JSON, and a file that is not there', async () => {
-    const text = await runCommand(['calculate', 'wg', '--input', '-'], nothing, { standardInput: 'mtu 1420' })
-    expect(text.complaint).toContain('no JSON')
-    const file = await runCommand(['calculate', 'wg', '--input', 'gone.json'], nothing)
-    expect(file.complaint).toContain('gone.json: no such file')
+    const invalidJson = await runCommand(['calculate', 'wg', '--input', '-'], noFiles, { standardInput: 'mtu 1420' })
+    expect(invalidJson.errorOutput).toContain('no JSON')
+    const missingFile = await runCommand(['calculate', 'wg', '--input', 'gone.json'], noFiles)
+    expect(missingFile.errorOutput).toContain('gone.json: no such file')
   })
 })

@@ -5,24 +5,24 @@ import { Ajv } from 'ajv'
 import { describe, expect, test } from 'vitest'
 import { runCommand } from './run-command.ts'
 
-const needless = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
-const rackdc = (...nodes: readonly string[]) =>
-  nodes.map(node => [`${node}/cassandra-rackdc.properties`, needless] as const)
-const wrong = new Map<string, string>([
+const unusedSuppression = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
+const createRackdcFiles = (...nodes: readonly string[]) =>
+  nodes.map(node => [`${node}/cassandra-rackdc.properties`, unusedSuppression] as const)
+const invalidFiles = new Map<string, string>([
   ['foretell.yaml', 'longestOutage: soon\nasertions: []\n'] as const,
-  ...rackdc('db1', 'db2'),
+  ...createRackdcFiles('db1', 'db2'),
 ])
-const check = (...words: readonly string[]) => runCommand(['check', ...words], wrong)
+const check = (...args: readonly string[]) => runCommand(['check', ...args], invalidFiles)
 
 describe('--select and --ignore', () => {
-  const rules = async (...words: readonly string[]) => {
-    const { findings } = JSON.parse((await check('--format', 'json', ...words)).output)
+  const getRuleIds = async (...args: readonly string[]) => {
+    const { findings } = JSON.parse((await check('--format', 'json', ...args)).output)
     return findings.map(({ rule }: { rule: string }) => rule)
   }
   test('take rules and groups', async () => {
-    expect(await rules('--select', 'suppressions')).toEqual(['suppressions/needless'])
-    expect(await rules('--select', 'suppressions/needless,seeds/*')).toEqual(['suppressions/needless'])
-    expect(await rules('--ignore', 'suppressions', '--ignore', 'syntax')).toEqual([])
+    expect(await getRuleIds('--select', 'suppressions')).toEqual(['suppressions/needless'])
+    expect(await getRuleIds('--select', 'suppressions/needless,seeds/*')).toEqual(['suppressions/needless'])
+    expect(await getRuleIds('--ignore', 'suppressions', '--ignore', 'syntax')).toEqual([])
   })
   test('decide about the exit status, too', async () => {
     expect((await check('--select', 'suppressions')).status).toBe(0)
@@ -31,7 +31,7 @@ describe('--select and --ignore', () => {
   test('refuse what is no rule', async () => {
     expect(await check('--select', 'seeds/to-few')).toMatchObject({
       status: 2,
-      complaint: 'foretell: Unknown rule "seeds/to-few". Did you mean "seeds/too-few"?\n',
+      errorOutput: 'foretell: Unknown rule "seeds/to-few". Did you mean "seeds/too-few"?\n',
     })
   })
 })
@@ -55,7 +55,7 @@ test('--fix --diff prints a patch and writes nothing', async () => {
  dc=dc1
  rack=r1
 `)
-  expect(files.get('db1/cassandra-rackdc.properties')).toBe(needless)
+  expect(files.get('db1/cassandra-rackdc.properties')).toBe(unusedSuppression)
 })
 
 test('--output-file takes the report, --quiet the summary away', async () => {
@@ -69,19 +69,19 @@ test('--output-file takes the report, --quiet the summary away', async () => {
 })
 
 test('a patch level that does not exist is refused', async () => {
-  expect((await check('--cassandra', '4.1.99')).complaint).toMatch(/4\.1\.99.*newest known 4\.1 version is 4\.1\.\d+/)
+  expect((await check('--cassandra', '4.1.99')).errorOutput).toMatch(/4\.1\.99.*newest known 4\.1 version is 4\.1\.\d+/)
   expect((await check('--cassandra', '4.1.1')).status).toBe(1)
 })
 
 describe('formats for pipelines', () => {
   test('gitlab has fingerprints that outlive moved lines', async () => {
-    const moved = new Map(wrong).set('foretell.yaml', '\n\nlongestOutage: soon\nasertions: []\n')
-    const prints = async (files: ReadonlyMap<string, string>) => {
+    const shiftedFiles = new Map(invalidFiles).set('foretell.yaml', '\n\nlongestOutage: soon\nasertions: []\n')
+    const getFingerprints = async (files: ReadonlyMap<string, string>) => {
       const report = JSON.parse((await runCommand(['check', '--format', 'gitlab'], files)).output)
       return report.map(({ fingerprint }: { fingerprint: string }) => fingerprint)
     }
-    expect(await prints(moved)).toEqual(await prints(wrong))
-    expect(new Set(await prints(wrong)).size).toBe(3)
+    expect(await getFingerprints(shiftedFiles)).toEqual(await getFingerprints(invalidFiles))
+    expect(new Set(await getFingerprints(invalidFiles)).size).toBe(3)
   })
   test('junit fails the tests that fail the command', async () => {
     const { output } = await check('--format', 'junit')
@@ -95,7 +95,7 @@ describe('formats for pipelines', () => {
       ...schema
     } = JSON.parse(readFileSync(join(import.meta.dirname, 'sarif-2.1.0.schema.json'), 'utf8'))
     const validate = new Ajv({ strict: false, validateFormats: false, unicodeRegExp: false }).compile(schema)
-    const files = new Map(wrong).set(
+    const files = new Map(invalidFiles).set(
       'a b#/foretell.yaml',
       '# foretell: ignore syntax/foretell-unreadable later\nx: 1\n',
     )
@@ -106,21 +106,21 @@ describe('formats for pipelines', () => {
     expect(run.invocations).toEqual([{ executionSuccessful: true }])
     expect(run.tool.driver.informationUri).toMatch(/^https:/)
     expect(run.tool.driver.rules[0].defaultConfiguration.level).toMatch(/^(?:error|warning|note)$/)
-    const needlessComment = run.results.find(({ ruleId }: { ruleId: string }) => ruleId === 'suppressions/needless')
-    expect(needlessComment.locations).toHaveLength(2)
-    expect(needlessComment.partialFingerprints).toEqual({
+    const unusedResult = run.results.find(({ ruleId }: { ruleId: string }) => ruleId === 'suppressions/needless')
+    expect(unusedResult.locations).toHaveLength(2)
+    expect(unusedResult.partialFingerprints).toEqual({
       'foretellId/v1': 'suppressions/needless file:*/cassandra-rackdc.properties',
     })
-    expect(needlessComment.fixes[0].artifactChanges).toHaveLength(2)
-    const hidden = run.results.filter((result: { suppressions?: unknown }) => result.suppressions)
-    expect(hidden).toHaveLength(1)
-    expect(hidden[0].suppressions).toEqual([{ kind: 'inSource', justification: 'later' }])
-    expect(hidden[0].locations[0].physicalLocation.artifactLocation.uri).toBe('a%20b%23/foretell.yaml')
+    expect(unusedResult.fixes[0].artifactChanges).toHaveLength(2)
+    const suppressed = run.results.filter((result: { suppressions?: unknown }) => result.suppressions)
+    expect(suppressed).toHaveLength(1)
+    expect(suppressed[0].suppressions).toEqual([{ kind: 'inSource', justification: 'later' }])
+    expect(suppressed[0].locations[0].physicalLocation.artifactLocation.uri).toBe('a%20b%23/foretell.yaml')
   })
 })
 
 test('explain lists the rules that have a word', async () => {
-  const { status, complaint } = await runCommand(['explain', 'underlay'], [])
+  const { status, errorOutput } = await runCommand(['explain', 'underlay'], [])
   expect(status).toBe(2)
-  expect(complaint).toContain('\n  mtu/above-underlay  ')
+  expect(errorOutput).toContain('\n  mtu/above-underlay  ')
 })

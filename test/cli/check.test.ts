@@ -6,16 +6,16 @@ import { describe, expect, test } from 'vitest'
 import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
-const badForetell = new Map([['foretell.yaml', 'longestOutage: soon\nasertions: []\n']])
-const json = (text: string) => JSON.parse(text)
+const invalidConfig = new Map([['foretell.yaml', 'longestOutage: soon\nasertions: []\n']])
+const parseJson = (text: string) => JSON.parse(text)
 
 describe('exit status', () => {
   test('0 when nothing is found', async () => {
-    expect(await runCommand(['check'], healthyCluster(2, 3))).toMatchObject({ status: 0, complaint: '' })
+    expect(await runCommand(['check'], healthyCluster(2, 3))).toMatchObject({ status: 0, errorOutput: '' })
   })
   test('1 with an error, 0 when only more serious findings count', async () => {
-    expect((await runCommand(['check'], badForetell)).status).toBe(1)
-    expect((await runCommand(['check', '--fail-on', 'never'], badForetell)).status).toBe(0)
+    expect((await runCommand(['check'], invalidConfig)).status).toBe(1)
+    expect((await runCommand(['check', '--fail-on', 'never'], invalidConfig)).status).toBe(0)
   })
   test('a hint counts only with --fail-on hint', async () => {
     const files = new Map([['foretell.yaml', '# foretell: ignore seeds/too-few it was so\ncassandra: "5.0"\n']])
@@ -39,17 +39,17 @@ describe('exit status', () => {
     [['schema', '2.0'], 'Unknown Cassandra version "2.0"'],
     [['simulate', '--for', 'ever'], 'for --for. Expected a duration'],
     [['--frobnicate'], 'Unknown option "--frobnicate"'],
-  ])('2 for %j, with the reason on standard error only', async (words, reason) => {
-    const answer = await runCommand(words, healthyCluster(1, 3))
-    expect(answer.status).toBe(2)
-    expect(answer.complaint).toContain(reason)
-    expect(answer.output).toBe('')
+  ])('2 for %j, with the reason on standard error only', async (argv, reason) => {
+    const result = await runCommand(argv, healthyCluster(1, 3))
+    expect(result.status).toBe(2)
+    expect(result.errorOutput).toContain(reason)
+    expect(result.output).toBe('')
   })
 })
 
 describe('JSON', () => {
   test('has exactly the keys of version 1', async () => {
-    const report = json((await runCommand(['check', '--format', 'json'], badForetell)).output)
+    const report = parseJson((await runCommand(['check', '--format', 'json'], invalidConfig)).output)
     expect(Object.keys(report)).toEqual(['version', 'tool', 'summary', 'findings'])
     expect(report.version).toBe(1)
     expect(report.tool).toEqual({ name: 'foretell', version: '0.0.0' })
@@ -70,7 +70,7 @@ describe('JSON', () => {
     ])
   })
   test('counts lines and columns from 1, the end exclusive', async () => {
-    const [first, second] = json((await runCommand(['check', '--format', 'json'], badForetell)).output).findings
+    const [first, second] = parseJson((await runCommand(['check', '--format', 'json'], invalidConfig)).output).findings
     expect(first.range).toEqual({ start: { line: 1, column: 16 }, end: { line: 1, column: 20 } })
     expect(second.range).toEqual({ start: { line: 2, column: 1 }, end: { line: 2, column: 10 } })
     const edits = [{ file: 'foretell.yaml', range: second.range, newText: 'assertions' }]
@@ -79,12 +79,14 @@ describe('JSON', () => {
   })
   test('counts nodes and clusters, none when isolated', async () => {
     const files = healthyCluster(2, 3)
-    expect(json((await runCommand(['check', '--format', 'json'], files)).output).summary).toMatchObject({
+    expect(parseJson((await runCommand(['check', '--format', 'json'], files)).output).summary).toMatchObject({
       files: 12,
       nodes: 6,
       clusters: 1,
     })
-    expect(json((await runCommand(['check', '--format', 'json', '--isolated'], files)).output).summary).toMatchObject({
+    expect(
+      parseJson((await runCommand(['check', '--format', 'json', '--isolated'], files)).output).summary,
+    ).toMatchObject({
       files: 12,
       nodes: 0,
       clusters: 0,
@@ -95,76 +97,76 @@ describe('JSON', () => {
 describe('options', () => {
   test('--stdin overlays a file of the workspace', async () => {
     const files = new Map([['foretell.yaml', 'cassandra: "5.0"\n']])
-    const answer = await runCommand(
+    const result = await runCommand(
       ['check', '--format', 'json', '--stdin', '--stdin-filename', 'foretell.yaml'],
       files,
       {
         standardInput: 'cassandra: now\n',
       },
     )
-    expect(json(answer.output).findings.map((finding: { rule: string }) => finding.rule)).toEqual([
+    expect(parseJson(result.output).findings.map((finding: { rule: string }) => finding.rule)).toEqual([
       'syntax/foretell-unreadable',
     ])
   })
   test('--config stands in for the foretell.yaml that is there', async () => {
-    const files = new Map([...badForetell, ['other.yaml', 'cassandra: "5.0"\n'] as const])
-    const found = json(
+    const files = new Map([...invalidConfig, ['other.yaml', 'cassandra: "5.0"\n'] as const])
+    const findings = parseJson(
       (await runCommand(['check', '--format', 'json', '--config', 'other.yaml'], files)).output,
     ).findings
-    expect(found.filter((finding: { file: string }) => finding.file === 'other.yaml')).toEqual([])
+    expect(findings.filter((finding: { file: string }) => finding.file === 'other.yaml')).toEqual([])
   })
   test('--fix applies safe fixes only, and says what is left', async () => {
     const files = new Map([['foretell.yaml', '# foretell: ignore seeds/too-few it was so\nasertions: []\n']])
-    const answer = await runCommand(['check', '--fix', '--format', 'json'], files)
-    expect(answer.files.get('foretell.yaml')).toBe('asertions: []\n')
-    expect(json(answer.output).findings).toHaveLength(1)
+    const result = await runCommand(['check', '--fix', '--format', 'json'], files)
+    expect(result.files.get('foretell.yaml')).toBe('asertions: []\n')
+    expect(parseJson(result.output).findings).toHaveLength(1)
   })
   test('--fix leaves a file alone whose bytes it could not read', async () => {
     const text = '# foretell: ignore seeds/too-few it was so \ufffd\n'
-    const answer = await runCommand(['check', '--fix'], new Map([['foretell.yaml', text]]))
-    expect(answer.files.get('foretell.yaml')).toBe(text)
+    const result = await runCommand(['check', '--fix'], new Map([['foretell.yaml', text]]))
+    expect(result.files.get('foretell.yaml')).toBe(text)
   })
   test('exclude leaves files out, unless they are named', async () => {
-    const bad = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
+    const unusedSuppression = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
     const files = new Map([
       ['foretell.yaml', 'exclude: [attic]\n'],
-      ['attic/cassandra-rackdc.properties', bad],
+      ['attic/cassandra-rackdc.properties', unusedSuppression],
     ])
-    const rules = async (...paths: string[]) =>
-      json((await runCommand(['check', '--format', 'json', ...paths], files)).output).findings.map(
+    const getRuleIds = async (...paths: string[]) =>
+      parseJson((await runCommand(['check', '--format', 'json', ...paths], files)).output).findings.map(
         (finding: { rule: string }) => finding.rule,
       )
-    expect(await rules()).toEqual([])
-    expect(await rules('attic/cassandra-rackdc.properties')).toContain('suppressions/needless')
+    expect(await getRuleIds()).toEqual([])
+    expect(await getRuleIds('attic/cassandra-rackdc.properties')).toContain('suppressions/needless')
   })
 })
 
 describe('a baseline', () => {
   test('hides what it knows, shows what is new, and says what it need not know', async () => {
-    const written = await runCommand(['check', '--update-baseline', '--baseline', 'known.json'], badForetell)
-    expect(written.status).toBe(0)
-    const files = new Map([...written.files])
+    const update = await runCommand(['check', '--update-baseline', '--baseline', 'known.json'], invalidConfig)
+    expect(update.status).toBe(0)
+    const files = new Map([...update.files])
     expect(await runCommand(['check', '--baseline', 'known.json'], files)).toMatchObject({ status: 0 })
     files.set('foretell.yaml', '\n\nlongestOutage: soon\nbaselin: x\n')
-    const found = json(
+    const findings = parseJson(
       (await runCommand(['check', '--baseline', 'known.json', '--format', 'json'], files)).output,
     ).findings
-    expect(found.map((finding: { rule: string; file: string }) => [finding.rule, finding.file])).toEqual([
+    expect(findings.map((finding: { rule: string; file: string }) => [finding.rule, finding.file])).toEqual([
       ['syntax/foretell-unreadable', 'foretell.yaml'],
       ['suppressions/needless', 'known.json'],
     ])
   })
   test('may be named in foretell.yaml', async () => {
     const files = new Map([['foretell.yaml', 'baseline: known.json\nasertions: []\n']])
-    const written = await runCommand(['check', '--update-baseline'], files)
-    expect(written.files.has('known.json')).toBe(true)
-    expect(await runCommand(['check'], written.files)).toMatchObject({ status: 0 })
+    const update = await runCommand(['check', '--update-baseline'], files)
+    expect(update.files.has('known.json')).toBe(true)
+    expect(await runCommand(['check'], update.files)).toMatchObject({ status: 0 })
   })
 })
 
 describe('pretty', () => {
   test('shows the line, carets, why, what to do and a summary, within 80 columns', async () => {
-    const { output } = await runCommand(['check'], badForetell)
+    const { output } = await runCommand(['check'], invalidConfig)
     expect(output).toContain('foretell.yaml:1:16')
     expect(output).toContain('   1 │ longestOutage: soon\n     │                ^^^^')
     expect(output).toMatch(/\n {2}why {3}\S/)
@@ -196,17 +198,17 @@ describe('pretty', () => {
 
 describe('formats for reviews', () => {
   test('github escapes what would end a command', async () => {
-    const { output } = await runCommand(['check', '--format', 'github'], badForetell)
+    const { output } = await runCommand(['check', '--format', 'github'], invalidConfig)
     expect(output.split('\n')[0]).toMatch(
       /^::error file=foretell\.yaml,line=1,endLine=1,col=16,endColumn=20,title=syntax\/foretell-unreadable::\S/,
     )
   })
   test('markdown is a table', async () => {
-    const { output } = await runCommand(['check', '--format', 'markdown'], badForetell)
+    const { output } = await runCommand(['check', '--format', 'markdown'], invalidConfig)
     expect(output).toContain('| error | `foretell.yaml:1` |')
   })
   test('sarif has every rule that speaks', async () => {
-    const log = json((await runCommand(['check', '--format', 'sarif'], badForetell)).output)
+    const log = parseJson((await runCommand(['check', '--format', 'sarif'], invalidConfig)).output)
     expect(log.version).toBe('2.1.0')
     expect(log.runs[0].tool.driver.rules.map((rule: { id: string }) => rule.id)).toEqual(['syntax/foretell-unreadable'])
     expect(log.runs[0].results).toHaveLength(2)

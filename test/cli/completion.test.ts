@@ -6,13 +6,13 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runCommand } from './run-command.ts'
 
-const script = async (shell: string) => (await runCommand(['completion', shell], [])).output
+const getScript = async (shell: string) => (await runCommand(['completion', shell], [])).output
 
-async function inBash(line: string): Promise<readonly string[]> {
+async function completeInBash(line: string): Promise<readonly string[]> {
   const words = line.split(' ')
-  const typed = `COMP_WORDS=(${words.map(word => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}`
-  const asked = `${await script('bash')}\n${typed}; _foretell; printf '%s\\n' "\${COMPREPLY[@]}"`
-  const { stdout, stderr } = spawnSync('bash', ['--noprofile', '--norc', '-c', asked], { encoding: 'utf8' })
+  const setup = `COMP_WORDS=(${words.map(word => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}`
+  const program = `${await getScript('bash')}\n${setup}; _foretell; printf '%s\\n' "\${COMPREPLY[@]}"`
+  const { stdout, stderr } = spawnSync('bash', ['--noprofile', '--norc', '-c', program], { encoding: 'utf8' })
   expect(stderr).toBe('')
   return stdout.trim().split('\n')
 }
@@ -31,22 +31,22 @@ test.each([
   // Paths are the shell's own matter.
   ['foretell check ', ['']],
   ['foretell check --config ', ['']],
-])('bash: %s', async (line, answers) => {
-  expect(await inBash(line)).toEqual(answers)
+])('bash: %s', async (line, expected) => {
+  expect(await completeInBash(line)).toEqual(expected)
 })
 
 test.each(['zsh', 'fish'])('%s reads its script, where it is installed', async shell => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-completion-'))
-  writeFileSync(join(folder, 'script'), await script(shell))
+  writeFileSync(join(folder, 'script'), await getScript(shell))
   const { error, status, stderr } = spawnSync(shell, ['-n', join(folder, 'script')], { encoding: 'utf8' })
   rmSync(folder, { recursive: true })
   if (!error) expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
-  expect(await script(shell)).toMatch(/simulate[\s\S]*scan/)
+  expect(await getScript(shell)).toMatch(/simulate[\s\S]*scan/)
 })
 
 test('another shell is refused', async () => {
   expect(await runCommand(['completion', 'powershell'], [])).toMatchObject({
     status: 2,
-    complaint: expect.stringContaining('bash, zsh, fish'),
+    errorOutput: expect.stringContaining('bash, zsh, fish'),
   })
 })

@@ -1,9 +1,14 @@
 /** Names in a repository are a stranger's: in no output does one become a command, a link or a line of its own. */
 import { expect, test } from 'vitest'
-import { markdownCode, markdownWords, nameOnOneLine, pathAsUri } from '../../server/src/core/format/names-as-data.ts'
+import {
+  encodePathAsUri,
+  escapeControlCharacters,
+  escapeMarkdownText,
+  formatCodeSpan,
+} from '../../server/src/core/format/names-as-data.ts'
 import { runCommand } from './run-command.ts'
 
-const names = [
+const maliciousNames = [
   '::error file=x::pwned',
   'x ::stop-commands::x ::error::y',
   'a ##[error]pwned',
@@ -21,12 +26,12 @@ seed_provider:
     - class_name: org.apache.cassandra.locator.SimpleSeedProvider
       parameters: [{ seeds: '10.0.0.9' }]
 `
-const keyspace = (name: string) =>
+const formatCreateKeyspace = (name: string) =>
   `CREATE KEYSPACE "${name}" WITH replication = {'class': 'NetworkTopologyStrategy', '${name}': 3};\n`
 const files = new Map([
   ['db1/cassandra.yaml', yaml],
   ['db1/cassandra-rackdc.properties', 'dc=dc1\nrack=r1\n'],
-  ['schema.cql', names.map(keyspace).join('')],
+  ['schema.cql', maliciousNames.map(formatCreateKeyspace).join('')],
   ['x\n::error file=x::pwned/cassandra.yaml', `${yaml}nothing: 1\n`],
   ['x\n::error file=x::pwned/cassandra-rackdc.properties', 'dc=##[error]dc\nrack=::error::r1\n'],
   ['\u001b]0;title\u0007/cassandra.yaml', `${yaml}nothing: 1\n`],
@@ -34,7 +39,8 @@ const files = new Map([
   ['tick`@octocat`/cassandra.yaml', `${yaml}nothing: 1\n`],
 ])
 /** As the runner reads a line: blanks before a command do not count, and the older form counts anywhere. */
-const commandsIn = (text: string) => text.split(/[\n\r]/).filter(line => /^\s*::/.test(line) || line.includes('##['))
+const listWorkflowCommands = (text: string) =>
+  text.split(/[\n\r]/).filter(line => /^\s*::/.test(line) || line.includes('##['))
 
 const check = (format: string, columns = 80) =>
   runCommand(['check', '--format', format, '--fail-on', 'never', '.'], files, { columns })
@@ -54,11 +60,11 @@ test.each([
   ['check', '::error::x'],
   ['check', 'x\n::error::x'],
   ['simulate', '--lose', 'node:x\n::error::x', '.'],
-])('no line is a command: %s %s %s %s', async (...words) => {
+])('no line is a command: %s %s %s %s', async (...argv) => {
   for (const columns of [40, 57, 80]) {
-    const { output, complaint } = await runCommand(words, files, { columns })
-    expect(`${output}${complaint}`.length).toBeGreaterThan(10)
-    expect(commandsIn(output + complaint)).toEqual([])
+    const { output, errorOutput } = await runCommand(argv, files, { columns })
+    expect(`${output}${errorOutput}`.length).toBeGreaterThan(10)
+    expect(listWorkflowCommands(output + errorOutput)).toEqual([])
   }
 })
 
@@ -82,9 +88,9 @@ test.each(['pretty', 'concise', 'markdown', 'github'])(
 test('in Markdown no name is alive', async () => {
   const { output } = await check('markdown')
   expect(output).toContain('evil')
-  const ours = output.replace(/\[[\w/-]+\]\(https:\/\/[^)]*\)/g, '')
-  expect(ours).not.toMatch(/(?<!\\)\[[^\]]*\]\(|<img|:\/\/evil/)
-  expect(ours.replace(/(`+)[^`].*?[^`]\1(?!`)/g, '')).not.toMatch(/@octocat/)
+  const withoutRuleLinks = output.replace(/\[[\w/-]+\]\(https:\/\/[^)]*\)/g, '')
+  expect(withoutRuleLinks).not.toMatch(/(?<!\\)\[[^\]]*\]\(|<img|:\/\/evil/)
+  expect(withoutRuleLinks.replace(/(`+)[^`].*?[^`]\1(?!`)/g, '')).not.toMatch(/@octocat/)
 })
 
 test('a path is one address in SARIF', async () => {
@@ -93,9 +99,9 @@ test('a path is one address in SARIF', async () => {
 })
 
 test('encoders', () => {
-  expect(nameOnOneLine('a\n\u001b\u2028b')).toBe('a\\n\\u001b\\u2028b')
-  expect(markdownWords('\\[a](b) | `c` &#64;x <b>')).toBe('\\\\\\[a\\](b) \\| \\`c\\` &amp;#\u200b64;x &lt;b>')
-  expect(markdownCode('a.yaml:1')).toBe('`a.yaml:1`')
-  expect(markdownCode('a``b|')).toBe('``` a``b\\| ```')
-  expect(pathAsUri('a b/#?%\ud800')).toBe('a%20b/%23%3F%25%EF%BF%BD')
+  expect(escapeControlCharacters('a\n\u001b\u2028b')).toBe('a\\n\\u001b\\u2028b')
+  expect(escapeMarkdownText('\\[a](b) | `c` &#64;x <b>')).toBe('\\\\\\[a\\](b) \\| \\`c\\` &amp;#\u200b64;x &lt;b>')
+  expect(formatCodeSpan('a.yaml:1')).toBe('`a.yaml:1`')
+  expect(formatCodeSpan('a``b|')).toBe('``` a``b\\| ```')
+  expect(encodePathAsUri('a b/#?%\ud800')).toBe('a%20b/%23%3F%25%EF%BF%BD')
 })

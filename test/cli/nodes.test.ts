@@ -4,9 +4,9 @@ import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
-const passwords = 'server_encryption_options: { internode_encryption: all, keystore_password: Krokodil7 }'
+const encryptionOptions = 'server_encryption_options: { internode_encryption: all, keystore_password: Krokodil7 }'
 const fixture = parseFixture(
-  `${exampleCluster('2x1', { 'dc1/db1': { commitlog_sync_period: `20s\n${passwords}` } })}
+  `${exampleCluster('2x1', { 'dc1/db1': { commitlog_sync_period: `20s\n${encryptionOptions}` } })}
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1, 'dc2': 1};
 #- templates/cassandra.yaml.j2
@@ -15,12 +15,12 @@ listen_address: {{ address }}
 `,
 )
 const files = fixture.files.map(({ path, text }) => [path, text] as const)
-const nodes = (...words: readonly string[]) => runCommand(['nodes', ...words], files)
+const runNodes = (...args: readonly string[]) => runCommand(['nodes', ...args], files)
 
 test('JSON has facts as values, null, or why they are unknown', async () => {
   const settings =
     'commitlog_sync_period,num_tokens,concurrent_reads,trickle_fsync,server_encryption_options.keystore_password'
-  const { output, status } = await nodes('--format', 'json', '--settings', settings)
+  const { output, status } = await runNodes('--format', 'json', '--settings', settings)
   expect(status).toBe(0)
   const report = JSON.parse(output)
   expect(Object.keys(report)).toEqual(['version', 'clusters', 'templates', 'notNodes', 'skipped'])
@@ -35,22 +35,22 @@ test('JSON has facts as values, null, or why they are unknown', async () => {
       line: 1,
     },
   ])
-  const [first] = cluster.nodes
-  expect(first).toMatchObject({ name: 'db1', datacenter: 'dc1', form: 'files', files: expect.any(Array) })
-  expect(first.settings.commitlog_sync_period).toEqual({
+  const [node] = cluster.nodes
+  expect(node).toMatchObject({ name: 'db1', datacenter: 'dc1', form: 'files', files: expect.any(Array) })
+  expect(node.settings.commitlog_sync_period).toEqual({
     value: '20s',
     from: [{ file: 'dc1/db1/cassandra.yaml', line: expect.any(Number) }],
   })
-  expect(first.settings.concurrent_reads).toEqual({ value: 32, from: [] })
-  expect(first.settings.trickle_fsync.value).toBe(false)
-  expect(first.settings['server_encryption_options.keystore_password'].value).toEqual({
+  expect(node.settings.concurrent_reads).toEqual({ value: 32, from: [] })
+  expect(node.settings.trickle_fsync.value).toBe(false)
+  expect(node.settings['server_encryption_options.keystore_password'].value).toEqual({
     unknown: 'a secret is not shown',
   })
   expect(output).not.toContain('Krokodil7')
 })
 
 test('the text has a table of nodes, one per setting, and what was left out', async () => {
-  const { output } = await nodes('--settings', 'commitlog_sync_period')
+  const { output } = await runNodes('--settings', 'commitlog_sync_period')
   expect(output).toContain('  db1 (seed)  dc1         r1    10.20.1.11  dc1/db1/ (2 files)\n')
   expect(output).toMatch(/Setting commitlog_sync_period\n.*\n {2}db1 +20s +dc1\/db1\/cassandra.yaml:\d+\n/)
   expect(output).toContain('  shop      RF dc1: 1, dc2: 1  schema.cql:1\n')
@@ -58,13 +58,13 @@ test('the text has a table of nodes, one per setting, and what was left out', as
 })
 
 test('--verbose lists every file of a node', async () => {
-  expect((await nodes('--verbose')).output).toContain('dc1/db1/cassandra-rackdc.properties')
+  expect((await runNodes('--verbose')).output).toContain('dc1/db1/cassandra-rackdc.properties')
 })
 
 test('a setting that no release has is refused', async () => {
-  expect(await nodes('--settings', 'num_tokenz')).toMatchObject({
+  expect(await runNodes('--settings', 'num_tokenz')).toMatchObject({
     status: 2,
-    complaint: 'foretell: Unknown setting "num_tokenz". Did you mean "num_tokens"?\n',
+    errorOutput: 'foretell: Unknown setting "num_tokenz". Did you mean "num_tokens"?\n',
   })
 })
 

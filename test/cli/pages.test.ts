@@ -4,33 +4,33 @@ import { commands, commandTable } from '../../server/src/cli/command-table.ts'
 import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
-const nothing = new Map<string, string>()
+const noFiles = new Map<string, string>()
 
 test.each(commands)('%s --help fits 80 columns and names its options', async command => {
-  const { output, status } = await runCommand([command, '--help'], nothing)
+  const { output, status } = await runCommand([command, '--help'], noFiles)
   expect(status).toBe(0)
   expect(output.startsWith(`Usage: foretell ${command}`)).toBe(true)
-  const listed = [...output.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name)
-  expect(listed).toEqual(Object.keys(commandTable[command].options))
+  const listedOptions = [...output.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name)
+  expect(listedOptions).toEqual(Object.keys(commandTable[command].options))
   expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
 })
 
 test('help without a command lists all of them', async () => {
-  const { output, status } = await runCommand(['--help'], nothing)
+  const { output, status } = await runCommand(['--help'], noFiles)
   expect(status).toBe(0)
   for (const command of commands) expect(output).toContain(`foretell ${command}`)
-  expect((await runCommand([], nothing)).status).toBe(2)
+  expect((await runCommand([], noFiles)).status).toBe(2)
 })
 
 test('explain prints the page of a rule', async () => {
-  const { output, status } = await runCommand(['explain', 'seeds/too-few'], nothing)
+  const { output, status } = await runCommand(['explain', 'seeds/too-few'], noFiles)
   expect(status).toBe(0)
   expect(output).toContain('# seeds/too-few')
   expect(output).not.toMatch(/\^\^\^.*\[seeds/)
 })
 
 test('rules as JSON name everything that another program needs', async () => {
-  const { version, rules } = JSON.parse((await runCommand(['rules', '--format', 'json'], nothing)).output)
+  const { version, rules } = JSON.parse((await runCommand(['rules', '--format', 'json'], noFiles)).output)
   expect(version).toBe(1)
   expect(rules.find(({ id }: { id: string }) => id === 'syntax/foretell-unreadable')).toMatchObject({
     severities: ['error'],
@@ -40,14 +40,14 @@ test('rules as JSON name everything that another program needs', async () => {
 })
 
 test('the schema of foretell.yaml', async () => {
-  expect(JSON.parse((await runCommand(['schema'], nothing)).output)).toMatchObject({
+  expect(JSON.parse((await runCommand(['schema'], noFiles)).output)).toMatchObject({
     title: 'foretell.yaml',
     type: 'object',
   })
 })
 
 test('the schema of a release', async () => {
-  expect(JSON.parse((await runCommand(['schema', '5.0'], nothing)).output)).toMatchObject({
+  expect(JSON.parse((await runCommand(['schema', '5.0'], noFiles)).output)).toMatchObject({
     type: 'object',
     additionalProperties: false,
   })
@@ -63,20 +63,22 @@ test('init proposes a foretell.yaml that check accepts', async () => {
   ])
   const { output } = await runCommand(['init'], files)
   expect(output).toContain('workloads:')
-  const checked = await runCommand(['check', '--format', 'json'], new Map([...files, ['foretell.yaml', output]]))
+  const checkResult = await runCommand(['check', '--format', 'json'], new Map([...files, ['foretell.yaml', output]]))
   expect(
-    JSON.parse(checked.output).findings.filter(({ rule }: { rule: string }) => rule === 'syntax/foretell-unreadable'),
+    JSON.parse(checkResult.output).findings.filter(
+      ({ rule }: { rule: string }) => rule === 'syntax/foretell-unreadable',
+    ),
   ).toEqual([])
   expect((await runCommand(['init', '--write'], new Map([...files, ['foretell.yaml', output]]))).status).toBe(2)
 })
 
 test('tokens plans a ring that is even, the same for the same seed', async () => {
-  const plan = async (...words: string[]) =>
-    JSON.parse((await runCommand(['tokens', '--format', 'json', '--nodes', '6', ...words], nothing)).output)
-  const first = await plan()
-  expect(first.nodes.map(({ tokens }: { tokens: string[] }) => tokens.length)).toEqual([16, 16, 16, 16, 16, 16])
-  expect(first.busiest).toBeLessThan(1.2)
-  expect(await plan('--seed', '1')).toEqual(first)
-  expect(await plan('--seed', '2')).not.toEqual(first)
-  expect((await runCommand(['tokens'], nothing)).complaint).toContain('--nodes')
+  const planTokens = async (...args: string[]) =>
+    JSON.parse((await runCommand(['tokens', '--format', 'json', '--nodes', '6', ...args], noFiles)).output)
+  const defaultPlan = await planTokens()
+  expect(defaultPlan.nodes.map(({ tokens }: { tokens: string[] }) => tokens.length)).toEqual([16, 16, 16, 16, 16, 16])
+  expect(defaultPlan.busiest).toBeLessThan(1.2)
+  expect(await planTokens('--seed', '1')).toEqual(defaultPlan)
+  expect(await planTokens('--seed', '2')).not.toEqual(defaultPlan)
+  expect((await runCommand(['tokens'], noFiles)).errorOutput).toContain('--nodes')
 })

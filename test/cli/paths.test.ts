@@ -10,7 +10,7 @@ import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { runCli } from '../cases/run-cli.ts'
 import { healthyCluster } from '../fixture.ts'
 
-interface Shown {
+interface JsonFinding {
   readonly id: string
   readonly rule: string
   readonly file: string
@@ -18,12 +18,12 @@ interface Shown {
   readonly places?: readonly { readonly file: string }[]
 }
 
-async function findingsOf(folder: string, ...words: readonly string[]): Promise<readonly Shown[]> {
-  return JSON.parse((await runCli(folder, ['check', '--format', 'json', ...words])).output).findings
+async function getFindings(folder: string, ...args: readonly string[]): Promise<readonly JsonFinding[]> {
+  return JSON.parse((await runCli(folder, ['check', '--format', 'json', ...args])).output).findings
 }
 
 const samples = join(import.meta.dirname, '../../samples')
-const isIn = (paths: readonly string[]) => (file: string) =>
+const createPathFilter = (paths: readonly string[]) => (file: string) =>
   paths.some(path => file === path || file.startsWith(`${path}/`))
 
 describe.each(readdirSync(samples))('samples/%s', name => {
@@ -37,19 +37,24 @@ describe.each(readdirSync(samples))('samples/%s', name => {
     onTestFinished(() => rmSync(root, { recursive: true }))
     cpSync(folder, join(root, '.checkouts/ops'), { recursive: true })
     mkdirSync(join(root, 'beside'))
-    const rules = (findings: readonly Shown[]) => findings.map(({ rule }) => rule)
-    expect(rules(await findingsOf(join(root, 'beside'), '../.checkouts/ops'))).toEqual(rules(await findingsOf(folder)))
+    const getRuleIds = (findings: readonly JsonFinding[]) => findings.map(({ rule }) => rule)
+    expect(getRuleIds(await getFindings(join(root, 'beside'), '../.checkouts/ops'))).toEqual(
+      getRuleIds(await getFindings(folder)),
+    )
   })
 
   test('any three files print exactly what the whole says of them', async () => {
-    const whole = await findingsOf(folder)
-    const three = fc.subarray(files, { minLength: Math.min(3, files.length), maxLength: Math.min(3, files.length) })
+    const allFindings = await getFindings(folder)
+    const threeFiles = fc.subarray(files, {
+      minLength: Math.min(3, files.length),
+      maxLength: Math.min(3, files.length),
+    })
     await fc.assert(
-      fc.asyncProperty(three, async paths => {
-        const expected = whole.filter(({ file, places = [] }) =>
-          [file, ...places.map(place => place.file)].some(isIn(paths)),
+      fc.asyncProperty(threeFiles, async paths => {
+        const expected = allFindings.filter(({ file, places = [] }) =>
+          [file, ...places.map(location => location.file)].some(createPathFilter(paths)),
         )
-        expect(await findingsOf(folder, ...paths)).toEqual(expected)
+        expect(await getFindings(folder, ...paths)).toEqual(expected)
       }),
       { numRuns: 3 },
     )
@@ -59,7 +64,7 @@ describe.each(readdirSync(samples))('samples/%s', name => {
 describe('the workspace of a path', () => {
   let root = ''
   afterEach(() => rmSync(root, { recursive: true, force: true }))
-  const files = (texts: Readonly<Record<string, string>>) => {
+  const writeFiles = (texts: Readonly<Record<string, string>>) => {
     root = mkdtempSync(join(tmpdir(), 'foretell-'))
     for (const [path, text] of Object.entries(texts)) {
       mkdirSync(dirname(join(root, path)), { recursive: true })
@@ -68,49 +73,52 @@ describe('the workspace of a path', () => {
     return root
   }
   const cluster = Object.fromEntries(healthyCluster(1, 3))
-  const first = Object.keys(cluster)[0]!
+  const firstPath = Object.keys(cluster)[0]!
 
   test('is the nearest folder above it with a foretell.yaml', async () => {
-    files({ ...cluster, 'foretell.yaml': 'cassandra: "5.0"\n' })
-    const { output } = await runCli(join(root, dirname(first)), ['check'])
+    writeFiles({ ...cluster, 'foretell.yaml': 'cassandra: "5.0"\n' })
+    const { output } = await runCli(join(root, dirname(firstPath)), ['check'])
     expect(output).toMatch(/judged with 7 files, 3 nodes, 1 cluster/)
   })
   test('is else the working directory, and outside of it the path itself', async () => {
-    files(cluster)
-    expect((await runCli(root, ['check', first])).output).toMatch(/in 1 file, judged with 6 files, 3 nodes/)
+    writeFiles(cluster)
+    expect((await runCli(root, ['check', firstPath])).output).toMatch(/in 1 file, judged with 6 files, 3 nodes/)
     const elsewhere = join(root, 'elsewhere')
     mkdirSync(elsewhere)
-    const [datacenter] = first.split('/')
+    const [datacenter] = firstPath.split('/')
     expect((await runCli(elsewhere, ['check', `../${datacenter}`])).output).toMatch(/in 6 files, 3 nodes/)
   })
   test('without anything to judge is status 2, unless that is allowed', async () => {
-    files({ 'README.md': 'nothing' })
-    const refused = await runCli(root, ['check', '--format', 'json'])
-    expect(refused).toMatchObject({ status: 2, complaint: expect.stringContaining('nothing to judge here') })
-    expect(JSON.parse(refused.output).findings).toEqual([])
-    expect(await runCli(root, ['check', '--allow-empty'])).toMatchObject({ status: 0, complaint: '' })
+    writeFiles({ 'README.md': 'nothing' })
+    const emptyRun = await runCli(root, ['check', '--format', 'json'])
+    expect(emptyRun).toMatchObject({ status: 2, errorOutput: expect.stringContaining('nothing to judge here') })
+    expect(JSON.parse(emptyRun.output).findings).toEqual([])
+    expect(await runCli(root, ['check', '--allow-empty'])).toMatchObject({ status: 0, errorOutput: '' })
   })
   test('what cannot be opened hides nothing of the rest', async () => {
-    files({ 'foretell.yaml': 'longestOutage: soon\n' })
-    const answer = await runCli(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])
-    expect(answer).toMatchObject({ status: 2, complaint: 'foretell: nowhere: no such file or folder\n' })
-    expect(answer.output).toContain('foretell.yaml:1:16: error')
+    writeFiles({ 'foretell.yaml': 'longestOutage: soon\n' })
+    const result = await runCli(root, ['check', '--format', 'concise', 'nowhere', 'foretell.yaml'])
+    expect(result).toMatchObject({ status: 2, errorOutput: 'foretell: nowhere: no such file or folder\n' })
+    expect(result.output).toContain('foretell.yaml:1:16: error')
   })
   test('a baseline that leads out of the workspace is neither read nor written', async () => {
-    const own = 'a precious file'
-    files({ 'own.txt': own, 'work/foretell.yaml': 'baseline: ../own.txt\n' })
-    const work = join(root, 'work')
-    expect((await runCli(work, ['check'])).output).toContain('a path below the folder of this file')
-    expect((await runCli(work, ['check', '--update-baseline'])).status).toBe(2)
-    writeFileSync(join(work, 'foretell.yaml'), 'baseline: known.json\n')
-    symlinkSync(join(root, 'own.txt'), join(work, 'known.json'))
-    expect((await runCli(work, ['check'])).output).toContain('a symbolic link leads there')
-    expect((await runCli(work, ['check', '--update-baseline'])).status).toBe(2)
-    expect(readFileSync(join(root, 'own.txt'), 'utf8')).toBe(own)
+    const outsideText = 'a precious file'
+    writeFiles({ 'own.txt': outsideText, 'work/foretell.yaml': 'baseline: ../own.txt\n' })
+    const workspace = join(root, 'work')
+    expect((await runCli(workspace, ['check'])).output).toContain('a path below the folder of this file')
+    expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
+    writeFileSync(join(workspace, 'foretell.yaml'), 'baseline: known.json\n')
+    symlinkSync(join(root, 'own.txt'), join(workspace, 'known.json'))
+    expect((await runCli(workspace, ['check'])).output).toContain('a symbolic link leads there')
+    expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
+    expect(readFileSync(join(root, 'own.txt'), 'utf8')).toBe(outsideText)
   })
   test('--fix writes only into what is named, and through a link into the file itself', async () => {
-    const needless = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
-    files({ 'a/cassandra-rackdc.properties': needless, 'b/cassandra-rackdc.properties': needless })
+    const unusedSuppression = '# foretell: ignore seeds/too-few it was so\ndc=dc1\nrack=r1\n'
+    writeFiles({
+      'a/cassandra-rackdc.properties': unusedSuppression,
+      'b/cassandra-rackdc.properties': unusedSuppression,
+    })
     symlinkSync(join(root, 'a/cassandra-rackdc.properties'), join(root, 'link.properties'))
     await runCli(root, ['check', '--fix', 'a'])
     const { output } = await runCli(root, ['check', '--format', 'concise', '--ignore', 'identity'])

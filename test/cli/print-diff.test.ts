@@ -3,19 +3,19 @@ import { expect, test } from 'vitest'
 import { printDiff } from '../../server/src/cli/print-diff.ts'
 
 const path = 'cassandra.yaml'
-const patch = (before: string, after: string) =>
-  printDiff([{ before: { path, text: before }, after: { path, text: after } }], shown => shown)
+const createPatch = (before: string, after: string) =>
+  printDiff([{ before: { path, text: before }, after: { path, text: after } }], filePath => filePath)
 
 test('the lines around a change end before a secret', () => {
   const text = 'a: 1\nkeystore_password: hunter2hunter2\nb: 1\nold: 1\nc: 1\ntruststore_password: hunter3hunter3\n'
-  expect(patch(text, text.replace('old: 1', 'new: 1'))).toBe(
+  expect(createPatch(text, text.replace('old: 1', 'new: 1'))).toBe(
     '--- a/cassandra.yaml\n+++ b/cassandra.yaml\n@@ -3,3 +3,3 @@\n b: 1\n-old: 1\n+new: 1\n c: 1\n',
   )
 })
 
 test('a change of a line with a secret is named, not shown', () => {
   const text = 'keystore_pasword: hunter2hunter2\n'
-  const shown = patch(text, text.replace('pasword', 'password'))
-  expect(shown).toContain('# line 1: a change of a line with a secret is not shown')
-  expect(shown).not.toContain('hunter2')
+  const output = createPatch(text, text.replace('pasword', 'password'))
+  expect(output).toContain('# line 1: a change of a line with a secret is not shown')
+  expect(output).not.toContain('hunter2')
 })

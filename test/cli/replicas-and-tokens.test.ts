@@ -7,7 +7,7 @@ import { healthyCluster } from '../fixture.ts'
 import { runCommand } from './run-command.ts'
 
 /** Three nodes of one datacenter with a token each, as the map of the ring below shows. */
-function ringOfThree(schema: string): ReadonlyMap<string, string> {
+function createThreeNodeRing(schema: string): ReadonlyMap<string, string> {
   const files = new Map([...healthyCluster(1, 3), ['schema.cql', schema] as const])
   for (const [i, token] of ['-100', '0', '100'].entries()) {
     const path = `dc1/db${i + 1}/cassandra.yaml`
@@ -16,13 +16,15 @@ function ringOfThree(schema: string): ReadonlyMap<string, string> {
   return files
 }
 
-const keyspace = (name: string, map: string) => `CREATE KEYSPACE ${name} WITH replication = {${map}};\n`
-const two = keyspace('two', "'class': 'NetworkTopologyStrategy', 'dc1': 2")
-const replicas = (schema: string, ...words: string[]) => runCommand(['replicas', ...words], ringOfThree(schema))
+const formatCreateKeyspace = (name: string, replication: string) =>
+  `CREATE KEYSPACE ${name} WITH replication = {${replication}};\n`
+const rf2Schema = formatCreateKeyspace('two', "'class': 'NetworkTopologyStrategy', 'dc1': 2")
+const runReplicas = (schema: string, ...args: string[]) =>
+  runCommand(['replicas', ...args], createThreeNodeRing(schema))
 
 describe('replicas', () => {
   test('are printed range by range, numbers below each other', async () => {
-    const { output, status } = await replicas(two)
+    const { output, status } = await runReplicas(rf2Schema)
     expect(output).toBe(
       ['two in prod', '  ( 100, -100]  db1  db2', '  (-100,    0]  db2  db3', '  (   0,  100]  db3  db1', ''].join(
         '\n',
@@ -31,7 +33,7 @@ describe('replicas', () => {
     expect(status).toBe(0)
   })
   test('of one key come with its token', async () => {
-    const { output } = await replicas(two, '--key', 'user-1', '--type', 'text')
+    const { output } = await runReplicas(rf2Schema, '--key', 'user-1', '--type', 'text')
     expect(output.split('\n').slice(0, 3)).toEqual([
       'two in prod',
       expect.stringMatching(/^ {2}token -?\d{15,}$/),
@@ -39,33 +41,33 @@ describe('replicas', () => {
     ])
   })
   test('of one key are known without tokens where every node holds everything', async () => {
-    const ask = async (factor: number) => {
-      const schema = keyspace('all', `'class': 'NetworkTopologyStrategy', 'dc1': ${factor}`)
+    const getKeyReplicas = async (rf: number) => {
+      const schema = formatCreateKeyspace('all', `'class': 'NetworkTopologyStrategy', 'dc1': ${rf}`)
       const files = new Map([...healthyCluster(1, 3), ['schema.cql', schema] as const])
       return (await runCommand(['replicas', '--key', 'user-1', '--type', 'text'], files)).output
     }
-    expect(await ask(3)).toMatch(/token -?\d+\n {2}db1 {2}db2 {2}db3\n/)
-    expect(await ask(2)).toContain('the tokens of db1, db2, db3 are not known')
+    expect(await getKeyReplicas(3)).toMatch(/token -?\d+\n {2}db1 {2}db2 {2}db3\n/)
+    expect(await getKeyReplicas(2)).toContain('the tokens of db1, db2, db3 are not known')
   })
   test('of several keyspaces stand below each other; only one when it is named; none that is not distributed', async () => {
-    const schema = two + keyspace('three', "'class': 'SimpleStrategy', 'replication_factor': 3")
-    const local = keyspace('here', "'class': 'LocalStrategy'")
-    const heads = (output: string) => output.split('\n').filter(line => / in prod$/.test(line))
-    expect(heads((await replicas(schema + local)).output)).toEqual(['two in prod', 'three in prod'])
-    expect(heads((await replicas(schema, '--keyspace', 'three')).output)).toEqual(['three in prod'])
-    expect((await replicas('USE shop;\n')).output).toBe('No keyspace is described here.\n')
+    const schema = rf2Schema + formatCreateKeyspace('three', "'class': 'SimpleStrategy', 'replication_factor': 3")
+    const localSchema = formatCreateKeyspace('here', "'class': 'LocalStrategy'")
+    const getHeadings = (output: string) => output.split('\n').filter(line => / in prod$/.test(line))
+    expect(getHeadings((await runReplicas(schema + localSchema)).output)).toEqual(['two in prod', 'three in prod'])
+    expect(getHeadings((await runReplicas(schema, '--keyspace', 'three')).output)).toEqual(['three in prod'])
+    expect((await runReplicas('USE shop;\n')).output).toBe('No keyspace is described here.\n')
   })
   test('that are not known say why', async () => {
-    const unknown = keyspace('own', "'class': 'com.example.Own'")
-    expect((await replicas(unknown)).output).toBe(
+    const customSchema = formatCreateKeyspace('own', "'class': 'com.example.Own'")
+    expect((await runReplicas(customSchema)).output).toBe(
       'own in prod\n  unknown   placement of own: the strategy com.example.Own is not one whose\n            placement is known\n',
     )
-    const files = new Map([...healthyCluster(2, 4), ['schema.cql', two] as const])
+    const files = new Map([...healthyCluster(2, 4), ['schema.cql', rf2Schema] as const])
     const { output } = await runCommand(['replicas'], files)
     expect(output.replace(/\s+/g, ' ')).toContain('the tokens of db1, db2, db3, db4, db5 and 3 more are not known')
   })
   test('more ranges than a person reads are cut, and counted', async () => {
-    const files = new Map(ringOfThree(two))
+    const files = new Map(createThreeNodeRing(rf2Schema))
     for (const [i, name] of ['db1', 'db2', 'db3'].entries()) {
       const tokens = Array.from({ length: 80 }, (_, n) => String(n * 300 + i * 100)).join(',')
       const path = `dc1/${name}/cassandra.yaml`
@@ -84,18 +86,18 @@ describe('replicas', () => {
     [['--cluster', 'x'], 'Unknown cluster "x"'],
     [['--format', 'markdown'], 'Invalid value "markdown" for --format. Expected one of pretty, json.'],
     [['dc1', 'dc1'], 'Unexpected argument "dc1". Usage: foretell replicas [PATH]'],
-  ])('%j is asked wrongly', async (words, reason) => {
-    const { status, complaint, output } = await replicas(two, ...words)
+  ])('%j is asked wrongly', async (args, reason) => {
+    const { status, errorOutput, output } = await runReplicas(rf2Schema, ...args)
     expect({ status, output }).toEqual({ status: 2, output: '' })
-    expect(complaint).toContain(reason)
+    expect(errorOutput).toContain(reason)
   })
 })
 
-const tokens = (...words: string[]) => runCommand(['tokens', ...words], [])
+const runTokens = (...args: string[]) => runCommand(['tokens', ...args], [])
 
 describe('tokens', () => {
   test('are printed node by node with their shares, and how even they are', async () => {
-    const { output, status } = await tokens('--nodes', '6', '--num-tokens', '2', '--dc', 'west')
+    const { output, status } = await runTokens('--nodes', '6', '--num-tokens', '2', '--dc', 'west')
     const lines = output.trimEnd().split('\n')
     expect(status).toBe(0)
     expect(lines[0]).toMatch(/^node1 west\/rack1 {2}holds \d+(?:\.\d)? % of the ring$/)
@@ -106,24 +108,24 @@ describe('tokens', () => {
     expect(lines.at(-1)).toMatch(/^The busiest node holds [1-9]\.\d\d of the mean, the idlest [01]\.\d\d\.$/)
   })
   test('are the same for the same seed, others for another', async () => {
-    const words = ['--nodes', '3', '--format', 'json']
-    const plan = await tokens(...words, '--seed', '7')
+    const args = ['--nodes', '3', '--format', 'json']
+    const plan = await runTokens(...args, '--seed', '7')
     expect(JSON.parse(plan.output)).toMatchObject({ version: 1, datacenter: 'dc1' })
-    expect((await tokens(...words, '--seed', '7')).output).toBe(plan.output)
-    expect((await tokens(...words, '--seed', '8')).output).not.toBe(plan.output)
+    expect((await runTokens(...args, '--seed', '7')).output).toBe(plan.output)
+    expect((await runTokens(...args, '--seed', '8')).output).not.toBe(plan.output)
   })
   test('racks follow the copies, as far as there are nodes', async () => {
-    const racks = async (...words: string[]) => {
-      const { nodes } = JSON.parse((await tokens('--format', 'json', ...words)).output)
+    const countRacks = async (...args: string[]) => {
+      const { nodes } = JSON.parse((await runTokens('--format', 'json', ...args)).output)
       return new Set(nodes.map(({ rack }: { rack: string }) => rack)).size
     }
-    expect(await racks('--nodes', '6')).toBe(3)
-    expect(await racks('--nodes', '6', '--factor', '2')).toBe(2)
-    expect(await racks('--nodes', '2')).toBe(2)
-    expect(await racks('--nodes', '6', '--racks', '6')).toBe(6)
+    expect(await countRacks('--nodes', '6')).toBe(3)
+    expect(await countRacks('--nodes', '6', '--factor', '2')).toBe(2)
+    expect(await countRacks('--nodes', '2')).toBe(2)
+    expect(await countRacks('--nodes', '6', '--racks', '6')).toBe(6)
   })
   test('a node that Cassandra refuses has its words and no share', async () => {
-    const { output } = await tokens('--nodes', '3', '--racks', '2', '--factor', '3')
+    const { output } = await runTokens('--nodes', '3', '--racks', '2', '--factor', '3')
     expect(output).toContain(
       [
         'node3 dc1/rack1',
@@ -146,14 +148,14 @@ describe('tokens', () => {
     [['--nodes'], 'Option --nodes requires a value.'],
     [['--nodes', '--racks', '3'], 'Option --nodes requires a value.'],
     [['--nodes=3', '-x'], 'Unknown option "-x". Run "foretell tokens --help"'],
-  ])('%j is asked wrongly', async (words, reason) => {
-    const { status, complaint, output } = await tokens(...words)
+  ])('%j is asked wrongly', async (args, reason) => {
+    const { status, errorOutput, output } = await runTokens(...args)
     expect({ status, output }).toEqual({ status: 2, output: '' })
-    expect(complaint).toContain(reason)
+    expect(errorOutput).toContain(reason)
   })
   test('an option that takes no value says so', async () => {
-    const { status, complaint } = await runCommand(['check', '--fix=yes'], [])
-    expect({ status, complaint }).toEqual({
+    const { status, errorOutput } = await runCommand(['check', '--fix=yes'], [])
+    expect({ status, complaint: errorOutput }).toEqual({
       status: 2,
       complaint: 'foretell: Option --fix does not take a value.\n',
     })

@@ -2,19 +2,19 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { parseFixture } from '../fixture.ts'
-import { leaksIn, plantedSecrets } from '../secrets/planted-secrets.ts'
+import { findLeaks, plantSecrets } from '../secrets/planted-secrets.ts'
 import { runCommand } from './run-command.ts'
 
-async function pageFor(files: Iterable<readonly [string, string]>): Promise<string> {
-  const { status, files: after } = await runCommand(['report', '-o', 'page.html', '.'], files)
+async function generatePage(files: Iterable<readonly [string, string]>): Promise<string> {
+  const { status, files: filesAfter } = await runCommand(['report', '-o', 'page.html', '.'], files)
   expect(status).toBe(0)
-  return after.get('page.html')!
+  return filesAfter.get('page.html')!
 }
 
-const dataIn = (page: string, id: string) =>
+const parseEmbeddedJson = (page: string, id: string) =>
   JSON.parse(page.split(`<script type="application/json" id="${id}">`)[1]!.split('</script>')[0]!)
 
-const { files: described } = parseFixture(`#- cluster: 2x3
+const { files: fixtureFiles } = parseFixture(`#- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
@@ -23,23 +23,23 @@ assertions:
   - shop QUORUM from dc1 survives any 1 datacenter
 `)
 
-const cluster = new Map(described.map(({ path, text }) => [path, text]))
+const cluster = new Map(fixtureFiles.map(({ path, text }) => [path, text]))
 
 test('it has the answers to every single loss, findings and promises', async () => {
-  const page = await pageFor(cluster)
-  const { answers, clusters } = dataIn(page, 'saved')
+  const page = await generatePage(cluster)
+  const { answers, clusters } = parseEmbeddedJson(page, 'saved')
   expect(clusters).toHaveLength(1)
-  const asked = answers.answers.map(({ lose }: { lose: string[] }) => lose.join())
-  expect(asked).toEqual(expect.arrayContaining(['', 'dc:dc1', 'rack:dc1/r1', 'node:db1']))
+  const simulatedFailures = answers.answers.map(({ lose }: { lose: string[] }) => lose.join())
+  expect(simulatedFailures).toEqual(expect.arrayContaining(['', 'dc:dc1', 'rack:dc1/r1', 'node:db1']))
   expect(answers.leftOut).toBe(0)
-  const { check, promises } = dataIn(page, 'data')
+  const { check, promises } = parseEmbeddedJson(page, 'data')
   expect(check.summary.nodes).toBe(6)
   expect(promises.map(({ verdict }: { verdict: string }) => verdict)).toEqual(['kept', 'broken'])
   expect(page).toContain('<strong>failed</strong> <code>shop QUORUM from dc1 survives any 1 datacenter</code>')
 })
 
 test('it asks nobody, and no script runs but the one that it names', async () => {
-  const page = await pageFor(cluster)
+  const page = await generatePage(cluster)
   const [policy] = /default-src[^"]*/.exec(page)!
   const script = page.slice(page.lastIndexOf('<script>') + '<script>'.length, page.lastIndexOf('</script>'))
   const hash = createHash('sha256').update(script).digest('base64')
@@ -53,29 +53,29 @@ test('names stay words', async () => {
     'schema.cql',
     `CREATE KEYSPACE "${name}" WITH replication = {'class': 'NoStrategy'};`,
   )
-  const page = await pageFor(files)
+  const page = await generatePage(files)
   expect(page).toContain('&lt;img')
   expect(page).not.toContain('<img')
 })
 
 test('no secret gets into it', async () => {
-  const { files, secrets } = plantedSecrets()
-  expect(leaksIn(await pageFor(files), secrets)).toEqual([])
+  const { files, secrets } = plantSecrets()
+  expect(findLeaks(await generatePage(files), secrets)).toEqual([])
 })
 
 test('it needs a file to write', async () => {
   expect(await runCommand(['report', '.'], cluster)).toMatchObject({
     status: 2,
-    complaint: expect.stringContaining('--output FILE'),
+    errorOutput: expect.stringContaining('--output FILE'),
   })
 })
 
 test('with a base it says what the edits do', async () => {
-  const inFolder = (folder: string) => [...cluster].map(([path, text]) => [`${folder}/${path}`, text] as const)
-  const both = new Map([...inFolder('old'), ...inFolder('new')])
-  both.set('new/dc1/db3/cassandra-rackdc.properties', 'dc=dc1\nrack=<img>\n')
-  const page = (await runCommand(['report', '-o', 'page.html', '--base', 'old', 'new'], both)).files.get('page.html')!
+  const copyToFolder = (folder: string) => [...cluster].map(([path, text]) => [`${folder}/${path}`, text] as const)
+  const files = new Map([...copyToFolder('old'), ...copyToFolder('new')])
+  files.set('new/dc1/db3/cassandra-rackdc.properties', 'dc=dc1\nrack=<img>\n')
+  const page = (await runCommand(['report', '-o', 'page.html', '--base', 'old', 'new'], files)).files.get('page.html')!
   expect(page).toContain('Changes since old: db3 refuses to start with this edit.')
   expect(page).not.toContain('<img')
-  expect(dataIn(page, 'data').diff.changes).toMatchObject([{ key: 'rack', takesEffect: 'refused' }])
+  expect(parseEmbeddedJson(page, 'data').diff.changes).toMatchObject([{ key: 'rack', takesEffect: 'refused' }])
 })

@@ -11,22 +11,22 @@ const schema = [
 ] as const
 const unknownTokens = new Map([...healthyCluster(2, 3), schema])
 const knownTokens = new Map(unknownTokens)
-let next = -9n
+let nextToken = -9n
 for (const [path, text] of knownTokens)
   if (path.endsWith('cassandra.yaml')) {
-    next += 3n
-    knownTokens.set(path, `${text.replace('num_tokens: 16\n', '')}initial_token: ${next * 10n ** 17n}\n`)
+    nextToken += 3n
+    knownTokens.set(path, `${text.replace('num_tokens: 16\n', '')}initial_token: ${nextToken * 10n ** 17n}\n`)
   }
 
-const json = async (files: ReadonlyMap<string, string>, ...words: string[]) => {
-  const answer = await runCommand([words[0]!, '--format', 'json', ...words.slice(1)], files)
-  expect(answer.complaint).toBe('')
-  return JSON.parse(answer.output)
+const runJson = async (files: ReadonlyMap<string, string>, ...argv: string[]) => {
+  const result = await runCommand([argv[0]!, '--format', 'json', ...argv.slice(1)], files)
+  expect(result.errorOutput).toBe('')
+  return JSON.parse(result.output)
 }
 
 describe('resilience', () => {
   test('has the keys of version 1', async () => {
-    const report = await json(unknownTokens, 'resilience', '--level', 'LOCAL_QUORUM', '--operation', 'read')
+    const report = await runJson(unknownTokens, 'resilience', '--level', 'LOCAL_QUORUM', '--operation', 'read')
     expect(report.version).toBe(1)
     const [cluster] = report.clusters
     expect(Object.keys(cluster)).toEqual(['cluster', 'rows', 'workloads', 'restartBatches', 'assuming'])
@@ -45,7 +45,7 @@ describe('resilience', () => {
     expect(row.tolerates).toMatchObject({ nodes: 1, racks: 1 })
   })
   test('factor two tolerates no node at LOCAL_QUORUM', async () => {
-    const { clusters } = await json(
+    const { clusters } = await runJson(
       knownTokens,
       'resilience',
       '--level',
@@ -66,7 +66,7 @@ describe('resilience', () => {
         "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};",
       ] as const,
     ])
-    const { clusters } = await json(healthy, 'resilience', '--level', 'LOCAL_QUORUM')
+    const { clusters } = await runJson(healthy, 'resilience', '--level', 'LOCAL_QUORUM')
     expect(clusters[0].restartBatches.flat().sort()).toEqual(['db1', 'db2', 'db3', 'db4', 'db5', 'db6'])
     expect(clusters[0].restartBatches).toHaveLength(3)
   })
@@ -78,10 +78,10 @@ describe('resilience', () => {
 })
 
 describe('for a person', () => {
-  const places = ['dc1', 'dc2', 'dc3', 'dc4', 'dc5']
-  const statement = (name: string, factors: readonly number[]) =>
+  const datacenters = ['dc1', 'dc2', 'dc3', 'dc4', 'dc5']
+  const formatCreateKeyspace = (name: string, factors: readonly number[]) =>
     `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors
-      .flatMap((factor, at) => (factor > 0 ? [`'${places[at]}': ${factor}`] : []))
+      .flatMap((rf, index) => (rf > 0 ? [`'${datacenters[index]}': ${rf}`] : []))
       .join(', ')}};\n`
 
   test('thirty keyspaces in five datacenters fit on a page, the loss of one of them too', async () => {
@@ -91,30 +91,32 @@ describe('for a person', () => {
       [0, 0, 3],
       [3, 0, 0, 2],
     ]
-    const thirty = Array.from({ length: 30 }, (_, i) => statement(`ks${i}`, placements[i % 4]!)).join('')
-    const files = new Map([...healthyCluster(5, 6), ['schema.cql', thirty] as const])
-    for (const words of [['resilience'], ['simulate', '--lose', 'dc:dc1']]) {
-      const { output } = await runCommand(words, files)
+    const largeSchema = Array.from({ length: 30 }, (_, i) => formatCreateKeyspace(`ks${i}`, placements[i % 4]!)).join(
+      '',
+    )
+    const files = new Map([...healthyCluster(5, 6), ['schema.cql', largeSchema] as const])
+    for (const argv of [['resilience'], ['simulate', '--lose', 'dc:dc1']]) {
+      const { output } = await runCommand(argv, files)
       const lines = output.split('\n')
-      expect(lines.length, words[0]).toBeLessThan(75)
-      expect(Math.max(...lines.map(line => line.length)), words[0]).toBeLessThanOrEqual(80)
+      expect(lines.length, argv[0]).toBeLessThan(75)
+      expect(Math.max(...lines.map(line => line.length)), argv[0]).toBeLessThanOrEqual(80)
     }
   })
   test('without a keyspace no two nodes may be restarted together', async () => {
-    const { clusters } = await json(new Map(healthyCluster(1, 3)), 'resilience')
+    const { clusters } = await runJson(new Map(healthyCluster(1, 3)), 'resilience')
     expect(clusters[0].restartBatches).toEqual([['db1'], ['db2'], ['db3']])
     const { output } = await runCommand(['resilience'], healthyCluster(1, 3))
     expect(output).toContain('Restart one node at a time, because the real replication')
   })
   test('nor where a single node is too much for everything', async () => {
-    const fragile = new Map([...healthyCluster(1, 3), ['schema.cql', statement('shop', [2])] as const])
-    expect((await json(fragile, 'resilience')).clusters[0].restartBatches).toHaveLength(3)
+    const fragile = new Map([...healthyCluster(1, 3), ['schema.cql', formatCreateKeyspace('shop', [2])] as const])
+    expect((await runJson(fragile, 'resilience')).clusters[0].restartBatches).toHaveLength(3)
   })
 })
 
 describe('replicas', () => {
   test('every range, the first may wrap', async () => {
-    const report = await json(knownTokens, 'replicas', '--keyspace', 'shop')
+    const report = await runJson(knownTokens, 'replicas', '--keyspace', 'shop')
     const [shop] = report.clusters
     expect(Object.keys(shop)).toEqual(['cluster', 'keyspace', 'basis', 'ranges'])
     expect(shop.basis).toBe('exact')
@@ -126,14 +128,15 @@ describe('replicas', () => {
     })
   })
   test('the token and the replicas of a key', async () => {
-    const [shop] = (await json(knownTokens, 'replicas', '--keyspace', 'shop', '--key', '1', '--type', 'int')).clusters
+    const [shop] = (await runJson(knownTokens, 'replicas', '--keyspace', 'shop', '--key', '1', '--type', 'int'))
+      .clusters
     expect(Object.keys(shop)).toEqual(['cluster', 'keyspace', 'basis', 'token', 'replicas'])
     expect(shop.token).toBe('-4069959284402364209')
     expect(shop.replicas).toHaveLength(5)
   })
   test('unknown tokens are said, keyspaces that are not distributed left out', async () => {
-    const { clusters } = await json(unknownTokens, 'replicas')
-    expect(clusters.map((each: { keyspace: string }) => each.keyspace)).toEqual(['shop'])
+    const { clusters } = await runJson(unknownTokens, 'replicas')
+    expect(clusters.map((placement: { keyspace: string }) => placement.keyspace)).toEqual(['shop'])
     expect(clusters[0]).toMatchObject({ basis: 'unknown', ranges: [], unknown: [{ fact: 'tokens' }] })
   })
   test.each([
@@ -142,9 +145,9 @@ describe('replicas', () => {
     [['--key', 'one', '--type', 'int'], 'is no int'],
     [['--keyspace', 'shops'], 'Did you mean "shop"?'],
     [['--cluster', 'nobody'], 'Unknown cluster'],
-  ])('2 for %j', async (words, reason) => {
-    const answer = await runCommand(['replicas', ...words], knownTokens)
-    expect(answer).toMatchObject({ status: 2, output: '' })
-    expect(answer.complaint).toContain(reason)
+  ])('2 for %j', async (argv, reason) => {
+    const result = await runCommand(['replicas', ...argv], knownTokens)
+    expect(result).toMatchObject({ status: 2, output: '' })
+    expect(result.errorOutput).toContain(reason)
   })
 })

@@ -1,66 +1,73 @@
 /** The command line on files in memory: what it writes, what it complains about, its exit status. */
 
 import type { Host } from '../../server/src/cli/host.ts'
-import { run } from '../../server/src/cli/main.ts'
+import { runCommandLine } from '../../server/src/cli/main.ts'
 import { err, ok } from '../../server/src/core/control-flow/result.ts'
-import { folderOf, isInFolder } from '../../server/src/core/source/source-file.ts'
-import { isRead } from '../../server/src/core/syntax/file-kind.ts'
+import { dirName, isInFolder } from '../../server/src/core/source/source-file.ts'
+import { shouldReadFile } from '../../server/src/core/syntax/file-kind.ts'
 
-export interface Answer {
+export interface CommandResult {
   readonly status: number
   readonly output: string
-  readonly complaint: string
+  readonly errorOutput: string
   /** After the command. */
   readonly files: ReadonlyMap<string, string>
 }
 
-export interface Circumstances {
+export interface RunOptions {
   readonly standardInput?: string
   readonly columns?: number
   readonly today?: string
 }
 
 export async function runCommand(
-  words: readonly string[],
-  given: Iterable<readonly [string, string]>,
-  circumstances: Circumstances = {},
-): Promise<Answer> {
-  const all = new Map(given)
+  argv: readonly string[],
+  initialFiles: Iterable<readonly [string, string]>,
+  options: RunOptions = {},
+): Promise<CommandResult> {
+  const workspaceFiles = new Map(initialFiles)
   let output = ''
-  let complaint = ''
-  const hostOver = (files: Map<string, string>): Host => ({
+  let errorOutput = ''
+  const createHost = (files: Map<string, string>): Host => ({
     version: '0.0.0',
     write: text => {
       output += text
     },
-    complain: text => {
-      complaint += text
+    writeStderr: text => {
+      errorOutput += text
     },
-    terminal: { colours: false, columns: circumstances.columns ?? 80 },
-    today: () => circumstances.today ?? '2026-06-01',
-    standardInput: async () => circumstances.standardInput ?? '',
+    terminal: { colors: false, columns: options.columns ?? 80 },
+    today: () => options.today ?? '2026-06-01',
+    readStdin: async () => options.standardInput ?? '',
     readPaths: (_, paths, exclude) => {
-      const found = new Map<string, string>()
-      const named = new Set<string>()
-      const unopened: { path: string; why: string }[] = []
+      const matchedFiles = new Map<string, string>()
+      const explicitFiles = new Set<string>()
+      const openErrors: { path: string; reason: string }[] = []
       for (const path of paths) {
         const text = files.get(path)
-        const inside = [...files].filter(([other]) => path === '.' || other.startsWith(`${path}/`))
+        const descendants = [...files].filter(([filePath]) => path === '.' || filePath.startsWith(`${path}/`))
         if (text !== undefined) {
-          found.set(path, text)
-          named.add(path)
-        } else if (inside.length === 0 && path !== '.') unopened.push({ path, why: 'no such file or folder' })
-        for (const [other, content] of inside) if (isRead(other) && !exclude(other)) found.set(other, content)
+          matchedFiles.set(path, text)
+          explicitFiles.add(path)
+        } else if (descendants.length === 0 && path !== '.') openErrors.push({ path, reason: 'no such file or folder' })
+        for (const [filePath, content] of descendants)
+          if (shouldReadFile(filePath) && !exclude(filePath)) matchedFiles.set(filePath, content)
       }
-      return { files: [...found].map(([path, text]) => ({ path, text })), unopened, unreadable: [], skipped: [], named }
+      return {
+        files: [...matchedFiles].map(([path, text]) => ({ path, text })),
+        openErrors,
+        unreadable: [],
+        skipped: [],
+        explicitFiles,
+      }
     },
     readFile: (_, path) => {
       const text = files.get(path)
-      return text === undefined ? err({ path, why: 'no such file or folder' }) : ok({ path, text })
+      return text === undefined ? err({ path, reason: 'no such file or folder' }) : ok({ path, text })
     },
-    whyNotTaken: () => undefined,
-    workspaceAround: path => {
-      const folders = [...files.keys()].filter(one => /(?:^|\/)foretell\.yaml$/.test(one)).map(folderOf)
+    validateConfiguredPath: () => undefined,
+    resolveWorkspaceRoot: path => {
+      const folders = [...files.keys()].filter(filePath => /(?:^|\/)foretell\.yaml$/.test(filePath)).map(dirName)
       return folders.sort((a, b) => b.length - a.length).find(folder => isInFolder(path, folder)) ?? ''
     },
     writeFile: (_, path, text) => {
@@ -68,27 +75,31 @@ export async function runCommand(
       return undefined
     },
     findForetellFileAbove: _ => (files.has('foretell.yaml') ? { root: '', name: 'foretell.yaml' } : undefined),
-    pathFrom: (_, path) => (path === '.' ? '' : path),
-    shownPath: (_, path) => path,
-    compare: (base, path) => {
-      const below = (folder: string) => {
-        const inside = [...files].filter(([one]) => one.startsWith(`${folder}/`))
-        return new Map(inside.map(([one, text]) => [one.slice(folder.length + 1), text]))
+    toRootRelativePath: (_, path) => (path === '.' ? '' : path),
+    formatPath: (_, path) => path,
+    openComparison: (base, path) => {
+      const getFilesUnder = (folder: string) => {
+        const descendants = [...files].filter(([filePath]) => filePath.startsWith(`${folder}/`))
+        return new Map(descendants.map(([filePath, text]) => [filePath.slice(folder.length + 1), text]))
       }
-      const before = below(base)
-      if (before.size === 0) return err({ path: base, why: 'no such folder' })
-      return ok({ before: hostOver(before), after: hostOver(path === '.' ? files : below(path)), missing: [] })
+      const before = getFilesUnder(base)
+      if (before.size === 0) return err({ path: base, reason: 'no such folder' })
+      return ok({
+        before: createHost(before),
+        after: createHost(path === '.' ? files : getFilesUnder(path)),
+        missing: [],
+      })
     },
-    pageParts: () => ({ style: '', script: '' }),
+    readPageAssets: () => ({ style: '', script: '' }),
     startLanguageServer: async () => undefined,
-    startToolServer: async () => undefined,
+    startMcpServer: async () => undefined,
   })
-  const status = await run(words, hostOver(all))
-  return { status, output, complaint, files: all }
+  const status = await runCommandLine(argv, createHost(workspaceFiles))
+  return { status, output, errorOutput, files: workspaceFiles }
 }
 
 /** A command with all that a terminal shows of it. */
-export async function transcriptOf(command: string, files: Iterable<readonly [string, string]>): Promise<string> {
-  const { output, complaint, status } = await runCommand(command.split(' '), files)
-  return `$ foretell ${command}\n${output}${complaint}${status === 0 ? '' : `(exit status ${status})\n`}`
+export async function captureTranscript(command: string, files: Iterable<readonly [string, string]>): Promise<string> {
+  const { output, errorOutput, status } = await runCommand(command.split(' '), files)
+  return `$ foretell ${command}\n${output}${errorOutput}${status === 0 ? '' : `(exit status ${status})\n`}`
 }

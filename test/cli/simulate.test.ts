@@ -21,16 +21,17 @@ interface Outcome {
   ring: { fraction: number; basis: string; lower: number; upper: number }
 }
 
-async function simulate(...words: string[]) {
-  const answer = await runCommand(['simulate', '--format', 'json', ...words], files)
-  expect(answer.complaint).toBe('')
-  return JSON.parse(answer.output)
+async function simulate(...args: string[]) {
+  const result = await runCommand(['simulate', '--format', 'json', ...args], files)
+  expect(result.errorOutput).toBe('')
+  return JSON.parse(result.output)
 }
-const outcomes = async (...words: string[]): Promise<Outcome[]> =>
-  (await simulate(...words)).clusters.flatMap((cluster: { outcomes: Outcome[] }) => cluster.outcomes)
-const verdict = async (words: string[], operation: string, level: string, clientDatacenter: string) =>
-  (await outcomes(...words)).find(
-    each => each.operation === operation && each.level === level && each.clientDatacenter === clientDatacenter,
+const getOutcomes = async (...args: string[]): Promise<Outcome[]> =>
+  (await simulate(...args)).clusters.flatMap((cluster: { outcomes: Outcome[] }) => cluster.outcomes)
+const getVerdict = async (args: string[], operation: string, level: string, clientDatacenter: string) =>
+  (await getOutcomes(...args)).find(
+    outcome =>
+      outcome.operation === operation && outcome.level === level && outcome.clientDatacenter === clientDatacenter,
   )?.verdict
 
 describe('JSON', () => {
@@ -67,14 +68,14 @@ describe('JSON', () => {
     expect(Object.keys(cluster.timeline[0])).toEqual(['after', 'event', 'text'])
   })
   test('one outcome per keyspace, datacenter, operation and allowed level', async () => {
-    const all = await outcomes('--lose', 'node:db1')
-    const count = (operation: string) =>
-      all.filter(each => each.operation === operation && each.clientDatacenter === 'dc1').length
-    expect([count('read'), count('write'), count('lwt')]).toEqual([10, 9, 4])
-    expect(all.filter(each => each.operation === 'read' && each.level === 'ANY')).toEqual([])
+    const outcomes = await getOutcomes('--lose', 'node:db1')
+    const countOutcomes = (operation: string) =>
+      outcomes.filter(outcome => outcome.operation === operation && outcome.clientDatacenter === 'dc1').length
+    expect([countOutcomes('read'), countOutcomes('write'), countOutcomes('lwt')]).toEqual([10, 9, 4])
+    expect(outcomes.filter(outcome => outcome.operation === 'read' && outcome.level === 'ANY')).toEqual([])
   })
   test('options filter', async () => {
-    const all = await outcomes(
+    const outcomes = await getOutcomes(
       '--lose',
       'dc:dc2',
       '--client-dc',
@@ -86,22 +87,22 @@ describe('JSON', () => {
       '--keyspace',
       'shop',
     )
-    expect(all).toHaveLength(1)
-    expect(all[0]).toMatchObject({ verdict: 'fails', level: 'EACH_QUORUM', clientDatacenter: 'dc1' })
+    expect(outcomes).toHaveLength(1)
+    expect(outcomes[0]).toMatchObject({ verdict: 'fails', level: 'EACH_QUORUM', clientDatacenter: 'dc1' })
   })
 })
 
 describe('workloads', () => {
-  const declared = (text: string) => new Map([...files, ['foretell.yaml', `workloads:\n${text}`] as const])
-  const lines = async (text: string, ...words: string[]) => {
-    const answer = await runCommand(['simulate', ...words], declared(text), { columns: 300 })
-    return answer.output.replaceAll('\n      ', ' ').split('\n')
+  const addWorkloads = (text: string) => new Map([...files, ['foretell.yaml', `workloads:\n${text}`] as const])
+  const getOutputLines = async (text: string, ...args: string[]) => {
+    const result = await runCommand(['simulate', ...args], addWorkloads(text), { columns: 300 })
+    return result.output.replaceAll('\n      ', ' ').split('\n')
   }
   const workload = '  - { keyspace: shop, read: LOCAL_QUORUM, write: QUORUM, clients: [dc1], failover: [dc2] }\n'
 
   test('before the loss, and after it and the failover; paper says the same first', async () => {
-    const answer = await runCommand(['simulate', '--format', 'json', '--lose', 'dc:dc1'], declared(workload))
-    const { workloads } = JSON.parse(answer.output).clusters[0]
+    const result = await runCommand(['simulate', '--format', 'json', '--lose', 'dc:dc1'], addWorkloads(workload))
+    const { workloads } = JSON.parse(result.output).clusters[0]
     expect(workloads).toEqual([
       {
         keyspace: 'shop',
@@ -126,9 +127,9 @@ describe('workloads', () => {
         assuming: [],
       },
     ])
-    const printed = await lines(workload, '--lose', 'dc:dc1')
+    const printed = await getOutputLines(workload, '--lose', 'dc:dc1')
     expect(printed.slice(2, 4)).toEqual(
-      workloads.map(({ says }: { says: string }, at: number) => `${['FAIL', 'OK  '][at]}  ${says}`),
+      workloads.map(({ says }: { says: string }, index: number) => `${['FAIL', 'OK  '][index]}  ${says}`),
     )
   })
   test('empty where nothing is declared; paper tells what is usual', async () => {
@@ -141,12 +142,12 @@ describe('workloads', () => {
     ])
   })
   test('what fails with nothing lost is said apart', async () => {
-    const never = '  - { keyspace: shop, read: LOCAL_QUORUM, clients: [dc2] }\n'
-    const alone = new Map([
-      ...declared(never),
+    const failingWorkload = '  - { keyspace: shop, read: LOCAL_QUORUM, clients: [dc2] }\n'
+    const filesWithoutReplicas = new Map([
+      ...addWorkloads(failingWorkload),
       ['schema.cql', files.get('schema.cql')!.replace("'dc2': 3", "'dc2': 0")] as const,
     ])
-    const { output } = await runCommand(['simulate', '--lose', 'node:db1'], alone, { columns: 300 })
+    const { output } = await runCommand(['simulate', '--lose', 'node:db1'], filesWithoutReplicas, { columns: 300 })
     expect(output.replaceAll('\n      ', ' ').split('\n')[2]).toBe(
       'FAIL  Keyspace shop, clients in dc2: LOCAL_QUORUM reads fail (1 replica needed, 0 up). They fail even with all nodes up.',
     )
@@ -163,45 +164,46 @@ test.each([
 
 describe('verdicts with unknown tokens', () => {
   test('a rack of three with factor three breaks ALL only', async () => {
-    expect(await verdict(['--lose', 'rack:dc1/r1'], 'read', 'LOCAL_QUORUM', 'dc1')).toBe('survives')
-    expect(await verdict(['--lose', 'rack:dc1/r1'], 'read', 'ALL', 'dc1')).toBe('fails')
+    expect(await getVerdict(['--lose', 'rack:dc1/r1'], 'read', 'LOCAL_QUORUM', 'dc1')).toBe('survives')
+    expect(await getVerdict(['--lose', 'rack:dc1/r1'], 'read', 'ALL', 'dc1')).toBe('fails')
   })
   test('two racks break LOCAL_QUORUM there and not elsewhere', async () => {
-    const lost = ['--lose', 'rack:dc1/r1', '--lose', 'rack:dc1/r2']
-    expect(await verdict(lost, 'write', 'LOCAL_QUORUM', 'dc1')).toBe('fails')
-    expect(await verdict(lost, 'write', 'LOCAL_QUORUM', 'dc2')).toBe('survives')
+    const args = ['--lose', 'rack:dc1/r1', '--lose', 'rack:dc1/r2']
+    expect(await getVerdict(args, 'write', 'LOCAL_QUORUM', 'dc1')).toBe('fails')
+    expect(await getVerdict(args, 'write', 'LOCAL_QUORUM', 'dc2')).toBe('survives')
   })
   test('a lost datacenter leaves its clients without a coordinator', async () => {
-    const report = await outcomes('--lose', 'dc:dc1', '--client-dc', 'dc1')
-    expect(new Set(report.map(each => each.verdict))).toEqual(new Set(['fails']))
+    const outcomes = await getOutcomes('--lose', 'dc:dc1', '--client-dc', 'dc1')
+    expect(new Set(outcomes.map(outcome => outcome.verdict))).toEqual(new Set(['fails']))
   })
 })
 
 test('the clock: conviction by the threshold, hints by their window, tombstones by their grace', async () => {
-  const slower = new Map([
+  const tunedFiles = new Map([
     ...files,
     [
       'schema.cql',
       `${files.get('schema.cql')}CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;\n`,
     ] as const,
   ])
-  for (const [path, text] of slower)
-    if (path.endsWith('cassandra.yaml')) slower.set(path, `${text}phi_convict_threshold: 12\nmax_hint_window: 30m\n`)
-  const answer = JSON.parse(
-    (await runCommand(['simulate', '--format', 'json', '--cassandra', '5.0', '--lose', 'node:db1'], slower)).output,
+  for (const [path, text] of tunedFiles)
+    if (path.endsWith('cassandra.yaml'))
+      tunedFiles.set(path, `${text}phi_convict_threshold: 12\nmax_hint_window: 30m\n`)
+  const result = JSON.parse(
+    (await runCommand(['simulate', '--format', 'json', '--cassandra', '5.0', '--lose', 'node:db1'], tunedFiles)).output,
   )
   expect(
-    answer.clusters[0].timeline.map(({ after, event }: { after: number; event: string }) => [after, event]),
+    result.clusters[0].timeline.map(({ after, event }: { after: number; event: string }) => [after, event]),
   ).toEqual([
     [27.6, 'convicted'],
     [1800, 'hints-stop'],
     [3600, 'tombstones-expire'],
     [3600, 'hints-expire'],
   ])
-  const short = JSON.parse(
+  const shortOutage = JSON.parse(
     (await runCommand(['simulate', '--format', 'json', '--lose', 'node:db1', '--for', '1h'], files)).output,
   )
-  expect(short.clusters[0].timeline.map(({ event }: { event: string }) => event)).toEqual(['convicted'])
+  expect(shortOutage.clusters[0].timeline.map(({ event }: { event: string }) => event)).toEqual(['convicted'])
 })
 
 test.each([
@@ -218,10 +220,10 @@ test.each([
   [['--client-dc', 'dc9'], 'Unknown datacenter'],
   [['--operation', 'delete'], 'Unknown operation'],
   [['--cluster', 'nobody'], 'Unknown cluster'],
-])('2 for %j', async (words, reason) => {
-  const answer = await runCommand(['simulate', ...words], files)
-  expect(answer).toMatchObject({ status: 2, output: '' })
-  expect(answer.complaint).toContain(reason)
+])('2 for %j', async (args, reason) => {
+  const result = await runCommand(['simulate', ...args], files)
+  expect(result).toMatchObject({ status: 2, output: '' })
+  expect(result.errorOutput).toContain(reason)
 })
 
 test('pretty stays within 80 columns and names what is lost', async () => {

@@ -1,6 +1,6 @@
 /** Terminal columns of text, which align tables and carets. */
 import { expect, test } from 'vitest'
-import { textWidth } from '../../server/src/cli/paint.ts'
+import { getTextWidth } from '../../server/src/cli/paint.ts'
 
 test.each([
   ['db1', 3],
@@ -11,5 +11,5 @@ test.each([
   ['e\u0301', 1],
   ['a\u200bb', 2],
 ])('%s takes %i columns', (text, columns) => {
-  expect(textWidth(text)).toBe(columns)
+  expect(getTextWidth(text)).toBe(columns)
 })

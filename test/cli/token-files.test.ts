@@ -8,46 +8,46 @@ const cluster = new Map([
   ...healthyCluster(1, 4),
   ['schema.cql', "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};\n"] as const,
 ])
-const names = ['db1', 'db2', 'db3', 'db4']
-const declare = (file: (name: string) => string) =>
-  `version: 1\nnodes:\n${names.map(name => `  ${name}: { tokens: ${file(name)} }\n`).join('')}`
-const addressOf = (name: string) =>
+const nodeNames = ['db1', 'db2', 'db3', 'db4']
+const createConfig = (getTokenPath: (name: string) => string) =>
+  `version: 1\nnodes:\n${nodeNames.map(name => `  ${name}: { tokens: ${getTokenPath(name)} }\n`).join('')}`
+const getAddress = (name: string) =>
   /^listen_address: (\S+)/m.exec([...cluster].find(([path]) => path.includes(`${name}/`))![1])![1]!
-const ring = names.map((name, i) => `${addressOf(name)}  r1  Up  Normal  1.5 GiB  ?  ${i * 1000}\n`).join('')
+const ringOutput = nodeNames.map((name, i) => `${getAddress(name)}  r1  Up  Normal  1.5 GiB  ?  ${i * 1000}\n`).join('')
 
-async function bases(more: Iterable<readonly [string, string]>, ...words: string[]) {
-  const answer = await runCommand(
-    ['simulate', '--format', 'json', '--lose', 'node:db1', '--lose', 'node:db2', '--level', 'QUORUM', ...words],
-    [...cluster, ...more],
+async function simulateBasis(extraFiles: Iterable<readonly [string, string]>, ...args: string[]) {
+  const result = await runCommand(
+    ['simulate', '--format', 'json', '--lose', 'node:db1', '--lose', 'node:db2', '--level', 'QUORUM', ...args],
+    [...cluster, ...extraFiles],
   )
-  const [judged] = JSON.parse(answer.output).clusters
+  const [clusterReport] = JSON.parse(result.output).clusters
   return {
-    basis: [...new Set(judged.outcomes.map((outcome: { ring: { basis: string } }) => outcome.ring.basis))],
-    unknown: judged.unknown as { fact: string; why: string }[],
+    basis: [...new Set(clusterReport.outcomes.map((outcome: { ring: { basis: string } }) => outcome.ring.basis))],
+    unknown: clusterReport.unknown as { fact: string; why: string }[],
   }
 }
 
 test('a file for each node: exact', async () => {
-  expect((await bases([])).basis).not.toEqual(['exact'])
-  const files = names.map((name, i) => [`tokens/${name}.txt`, `# ring\n${i * 1000}\n`] as const)
-  expect(await bases([['foretell.yaml', declare(name => `tokens/${name}.txt`)], ...files])).toMatchObject({
+  expect((await simulateBasis([])).basis).not.toEqual(['exact'])
+  const files = nodeNames.map((name, i) => [`tokens/${name}.txt`, `# ring\n${i * 1000}\n`] as const)
+  expect(await simulateBasis([['foretell.yaml', createConfig(name => `tokens/${name}.txt`)], ...files])).toMatchObject({
     basis: ['exact'],
   })
 })
 
 test('one output of nodetool ring for all: exact, even below an excluded folder or a --config elsewhere', async () => {
-  const text = `${declare(() => './ring.log')}exclude: ['ring.log']\n`
+  const text = `${createConfig(() => './ring.log')}exclude: ['ring.log']\n`
   expect(
-    await bases([
+    await simulateBasis([
       ['foretell.yaml', text],
-      ['ring.log', ring],
+      ['ring.log', ringOutput],
     ]),
   ).toMatchObject({ basis: ['exact'] })
   expect(
-    await bases(
+    await simulateBasis(
       [
-        ['ops/f.yaml', declare(() => 'ring.txt')],
-        ['ops/ring.txt', ring],
+        ['ops/f.yaml', createConfig(() => 'ring.txt')],
+        ['ops/ring.txt', ringOutput],
       ],
       '--config',
       'ops/f.yaml',
@@ -56,7 +56,7 @@ test('one output of nodetool ring for all: exact, even below an excluded folder 
 })
 
 test('a file that cannot be read leaves tokens unknown, and says why', async () => {
-  const { basis, unknown } = await bases([['foretell.yaml', declare(name => `${name}.txt`)]])
+  const { basis, unknown } = await simulateBasis([['foretell.yaml', createConfig(name => `${name}.txt`)]])
   expect(basis).not.toEqual(['exact'])
   expect(unknown).toContainEqual(
     expect.objectContaining({
@@ -65,17 +65,20 @@ test('a file that cannot be read leaves tokens unknown, and says why', async () 
     }),
   )
   const workspace = createWorkspace()
-  const files = new Map([...cluster, ['foretell.yaml', declare(() => 'tokens.txt')]])
+  const files = new Map([...cluster, ['foretell.yaml', createConfig(() => 'tokens.txt')]])
   workspace.apply({ set: [...files].map(([path, text]) => ({ path, text })) })
-  const why = () =>
-    workspace.snapshot().nodes.map(({ tokens }) => (tokens.kind === 'unknown' ? tokens.why : tokens.kind))
-  expect(why()[0]).toBe('the token file tokens.txt cannot be read')
+  const getReasons = () =>
+    workspace.snapshot().nodes.map(({ tokens }) => (tokens.kind === 'unknown' ? tokens.reason : tokens.kind))
+  expect(getReasons()[0]).toBe('the token file tokens.txt cannot be read')
   workspace.apply({ set: [{ path: 'tokens.txt', text: 'so many words\n' }] })
-  expect(why()[0]).toMatch(/line 1 /)
-  workspace.apply({ set: [{ path: 'tokens.txt', text: ring.split('\n')[0]! }] })
-  expect(why()).toEqual(['known', ...Array.from({ length: 3 }, () => "tokens.txt has no row of this node's address")])
+  expect(getReasons()[0]).toMatch(/line 1 /)
+  workspace.apply({ set: [{ path: 'tokens.txt', text: ringOutput.split('\n')[0]! }] })
+  expect(getReasons()).toEqual([
+    'known',
+    ...Array.from({ length: 3 }, () => "tokens.txt has no row of this node's address"),
+  ])
   // An edit of the token file alone is enough.
-  workspace.apply({ set: [{ path: 'tokens.txt', text: ring }] })
+  workspace.apply({ set: [{ path: 'tokens.txt', text: ringOutput }] })
   expect(workspace.snapshot().nodes.map(({ tokenCount }) => tokenCount.kind === 'known' && tokenCount.value)).toEqual([
     1, 1, 1, 1,
   ])

@@ -35,13 +35,13 @@ test('F5 runs this checkout on the samples', () => {
 
 test('the watch prints what the editor waits for, and errors as it reads them', () => {
   const { background, pattern } = tasks.find(({ label }) => label === 'watch')!.problemMatcher!
-  const printed = readSource('tasks/build.mjs')
+  const buildScript = readSource('tasks/build.mjs')
   for (const [expression, line] of [
     [background.beginsPattern, '[watch] build started'],
     [background.endsPattern, '[watch] build finished'],
   ] as const) {
     expect(line).toMatch(new RegExp(expression))
-    expect(printed).toContain(`console.log('${line}')`)
+    expect(buildScript).toContain(`console.log('${line}')`)
   }
   const error = 'server/src/cli/usage.ts:137:7: error: Expected identifier but found "="'
   expect(new RegExp(pattern.regexp).exec(error)?.slice(1)).toEqual([

@@ -35,8 +35,8 @@ describe('the manifest', () => {
 
   test('speaks of commands in menus only that exist', () => {
     const commands = new Set(contributes.commands.map(({ command }: { command: string }) => command))
-    const used = Object.values<{ command: string }[]>(contributes.menus).flat()
-    expect(used.filter(({ command }) => !commands.has(command))).toEqual([])
+    const menuItems = Object.values<{ command: string }[]>(contributes.menus).flat()
+    expect(menuItems.filter(({ command }) => !commands.has(command))).toEqual([])
   })
 
   test('describes every setting', () => {
@@ -54,7 +54,7 @@ describe('the manifest', () => {
   })
 
   test('the package holds what it runs with, and nothing else', () => {
-    const kept = readFileSync(join(root, '.vscodeignore'), 'utf8')
+    const packagedFiles = readFileSync(join(root, '.vscodeignore'), 'utf8')
       .split('\n')
       .filter(line => line.startsWith('!'))
       .map(line => line.slice(1))
@@ -67,7 +67,7 @@ describe('the manifest', () => {
       './dist/panel/what-if.js',
       manifest.icon,
     ])
-      expect(kept).toContain(file.replace(/^\.\//, ''))
-    expect(kept.filter(file => /node_modules|\.ts$|server\/|client\/|test\//.test(file))).toEqual([])
+      expect(packagedFiles).toContain(file.replace(/^\.\//, ''))
+    expect(packagedFiles.filter(file => /node_modules|\.ts$|server\/|client\/|test\//.test(file))).toEqual([])
   })
 })

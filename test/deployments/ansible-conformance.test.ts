@@ -4,14 +4,14 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { compareSite, type Measured } from './ansible/compare-site.ts'
+import { compareSite, type RecordedSite } from './ansible/compare-site.ts'
 
-const answers: Readonly<Record<string, Measured>> = JSON.parse(
+const recordings: Readonly<Record<string, RecordedSite>> = JSON.parse(
   readFileSync('test/conformance/deployments/ansible.json', 'utf8'),
 )
 
 test('templates come out as Ansible fills them in', () => {
-  const compared = Object.entries(answers).map(([seed, measured]) => compareSite(Number(seed), measured))
-  expect(compared.flatMap(({ wrong }) => wrong)).toEqual([])
-  expect(compared.reduce((total, { texts }) => total + texts, 0)).toBeGreaterThan(200)
+  const comparisons = Object.entries(recordings).map(([seed, recorded]) => compareSite(Number(seed), recorded))
+  expect(comparisons.flatMap(({ wrong }) => wrong)).toEqual([])
+  expect(comparisons.reduce((total, { texts }) => total + texts, 0)).toBeGreaterThan(200)
 })

@@ -1,21 +1,22 @@
 /** Inventories and templates that mean harm, or that are half written: always an answer, and soon. */
 import { expect, test } from 'vitest'
-import { deploymentsOf } from './declared-case.ts'
+import { readDeployments } from './declared-case.ts'
 
-const many = 20_000
-const inLoops = (body: string) => `{% for a in range(9000) %}{% for b in range(9000) %}${body}{% endfor %}{% endfor %}`
-const nodesOf = (template: string, variables = '', hosts = '[cassandra]\na ansible_host=10.0.0.1\nb\n') =>
-  deploymentsOf([
+const repeatCount = 20_000
+const nestInLoops = (body: string) =>
+  `{% for a in range(9000) %}{% for b in range(9000) %}${body}{% endfor %}{% endfor %}`
+const readNodes = (template: string, variables = '', hosts = '[cassandra]\na ansible_host=10.0.0.1\nb\n') =>
+  readDeployments([
     { path: 'hosts', text: hosts },
     { path: 'group_vars/all.yml', text: variables },
     { path: 'templates/cassandra.yaml.j2', text: template },
   ]).flatMap(({ nodes }) => nodes)
 
 test.each([
-  ['brackets', `{{ ${'('.repeat(many)} }}`],
-  ['sums', `{{ ${'a+'.repeat(many)}a }}`],
-  ['filters', `{{ a${'|upper'.repeat(many)} }}`],
-  ['tags that never close', '{% if x %}{{ '.repeat(many)],
+  ['brackets', `{{ ${'('.repeat(repeatCount)} }}`],
+  ['sums', `{{ ${'a+'.repeat(repeatCount)}a }}`],
+  ['filters', `{{ a${'|upper'.repeat(repeatCount)} }}`],
+  ['tags that never close', '{% if x %}{{ '.repeat(repeatCount)],
   ['loops in loops', '{% for a in range(9999) %}{% for b in range(9999) %}{{ a * b }}{% endfor %}{% endfor %}'],
   [
     'texts that double',
@@ -23,15 +24,15 @@ test.each([
   ],
   ['texts that are replaced by longer ones', `{{ "a"${'|replace("a", "aaaa")'.repeat(30)} }}`],
   ['quotes in quotes', `{{ "a b"${'|quote|to_json'.repeat(40)} }}`],
-  ['a long text in loops', inLoops('# '.repeat(5000))],
-  ['work on a long text', `{% set t = "a b" * 300000 %}${inLoops('{% set u = t.split() ~ t|reverse %}')}`],
-  ['work on a long list', inLoops('{% set u = range(9000)|unique|intersect(range(9000)) %}')],
-  ['a list that grows', `{% set l = [] %}${inLoops('{{ l.append(b) }}')}`],
-  ['powers of powers', inLoops('{{ (9 ** 1000) ** 4000 }}')],
+  ['a long text in loops', nestInLoops('# '.repeat(5000))],
+  ['work on a long text', `{% set t = "a b" * 300000 %}${nestInLoops('{% set u = t.split() ~ t|reverse %}')}`],
+  ['work on a long list', nestInLoops('{% set u = range(9000)|unique|intersect(range(9000)) %}')],
+  ['a list that grows', `{% set l = [] %}${nestInLoops('{{ l.append(b) }}')}`],
+  ['powers of powers', nestInLoops('{{ (9 ** 1000) ** 4000 }}')],
   ['numbers that grow', '{{ 9 ** 9 ** 9 }}{{ "x" * 1000000000 }}'],
   ['expressions that try every way', `{{ '${'a'.repeat(250)}' is search('a*a*a*b') }}`],
 ])('%s', (_, template) => {
-  expect(nodesOf(template)).toHaveLength(2)
+  expect(readNodes(template)).toHaveLength(2)
 })
 
 test.each([
@@ -42,11 +43,11 @@ test.each([
     Array.from({ length: 25 }, (_, i) => `v${25 - i}: &a${i} [*a${i - 1}, *a${i - 1}]`).join('\n'),
   ],
 ])('%s', (_, variables) => {
-  expect(nodesOf('x: {{ a }}{{ v0 }}{{ v1 }}', variables)).toHaveLength(2)
+  expect(readNodes('x: {{ a }}{{ v0 }}{{ v1 }}', variables)).toHaveLength(2)
 })
 
 test('more hosts than anybody has', () => {
-  expect(nodesOf('x: 1', '', '[cassandra]\nn[1:999999999]\nm[1:5000]\nk[a:z][a:z][a:z][a:z]\n').length).toBeLessThan(
+  expect(readNodes('x: 1', '', '[cassandra]\nn[1:999999999]\nm[1:5000]\nk[a:z][a:z][a:z][a:z]\n').length).toBeLessThan(
     6000,
   )
 })

@@ -1,11 +1,11 @@
 /** Lists that a template makes step by step, as ansible-core 2.19 fills them in. */
 import { expect, test } from 'vitest'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
 /** The seeds of a node, from a template that gathers them in `seeds`. */
-function seedsBy(statements: string): string | undefined {
-  const { nodes } = snapshotOf(
+function renderSeeds(statements: string): string | undefined {
+  const { nodes } = buildSnapshot(
     parseFixture(`#- hosts
 [cassandra]
 db1 ansible_host=10.0.0.1
@@ -25,7 +25,7 @@ seed_provider:
   return seeds.kind === 'known' ? seeds.value.map(({ value }) => value.text).join() : undefined
 }
 
-const each = (statement: string) =>
+const loopOverHosts = (statement: string) =>
   `{% set seeds = [] %}\n{% for host in groups['cassandra'] %}\n${statement}\n{% endfor %}`
 
 test.each([
@@ -39,4 +39,4 @@ test.each([
   // Not followed, and so not known.
   ['{% set _ = seeds.insert(0, host) %}', undefined],
   ['{% if ansible_memtotal_mb > 8000 %}{% set _ = seeds.append(host) %}{% endif %}', undefined],
-])('%s', (statement, expected) => expect(seedsBy(each(statement))).toBe(expected))
+])('%s', (statement, expected) => expect(renderSeeds(loopOverHosts(statement))).toBe(expected))

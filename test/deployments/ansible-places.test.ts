@@ -1,16 +1,21 @@
 /** Where the texts of an inventory's nodes are written, and what an edit leaves as it was. */
 import { expect, test } from 'vitest'
 import { GenerationalCache } from '../../server/src/core/cache/generational-cache.ts'
-import { ansibleDeployments } from '../../server/src/core/deployments/ansible/ansible-deployments.ts'
+import { readAnsibleDeployments } from '../../server/src/core/deployments/ansible/ansible-deployments.ts'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
-import { positionAt } from '../../server/src/core/source/line-index.ts'
-import { chainOf, renderedPlaces, writtenAt, writtenEdit } from '../../server/src/core/source/rendered-file.ts'
+import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
+import {
+  findRenderedOffsets,
+  getOriginChain,
+  mapEditToSource,
+  resolveOrigin,
+} from '../../server/src/core/source/rendered-file.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { spanOf, textAt } from '../../server/src/core/source/span.ts'
+import { createSpan, getSpanText } from '../../server/src/core/source/span.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../fixture.ts'
 
-const site = `
+const fixture = `
 #- hosts
 [cassandra]
 db1 ansible_host=10.0.0.1 rack=r1
@@ -28,74 +33,74 @@ dc=east
 rack={{ rack }}
 `
 
-function nodesOf(files: readonly SourceFile[], cache = new GenerationalCache()): readonly DeployedNode[] {
+function readNodes(files: readonly SourceFile[], cache = new GenerationalCache()): readonly DeployedNode[] {
   const byPath = new Map(files.map(file => [file.path, file]))
-  const nodes = ansibleDeployments({ byPath, below: () => [], cache }).flatMap(one => one.nodes)
+  const nodes = readAnsibleDeployments({ byPath, listPaths: () => [], cache }).flatMap(deployment => deployment.nodes)
   cache.endGeneration()
   return nodes
 }
 
 /** The places that lead to a word of a rendered file, as `path:line word`. */
-function placesOf(file: SourceFile | undefined, word: string): readonly string[] {
+function listOrigins(file: SourceFile | undefined, word: string): readonly string[] {
   const start = file!.text.indexOf(word)
-  return chainOf(spanOf(file!, start, start + word.length)).map(
-    span => `${span.file.path}:${positionAt(span.file, span.start).line + 1} ${textAt(span)}`,
+  return getOriginChain(createSpan(file!, start, start + word.length)).map(
+    span => `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1} ${getSpanText(span)}`,
   )
 }
 
 test('each value is written where its variable is, by way of the template', () => {
-  const [node] = nodesOf(parseFixture(site).files)
-  expect(placesOf(node!.cassandraYaml, 'cluster_name')).toEqual(['templates/cassandra.yaml.j2:1 cluster_name'])
-  expect(placesOf(node!.cassandraYaml, 'orders')).toEqual([
+  const [node] = readNodes(parseFixture(fixture).files)
+  expect(listOrigins(node!.cassandraYaml, 'cluster_name')).toEqual(['templates/cassandra.yaml.j2:1 cluster_name'])
+  expect(listOrigins(node!.cassandraYaml, 'orders')).toEqual([
     'templates/cassandra.yaml.j2:1 cluster',
     'group_vars/cassandra.yml:1 orders',
   ])
-  expect(placesOf(node!.cassandraYaml, '10.0.0.1')).toEqual([
+  expect(listOrigins(node!.cassandraYaml, '10.0.0.1')).toEqual([
     'templates/cassandra.yaml.j2:3 ansible_host',
     'hosts:2 10.0.0.1',
   ])
-  expect(placesOf(node!.cassandraYaml, 'SimpleSnitch').at(-1)).toBe('templates/cassandra.yaml.j2:4 SimpleSnitch')
+  expect(listOrigins(node!.cassandraYaml, 'SimpleSnitch').at(-1)).toBe('templates/cassandra.yaml.j2:4 SimpleSnitch')
 })
 
 test('an edit of a value is one of its variable, unless it is computed', () => {
-  const [node] = nodesOf(parseFixture(site).files)
-  const edit = (word: string) => {
+  const [node] = readNodes(parseFixture(fixture).files)
+  const mapEdit = (word: string) => {
     const start = node!.cassandraYaml!.text.indexOf(word)
-    return writtenEdit({ at: spanOf(node!.cassandraYaml!, start, start + word.length), newText: 'x' })
+    return mapEditToSource({ span: createSpan(node!.cassandraYaml!, start, start + word.length), newText: 'x' })
   }
-  expect(edit('orders')?.at.file.path).toBe('group_vars/cassandra.yml')
-  expect(edit('16')).toBeUndefined()
+  expect(mapEdit('orders')?.span.file.path).toBe('group_vars/cassandra.yml')
+  expect(mapEdit('16')).toBeUndefined()
 })
 
 test('a place of an inventory is found in the files that are made of it', () => {
-  const { files } = parseFixture(site)
-  const [node] = nodesOf(files)
+  const { files } = parseFixture(fixture)
+  const [node] = readNodes(files)
   const hosts = files.find(({ path }) => path === 'hosts')!
-  const [at] = renderedPlaces(node!.cassandraYaml as never, hosts, hosts.text.indexOf('10.0.0.1') + 3)
-  expect(node!.cassandraYaml!.text.slice(at)).toMatch(/^0\.0\.1\n/)
+  const [offset] = findRenderedOffsets(node!.cassandraYaml as never, hosts, hosts.text.indexOf('10.0.0.1') + 3)
+  expect(node!.cassandraYaml!.text.slice(offset)).toMatch(/^0\.0\.1\n/)
 })
 
 test('an edit leaves the nodes that it does not concern the same, at their new places', () => {
-  const { files } = parseFixture(site)
+  const { files } = parseFixture(fixture)
   const cache = new GenerationalCache()
-  const before = nodesOf(files, cache)
-  const edited = (change: (text: string) => string) =>
-    nodesOf(
+  const before = readNodes(files, cache)
+  const readAfterEdit = (change: (text: string) => string) =>
+    readNodes(
       files.map(file => (file.path === 'hosts' ? { ...file, text: change(file.text) } : file)),
       cache,
     )
-  const moved = edited(text => `# a note\n\n${text}`)
+  const moved = readAfterEdit(text => `# a note\n\n${text}`)
   expect(moved).toEqual(before)
   expect(moved.map((node, i) => node === before[i])).toEqual([true, true])
-  expect(positionAt(writtenAt(moved[1]!.span).file, writtenAt(moved[1]!.span).start).line).toBe(4)
-  const other = edited(text => text.replace('rack=r2', 'rack=r3'))
-  expect(other[0]).toBe(before[0])
-  expect(other[1]!.cassandraYaml).toBe(before[1]!.cassandraYaml)
-  expect(other[1]!.rackdc!.text.trim()).toBe('dc=east\nrack=r3')
+  expect(offsetToPosition(resolveOrigin(moved[1]!.span).file, resolveOrigin(moved[1]!.span).start).line).toBe(4)
+  const changed = readAfterEdit(text => text.replace('rack=r2', 'rack=r3'))
+  expect(changed[0]).toBe(before[0])
+  expect(changed[1]!.cassandraYaml).toBe(before[1]!.cassandraYaml)
+  expect(changed[1]!.rackdc!.text.trim()).toBe('dc=east\nrack=r3')
 })
 
 test('what is edited step by step is what is read at once', () => {
-  const { files } = parseFixture(site)
+  const { files } = parseFixture(fixture)
   const workspace = createWorkspace()
   workspace.apply({ set: files })
   workspace.snapshot()
@@ -106,8 +111,8 @@ test('what is edited step by step is what is read at once', () => {
     workspace.apply({ set: [hosts] })
     const fresh = createWorkspace()
     fresh.apply({ set: files.map(file => (file.path === 'hosts' ? hosts : file)) })
-    const said = ({ findings }: ReturnType<typeof workspace.snapshot>) =>
+    const listFindings = ({ findings }: ReturnType<typeof workspace.snapshot>) =>
       findings.map(({ rule, message, span }) => [rule, message, span.file.path, span.start, span.end])
-    expect(said(workspace.snapshot())).toEqual(said(fresh.snapshot()))
+    expect(listFindings(workspace.snapshot())).toEqual(listFindings(fresh.snapshot()))
   }
 })

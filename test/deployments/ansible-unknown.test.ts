@@ -1,7 +1,7 @@
 /** What only a machine, a key or another program's file knows: unknown, and nothing is concluded from it. */
 import { expect, test } from 'vitest'
 import { knownValue } from '../../server/src/core/source/fact.ts'
-import { check, snapshotOf } from '../check.ts'
+import { buildSnapshot, check } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
 const inventory = `
@@ -11,7 +11,7 @@ db1 ansible_host=10.0.0.1
 db2 ansible_host=10.0.0.2
 db3 ansible_host=10.0.0.3
 `
-const rest = `
+const otherSettings = `
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period: 10s
@@ -36,11 +36,11 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "{{ groups.cassandra[:2] | map('extract', hostvars, 'ansible_host') | join(',') }}"
-${rest}`)
+${otherSettings}`)
 })
 
 test('an encrypted value is unknown, the others of its file are not', () => {
-  const { nodes } = snapshotOf(
+  const { nodes } = buildSnapshot(
     parseFixture(`${inventory}
 #- group_vars/cassandra.yml
 cassandra_configuration:
@@ -59,7 +59,7 @@ cassandra_configuration:
 })
 
 test('a file that is encrypted as a whole may set any variable', () => {
-  const { nodes } = snapshotOf(
+  const { nodes } = buildSnapshot(
     parseFixture(`${inventory}
 #- group_vars/cassandra.yml
 $ANSIBLE_VAULT;1.1;AES256

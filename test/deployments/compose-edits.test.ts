@@ -1,6 +1,6 @@
 /** What an edit of a compose file leaves as it was, and that it comes to what is read at once. */
 import { expect, test } from 'vitest'
-import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { getHover } from '../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { checkOnly } from '../check.ts'
 
@@ -30,10 +30,10 @@ configs:
       rack=r3
 `
 
-function answers(one: ReturnType<typeof createWorkspace>) {
-  const snapshot = one.snapshot()
+function collectResults(workspace: ReturnType<typeof createWorkspace>) {
+  const snapshot = workspace.snapshot()
   const hovers = ['shop', 'db1,db2', 'r2', 'SEEDS', 'db3'].map(word =>
-    hoverAt(snapshot, path, snapshot.parsed.get(path)!.file.text.indexOf(word) + 1),
+    getHover(snapshot, path, snapshot.parsed.get(path)!.file.text.indexOf(word) + 1),
   )
   return [
     snapshot.findings.map(({ rule, message, span }) => [rule, message, span.file.path, span.start, span.end]),
@@ -44,7 +44,7 @@ function answers(one: ReturnType<typeof createWorkspace>) {
 test('a line above, another value, a shared value: each as if read at once', () => {
   const workspace = createWorkspace()
   workspace.apply({ set: [{ path, text }] })
-  const [, , ofThird] = workspace.snapshot().nodes
+  const [, , thirdNode] = workspace.snapshot().nodes
   const edits: readonly [from: string, to: string][] = [
     ['x-common', '# a note\n\nx-common'],
     ['CASSANDRA_RACK: r1', 'CASSANDRA_RACK: rack-one'],
@@ -52,15 +52,15 @@ test('a line above, another value, a shared value: each as if read at once', () 
     ['rack=r3', 'rack=r33'],
     ['  db2:\n', '  db4: { extends: db1 }\n  db2:\n'],
   ]
-  let now = text
+  let currentText = text
   for (const [from, to] of edits) {
-    now = now.replace(from, to)
-    workspace.apply({ set: [{ path, text: now }] })
+    currentText = currentText.replace(from, to)
+    workspace.apply({ set: [{ path, text: currentText }] })
     const fresh = createWorkspace()
-    fresh.apply({ set: [{ path, text: now }] })
-    expect(answers(workspace), to).toEqual(answers(fresh))
+    fresh.apply({ set: [{ path, text: currentText }] })
+    expect(collectResults(workspace), to).toEqual(collectResults(fresh))
   }
-  expect(ofThird?.name).toBe('db3')
+  expect(thirdNode?.name).toBe('db3')
 })
 
 test('undoing an edit restores the positions of findings', () => {
@@ -68,11 +68,11 @@ test('undoing an edit restores the positions of findings', () => {
   const original = { path, text }
   const workspace = createWorkspace()
   workspace.apply({ set: [original] })
-  const expected = answers(workspace)
+  const expected = collectResults(workspace)
   workspace.apply({ set: [{ path, text: `# a comment\n\n${text}` }] })
-  expect(answers(workspace)).not.toEqual(expected)
+  expect(collectResults(workspace)).not.toEqual(expected)
   workspace.apply({ set: [original] })
-  expect(answers(workspace)).toEqual(expected)
+  expect(collectResults(workspace)).toEqual(expected)
 })
 
 test('an edit of one service leaves the nodes of others the same', () => {
@@ -85,8 +85,8 @@ test('an edit of one service leaves the nodes of others the same', () => {
 })
 
 test('what only the image has is shown where the node is declared, with a way to change it', () => {
-  const service = (name: string, mark = '') => `  ${name}:
-${mark}    image: cassandra:4.1
+  const service = (name: string, marker = '') => `  ${name}:
+${marker}    image: cassandra:4.1
     ports: ["9042:9042"]
     deploy: { placement: {} }
     environment:
@@ -95,6 +95,7 @@ ${mark}    image: cassandra:4.1
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
       CASSANDRA_DC: ${name === 'db1' ? 'east' : 'west'}
 `
-  const mark = '# ^^^ warning[security/internode-plaintext]: no variable for server_encryption_options: mount a cass\n'
-  checkOnly('security/internode-plaintext', `#- compose.yaml\nservices:\n${service('db1', mark)}${service('db2')}`)
+  const marker =
+    '# ^^^ warning[security/internode-plaintext]: no variable for server_encryption_options: mount a cass\n'
+  checkOnly('security/internode-plaintext', `#- compose.yaml\nservices:\n${service('db1', marker)}${service('db2')}`)
 })

@@ -5,29 +5,29 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { GenerationalCache } from '../../server/src/core/cache/generational-cache.ts'
-import { parseRelease } from '../../server/src/core/catalog/release.ts'
-import { newestStableLine } from '../../server/src/core/catalog/releases/release-lines.ts'
+import { parseVersion } from '../../server/src/core/catalog/release.ts'
+import { latestStableSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
 import type { DeployedNode, Deployment } from '../../server/src/core/deployments/deployment.ts'
-import { gatherDeployments } from '../../server/src/core/deployments/gather-deployments.ts'
-import { lineText, positionAt } from '../../server/src/core/source/line-index.ts'
-import { holdsPlaceholder } from '../../server/src/core/source/placeholder.ts'
-import { writtenAt } from '../../server/src/core/source/rendered-file.ts'
+import { collectDeployments } from '../../server/src/core/deployments/gather-deployments.ts'
+import { getLineText, offsetToPosition } from '../../server/src/core/source/line-index.ts'
+import { containsPlaceholder } from '../../server/src/core/source/placeholder.ts'
+import { resolveOrigin } from '../../server/src/core/source/rendered-file.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../server/src/core/syntax/parsed-file.ts'
-import { entryFor, parseProperties } from '../../server/src/core/syntax/properties/properties.ts'
+import { findPropertyEntry, parseProperties } from '../../server/src/core/syntax/properties/properties.ts'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { entryOf, type YamlNode } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { settingAsWritten } from '../../server/src/core/validation/cassandra-yaml/setting/as-written.ts'
+import { findYamlEntry, type YamlNode } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
+import { getRawSetting } from '../../server/src/core/validation/cassandra-yaml/setting/as-written.ts'
 import { readFolder } from '../read-corpus.ts'
 
-type Expected = string | number | boolean | null | readonly string[]
+type FieldValue = string | number | boolean | null | readonly string[]
 
 interface ExpectedNode {
   readonly name: string
   readonly datacenter: string
   readonly rack: string
   readonly seeds: readonly string[] | null
-  readonly settings: { readonly [name: string]: Expected }
+  readonly settings: { readonly [name: string]: FieldValue }
   readonly declaredAt: { readonly file: string; readonly text: string }
   readonly state?: 'stopped'
 }
@@ -40,89 +40,93 @@ interface ExpectedClusters {
   }[]
 }
 
-export function deploymentsOf(files: readonly SourceFile[]): readonly Deployment[] {
-  const deployments = gatherDeployments(files, new GenerationalCache())
-  for (const { failure } of deployments) if (failure) throw failure.error
+export function readDeployments(files: readonly SourceFile[]): readonly Deployment[] {
+  const deployments = collectDeployments(files, new GenerationalCache())
+  for (const { readError } of deployments) if (readError) throw readError.error
   return deployments
 }
 
 /** What is declared otherwise than the real programs have it: one line for each difference. */
-export function differences(folder: string): readonly string[] {
+export function diffDeploymentCase(folder: string): readonly string[] {
   const expected: ExpectedClusters = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'))
   const files = readFolder(folder).filter(({ path }) => path !== 'expected.json')
-  const nodes = deploymentsOf(files).flatMap(deployment => deployment.nodes)
-  const wanted = expected.clusters.flatMap(cluster => cluster.nodes.map(node => ({ node, release: cluster.release })))
-  const names = new Set(wanted.map(({ node }) => node.name))
+  const nodes = readDeployments(files).flatMap(deployment => deployment.nodes)
+  const expectedNodes = expected.clusters.flatMap(cluster =>
+    cluster.nodes.map(node => ({ node, release: cluster.release })),
+  )
+  const names = new Set(expectedNodes.map(({ node }) => node.name))
   return [
     ...nodes.filter(({ name }) => !names.has(name)).map(({ name }) => `${name} is declared by nobody`),
-    ...wanted.flatMap(({ node, release }) => {
-      const found = nodes.find(({ name }) => name === node.name)
-      return found ? differencesOf(found, node, release) : [`${node.name} is missing`]
+    ...expectedNodes.flatMap(({ node, release }) => {
+      const actual = nodes.find(({ name }) => name === node.name)
+      return actual ? diffNode(actual, node, release) : [`${node.name} is missing`]
     }),
   ]
 }
 
-function differencesOf(node: DeployedNode, wanted: ExpectedNode, release: string | null): readonly string[] {
+function diffNode(node: DeployedNode, expected: ExpectedNode, version: string | null): readonly string[] {
   const yaml = node.cassandraYaml && parseCassandraYaml(node.cassandraYaml)
-  const { file, start } = writtenAt(node.span)
-  const line = lineText(file, positionAt(file, start).line)
-  const pairs: readonly [string, Expected, Expected][] = [
-    ['release', release, node.release?.value ?? null],
-    ['file', wanted.declaredAt.file, file.path],
-    ['line', true, line.includes(wanted.declaredAt.text)],
-    ['stopped', wanted.state === 'stopped', node.isStopped ?? false],
-    ['datacenter', wanted.datacenter, locationOf(node, yaml, 'dc')],
-    ['rack', wanted.rack, locationOf(node, yaml, 'rack')],
-    ...(wanted.seeds ? [['seeds', wanted.seeds.join(), seedsOf(yaml)] as [string, Expected, Expected]] : []),
-    ...Object.entries(wanted.settings).map(([name, value]): [string, Expected, Expected] => [
+  const { file, start } = resolveOrigin(node.span)
+  const line = getLineText(file, offsetToPosition(file, start).line)
+  const comparisons: readonly [string, FieldValue, FieldValue][] = [
+    ['release', version, node.version?.value ?? null],
+    ['file', expected.declaredAt.file, file.path],
+    ['line', true, line.includes(expected.declaredAt.text)],
+    ['stopped', expected.state === 'stopped', node.isStopped ?? false],
+    ['datacenter', expected.datacenter, readLocation(node, yaml, 'dc')],
+    ['rack', expected.rack, readLocation(node, yaml, 'rack')],
+    ...(expected.seeds
+      ? [['seeds', expected.seeds.join(), readSeedList(yaml)] as [string, FieldValue, FieldValue]]
+      : []),
+    ...Object.entries(expected.settings).map(([name, value]): [string, FieldValue, FieldValue] => [
       name,
       value,
-      settingOf(yaml, node, name),
+      readSettingValue(yaml, node, name),
     ]),
   ]
-  return pairs
-    .filter(([, want, got]) => !isSame(want, got))
+  return comparisons
+    .filter(([, want, got]) => !isEquivalent(want, got))
     .map(([field, want, got]) => `${node.name}: ${field} is ${got}, not ${want}`)
 }
 
-function isSame(want: Expected, got: Expected): boolean {
+function isEquivalent(want: FieldValue, got: FieldValue): boolean {
   if (want === 'unknown') return got === null || got === 'unknown'
   if (typeof want === 'number') return want === Number(got)
   if (Array.isArray(want)) return want.join() === String(got).replace(/[[\]\s]/g, '')
-  const simple = (value: Expected) => String(value).toLowerCase().split('.').at(-1)
-  return String(want).toLowerCase() === String(got).toLowerCase() || simple(want) === simple(got)
+  const toSimpleName = (value: FieldValue) => String(value).toLowerCase().split('.').at(-1)
+  return String(want).toLowerCase() === String(got).toLowerCase() || toSimpleName(want) === toSimpleName(got)
 }
 
 /** Where Cassandra puts the node: its snitch decides whether the properties are read. */
-function locationOf(node: DeployedNode, yaml: ParsedCassandraYaml | undefined, key: 'dc' | 'rack'): Expected {
-  const snitch = settingOf(yaml, node, 'endpoint_snitch')
+function readLocation(node: DeployedNode, yaml: ParsedCassandraYaml | undefined, key: 'dc' | 'rack'): FieldValue {
+  const snitch = readSettingValue(yaml, node, 'endpoint_snitch')
   if (String(snitch).endsWith('SimpleSnitch')) return key === 'dc' ? 'datacenter1' : 'rack1'
-  const entry = node.rackdc && entryFor(parseProperties(node.rackdc, 'rackdc'), key)
-  return entry ? known(entry.value) : null
+  const entry = node.rackdc && findPropertyEntry(parseProperties(node.rackdc, 'rackdc'), key)
+  return entry ? toFieldValue(entry.value) : null
 }
 
-function settingOf(yaml: ParsedCassandraYaml | undefined, { release }: DeployedNode, name: string): Expected {
-  const line = (release && parseRelease(release.value)?.line) ?? newestStableLine
-  const value = entryOf(yaml?.root, name)?.value
+function readSettingValue(yaml: ParsedCassandraYaml | undefined, { version }: DeployedNode, name: string): FieldValue {
+  const series = (version && parseVersion(version.value)?.series) ?? latestStableSeries
+  const value = findYamlEntry(yaml?.root, name)?.value
   if (value?.kind === 'sequence') return value.items.map(item => (item?.kind === 'scalar' ? item.text : '')).join()
-  if (value?.kind === 'mapping') return textOf(entryOf(value, 'class_name')?.value)
-  const fact = settingAsWritten(yaml, line, name)
-  return fact.kind === 'known' ? known(fact.value) : fact.kind === 'unknown' ? 'unknown' : null
+  if (value?.kind === 'mapping') return readScalarText(findYamlEntry(value, 'class_name')?.value)
+  const fact = getRawSetting(yaml, series, name)
+  return fact.kind === 'known' ? toFieldValue(fact.value) : fact.kind === 'unknown' ? 'unknown' : null
 }
 
-function seedsOf(yaml: ParsedCassandraYaml | undefined): Expected {
-  let node = entryOf(yaml?.root, 'seed_provider')?.value
+function readSeedList(yaml: ParsedCassandraYaml | undefined): FieldValue {
+  let node = findYamlEntry(yaml?.root, 'seed_provider')?.value
   for (const key of ['parameters', 'seeds']) {
     const block = node?.kind === 'sequence' ? node.items[0] : node
-    node = block?.kind === 'mapping' ? entryOf(block, key)?.value : undefined
+    node = block?.kind === 'mapping' ? findYamlEntry(block, key)?.value : undefined
   }
-  return textOf(node)
+  return readScalarText(node)
 }
 
-function textOf(node: YamlNode | undefined): Expected {
-  return node?.kind === 'scalar' ? known(node.text) : null
+function readScalarText(node: YamlNode | undefined): FieldValue {
+  return node?.kind === 'scalar' ? toFieldValue(node.text) : null
 }
 
-function known(text: string): Expected {
-  return holdsPlaceholder(text) ? 'unknown' : text
+function toFieldValue(text: string): FieldValue {
+  return containsPlaceholder(text) ? 'unknown' : text
 }

@@ -1,78 +1,78 @@
 /** What is wrong with a declaration itself, and what is not. */
 import { expect, test } from 'vitest'
-import { textAt } from '../../server/src/core/source/span.ts'
+import { getSpanText } from '../../server/src/core/source/span.ts'
 import { checkOnly } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
-import { deploymentsOf } from './declared-case.ts'
+import { readDeployments } from './declared-case.ts'
 
 /** Each fault of a service with an image and further lines, as `kind: the text that it is about`. */
-function faultsOf(image: string, lines: string, others = ''): readonly string[] {
-  const text = `#- compose.yaml\nservices:\n  db:\n    image: ${image}\n${lines.replace(/^(?=.)/gm, '    ')}${others}`
+function listFaults(image: string, lines: string, otherFiles = ''): readonly string[] {
+  const text = `#- compose.yaml\nservices:\n  db:\n    image: ${image}\n${lines.replace(/^(?=.)/gm, '    ')}${otherFiles}`
   const { files } = parseFixture(text)
-  return deploymentsOf(files).flatMap(({ nodes }) =>
-    nodes.flatMap(({ faults = [] }) => faults.map(({ kind, at }) => `${kind}: ${textAt(at)}`)),
+  return readDeployments(files).flatMap(({ nodes }) =>
+    nodes.flatMap(({ faults = [] }) => faults.map(({ kind, span }) => `${kind}: ${getSpanText(span)}`)),
   )
 }
 
-const named = (name: string) => `environment:\n  CASSANDRA_CLUSTER_NAME: ${name}\n`
+const withClusterName = (name: string) => `environment:\n  CASSANDRA_CLUSTER_NAME: ${name}\n`
 
 test('a value that the official image writes without quotes', () => {
-  expect(faultsOf('cassandra:4.1', named('"Prod #1"'))).toEqual(['value-mangled: Prod #1'])
-  expect(faultsOf('cassandra:4.1', named('R&D'))).toEqual(['value-mangled: R&D'])
-  expect(faultsOf('cassandra:4.1', named('Ring 9'))).toEqual([])
-  expect(faultsOf('cassandra:4.1', named('\'"Prod #1"\''))).toEqual([])
-  expect(faultsOf('cassandra:4.1', named('$' + '{NAME}'))).toEqual([])
+  expect(listFaults('cassandra:4.1', withClusterName('"Prod #1"'))).toEqual(['value-mangled: Prod #1'])
+  expect(listFaults('cassandra:4.1', withClusterName('R&D'))).toEqual(['value-mangled: R&D'])
+  expect(listFaults('cassandra:4.1', withClusterName('Ring 9'))).toEqual([])
+  expect(listFaults('cassandra:4.1', withClusterName('\'"Prod #1"\''))).toEqual([])
+  expect(listFaults('cassandra:4.1', withClusterName('$' + '{NAME}'))).toEqual([])
 })
 
 test('Bitnami quotes it', () => {
-  expect(faultsOf('bitnami/cassandra:4.1', named('"Prod #1"'))).toEqual([])
-  expect(faultsOf('bitnami/cassandra:4.1', '')).toEqual([])
+  expect(listFaults('bitnami/cassandra:4.1', withClusterName('"Prod #1"'))).toEqual([])
+  expect(listFaults('bitnami/cassandra:4.1', '')).toEqual([])
 })
 
 test('a configuration that is mounted read-only', () => {
   const yaml = '#- cassandra.yaml\ncluster_name: a\n#- rackdc\ndc=a\n'
   const mount = 'volumes:\n  - ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro\n'
   const rackdc = 'volumes:\n  - ./rackdc:/etc/cassandra/cassandra-rackdc.properties:ro\n'
-  expect(faultsOf('cassandra:4.1', mount, yaml)).toEqual([
+  expect(listFaults('cassandra:4.1', mount, yaml)).toEqual([
     'read-only-mount: ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro',
   ])
-  expect(faultsOf('cassandra:4.1', mount.replace(':ro', ''), yaml)).toEqual([])
+  expect(listFaults('cassandra:4.1', mount.replace(':ro', ''), yaml)).toEqual([])
   // Nothing has to be written into it.
-  expect(faultsOf('cassandra:4.1', rackdc, yaml)).toEqual([])
-  expect(faultsOf('cassandra:4.1', `${rackdc}environment: [CASSANDRA_RACK=r1]\n`, yaml)).toHaveLength(1)
+  expect(listFaults('cassandra:4.1', rackdc, yaml)).toEqual([])
+  expect(listFaults('cassandra:4.1', `${rackdc}environment: [CASSANDRA_RACK=r1]\n`, yaml)).toHaveLength(1)
 })
 
 test('variables of another image', () => {
-  const place = 'environment:\n  - CASSANDRA_DATACENTER=north\n  - CASSANDRA_DC=north\n'
-  expect(faultsOf('cassandra:4.1', place)).toEqual([])
-  expect(faultsOf('cassandra:4.1', place.replace(/ {2}- CASSANDRA_DC.*\n/, ''))).toEqual([
+  const dcEnv = 'environment:\n  - CASSANDRA_DATACENTER=north\n  - CASSANDRA_DC=north\n'
+  expect(listFaults('cassandra:4.1', dcEnv)).toEqual([])
+  expect(listFaults('cassandra:4.1', dcEnv.replace(/ {2}- CASSANDRA_DC.*\n/, ''))).toEqual([
     'variable-without-effect: CASSANDRA_DATACENTER',
   ])
-  expect(faultsOf('bitnami/cassandra:4.1', place.replace(/ {2}- CASSANDRA_DATA.*\n/, ''))).toEqual([
+  expect(listFaults('bitnami/cassandra:4.1', dcEnv.replace(/ {2}- CASSANDRA_DATA.*\n/, ''))).toEqual([
     'variable-without-effect: CASSANDRA_DC',
   ])
   // An image of one's own may read anything.
-  expect(faultsOf('registry.example/team/cassandra:4.1', place.replace(/ {2}- CASSANDRA_DC.*\n/, ''))).toEqual([])
+  expect(listFaults('registry.example/team/cassandra:4.1', dcEnv.replace(/ {2}- CASSANDRA_DC.*\n/, ''))).toEqual([])
 })
 
 test('commands that go past the entry point', () => {
-  const set = 'environment: [CASSANDRA_SEEDS=db]\n'
-  expect(faultsOf('cassandra:4.1', `${set}command: bash -c "sleep 9 && cassandra -f"\n`)).toHaveLength(1)
-  expect(faultsOf('cassandra:4.1', `${set}entrypoint: cassandra\ncommand: -f\n`)).toHaveLength(1)
-  expect(faultsOf('cassandra:4.1', `${set}command: bash -c "sleep 9 && docker-entrypoint.sh cassandra -f"\n`)).toEqual(
-    [],
-  )
-  expect(faultsOf('cassandra:4.1', `${set}command: cassandra -R -f\n`)).toEqual([])
+  const env = 'environment: [CASSANDRA_SEEDS=db]\n'
+  expect(listFaults('cassandra:4.1', `${env}command: bash -c "sleep 9 && cassandra -f"\n`)).toHaveLength(1)
+  expect(listFaults('cassandra:4.1', `${env}entrypoint: cassandra\ncommand: -f\n`)).toHaveLength(1)
   expect(
-    faultsOf('cassandra:4.1', `${set}entrypoint: [tini, --, docker-entrypoint.sh]\ncommand: [cassandra]\n`),
+    listFaults('cassandra:4.1', `${env}command: bash -c "sleep 9 && docker-entrypoint.sh cassandra -f"\n`),
+  ).toEqual([])
+  expect(listFaults('cassandra:4.1', `${env}command: cassandra -R -f\n`)).toEqual([])
+  expect(
+    listFaults('cassandra:4.1', `${env}entrypoint: [tini, --, docker-entrypoint.sh]\ncommand: [cassandra]\n`),
   ).toEqual([])
 })
 
 test('the path of the entry point that 3.x had', () => {
   const command = 'command: sh -c "/docker-entrypoint.sh cassandra -f"\n'
-  expect(faultsOf('cassandra:4.1', command)).toEqual(['entry-point-bypassed: /docker-entrypoint.sh'])
-  expect(faultsOf('cassandra:3.11', command)).toEqual([])
-  expect(faultsOf('cassandra', command)).toEqual([])
+  expect(listFaults('cassandra:4.1', command)).toEqual(['entry-point-bypassed: /docker-entrypoint.sh'])
+  expect(listFaults('cassandra:3.11', command)).toEqual([])
+  expect(listFaults('cassandra', command)).toEqual([])
 })
 
 test('a mounted file without the line that the entry point would fill in', () => {

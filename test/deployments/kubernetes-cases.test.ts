@@ -2,10 +2,10 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { differences } from './declared-case.ts'
+import { diffDeploymentCase } from './declared-case.ts'
 
 const root = join(process.cwd(), 'test/deployments/cases/kubernetes')
 
 test.each(readdirSync(root))('%s', name => {
-  expect(differences(join(root, name))).toEqual([])
+  expect(diffDeploymentCase(join(root, name))).toEqual([])
 })

@@ -4,14 +4,14 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { compareResource, lengthened, type Measured } from './kubernetes/compare-resource.ts'
+import { compareResource, type RecordedResource, restoreDefaults } from './kubernetes/compare-resource.ts'
 
-const answers: { readonly [seed: string]: Measured } = JSON.parse(
+const recordings: { readonly [seed: string]: RecordedResource } = JSON.parse(
   readFileSync('test/conformance/deployments/kubernetes.json', 'utf8'),
 )
 
 test('pods get the files that the operators give them', () => {
-  const seeds = Object.keys(answers).map(Number)
-  expect(seeds.flatMap(seed => compareResource(seed, lengthened(seed, answers[seed]!)))).toEqual([])
+  const seeds = Object.keys(recordings).map(Number)
+  expect(seeds.flatMap(seed => compareResource(seed, restoreDefaults(seed, recordings[seed]!)))).toEqual([])
   expect(seeds.length).toBeGreaterThan(0)
 })

@@ -1,25 +1,25 @@
 /** What readers of manifests make of variables, names, templates and copies, on small texts. */
 import { describe, expect, test } from 'vitest'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
-import { textAt } from '../../server/src/core/source/span.ts'
+import { getSpanText } from '../../server/src/core/source/span.ts'
 import { parseFixture } from '../fixture.ts'
-import { deploymentsOf } from './declared-case.ts'
+import { readDeployments } from './declared-case.ts'
 
-const declared = (text: string) => deploymentsOf(parseFixture(text).files)
-const nodesOf = (text: string) => declared(text).flatMap(({ nodes }) => nodes)
-const namesOf = (text: string) => nodesOf(text).map(({ name }) => name)
-const setting = (node: DeployedNode | undefined, name: string) =>
+const readFixture = (text: string) => readDeployments(parseFixture(text).files)
+const readNodes = (text: string) => readFixture(text).flatMap(({ nodes }) => nodes)
+const readNodeNames = (text: string) => readNodes(text).map(({ name }) => name)
+const findSetting = (node: DeployedNode | undefined, name: string) =>
   new RegExp(`^${name}: (.*)$`, 'm').exec(node?.cassandraYaml?.text ?? '')?.[1]
-const faultsOf = (text: string) =>
-  nodesOf(text).flatMap(({ faults = [] }) => faults.map(({ kind, at }) => `${kind}: ${textAt(at)}`))
+const listFaults = (text: string) =>
+  readNodes(text).flatMap(({ faults = [] }) => faults.map(({ kind, span }) => `${kind}: ${getSpanText(span)}`))
 
-const statefulSet = (env: string, more = '') => `#- db.yaml
+const statefulSet = (env: string, extraSpec = '') => `#- db.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
 spec:
   serviceName: db
-${more}
+${extraSpec}
   template:
     metadata:
       labels: {app: db, site: north}
@@ -46,33 +46,33 @@ data:
   tokens: "8"
   CASSANDRA_CLUSTER_NAME: lower
   CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch`
-  const [node] = nodesOf(statefulSet(env))
+  const [node] = readNodes(statefulSet(env))
 
   test('refer to those before them, to labels and to ConfigMaps', () => {
-    expect(setting(node, 'cluster_name')).toBe('north-orders-$(SITE)-$(UNSET)')
-    expect(setting(node, 'num_tokens')).toBe('8')
-    expect(setting(node, 'endpoint_snitch')).toBe('GossipingPropertyFileSnitch')
+    expect(findSetting(node, 'cluster_name')).toBe('north-orders-$(SITE)-$(UNSET)')
+    expect(findSetting(node, 'num_tokens')).toBe('8')
+    expect(findSetting(node, 'endpoint_snitch')).toBe('GossipingPropertyFileSnitch')
   })
   test('are unknown where a secret holds them', () => {
-    expect(setting(node, '      - seeds')).toMatch(/\$\{/)
+    expect(findSetting(node, '      - seeds')).toMatch(/\$\{/)
   })
 })
 
 describe('pods', () => {
   test('are numbered from where the set says', () => {
-    expect(namesOf(statefulSet('', '  replicas: 2\n  ordinals: {start: 5}'))).toEqual(['db-5', 'db-6'])
+    expect(readNodeNames(statefulSet('', '  replicas: 2\n  ordinals: {start: 5}'))).toEqual(['db-5', 'db-6'])
   })
   test('of a set that is scaled to nothing are none', () => {
-    expect(namesOf(statefulSet('', '  replicas: 0'))).toEqual([])
+    expect(readNodeNames(statefulSet('', '  replicas: 0'))).toEqual([])
   })
   test('have the names that seeds call them by, whatever the namespace', () => {
     const env = '          env: [{name: CASSANDRA_SEEDS, value: "db-0.db.prod.svc.cluster.local:7000"}]'
-    expect(nodesOf(statefulSet(env))[0]?.hostNames).toContain('db-0.db.prod.svc.cluster.local')
+    expect(readNodes(statefulSet(env))[0]?.hostNames).toContain('db-0.db.prod.svc.cluster.local')
   })
   test('of tasks and of other images are no nodes', () => {
-    expect(namesOf(statefulSet('').replace('cassandra:4.1', 'thelastpickle/cassandra-reaper:3.6'))).toEqual([])
+    expect(readNodeNames(statefulSet('').replace('cassandra:4.1', 'thelastpickle/cassandra-reaper:3.6'))).toEqual([])
     const job = statefulSet('          command: [cqlsh, db, -e, "SELECT 1"]').replace('StatefulSet', 'Job')
-    expect(namesOf(job)).toEqual([])
+    expect(readNodeNames(job)).toEqual([])
   })
 })
 
@@ -84,15 +84,15 @@ metadata: {name: dc1}
 spec: {clusterName: orders, serverType: cassandra, serverVersion: 4.1.8, size: 1}
 `
   test('of Helm declare nothing', () => {
-    expect(namesOf(cluster.replace('orders', '{{ .Release.Name }}'))).toEqual([])
+    expect(readNodeNames(cluster.replace('orders', '{{ .Release.Name }}'))).toEqual([])
   })
   test('that are data of a ConfigMap are no templates', () => {
-    const beside = '---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: rules}\ndata:\n  a: |\n    {{ $value }}\n'
-    expect(namesOf(cluster + beside)).toEqual(['orders-dc1-default-sts-0'])
+    const configMap = '---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: rules}\ndata:\n  a: |\n    {{ $value }}\n'
+    expect(readNodeNames(cluster + configMap)).toEqual(['orders-dc1-default-sts-0'])
   })
   test('copies in folders of their own are environments', () => {
-    const copy = (folder: string) => cluster.replace('#- ', `#- ${folder}/`)
-    const scopes = declared(copy('staging') + copy('production')).map(({ scope }) => scope)
+    const copyInto = (folder: string) => cluster.replace('#- ', `#- ${folder}/`)
+    const scopes = readFixture(copyInto('staging') + copyInto('production')).map(({ scope }) => scope)
     expect(new Set(scopes).size).toBe(2)
   })
 })
@@ -114,7 +114,7 @@ ${config}
 ${datacenter}
 `
   test('named by an alias arrive in full', () => {
-    const [node] = nodesOf(
+    const [node] = readNodes(
       k8ssandra(`        client_encryption_options: &tls
           enabled: true
           keystore: /tls/keystore
@@ -128,7 +128,7 @@ ${datacenter}
     expect(node?.cassandraYaml?.text).toContain('  internode_encryption: all\n')
   })
   test('of a block keep what the image has beside them', () => {
-    const [node] = nodesOf(k8ssandra('        audit_logging_options: {enabled: true}'))
+    const [node] = readNodes(k8ssandra('        audit_logging_options: {enabled: true}'))
     expect(node?.cassandraYaml?.text).toContain(
       'audit_logging_options:\n  enabled: true\n  logger:\n    - class_name: BinAuditLogger\n',
     )
@@ -148,41 +148,44 @@ ${spec}
 `
   test('sections of other releases, and fewer nodes than racks', () => {
     expect(
-      faultsOf(datacenter('  size: 2\n  racks: [{name: r1}, {name: r2}, {name: r3}]\n  config: {jvm-options: {}}')),
+      listFaults(datacenter('  size: 2\n  racks: [{name: r1}, {name: r2}, {name: r3}]\n  config: {jvm-options: {}}')),
     ).toEqual(['section-refused: jvm-options', 'fewer-nodes-than-racks: 2'])
   })
   test('what the builder sets by itself has no effect', () => {
     const config = '  size: 1\n  config:\n    cassandra-yaml:\n      endpoint_snitch: Ec2Snitch\n      num_tokens: 4'
-    expect(faultsOf(datacenter(config))).toEqual(['setting-overwritten: endpoint_snitch'])
+    expect(listFaults(datacenter(config))).toEqual(['setting-overwritten: endpoint_snitch'])
   })
   test('two names that come to one', () => {
-    const other = datacenter('  size: 1').replace('dc.yaml', 'dc8.yaml').replace('Ring 9', 'Ring 8')
-    expect(faultsOf(datacenter('  size: 1') + other.replace('dc1', 'dc2'))).toEqual(['names-collide: Ring 8'])
+    const collidingDatacenter = datacenter('  size: 1').replace('dc.yaml', 'dc8.yaml').replace('Ring 9', 'Ring 8')
+    expect(listFaults(datacenter('  size: 1') + collidingDatacenter.replace('dc1', 'dc2'))).toEqual([
+      'names-collide: Ring 8',
+    ])
   })
 })
 
 describe('who reaches the port for clients', () => {
-  const reach = (text: string) => nodesOf(text).map(({ clientsFrom }) => clientsFrom)
+  const readExposure = (text: string) => readNodes(text).map(({ clientScope }) => clientScope)
   const service = (type: string) =>
     `#- lb.yaml\napiVersion: v1\nkind: Service\nmetadata: {name: out}\nspec: {type: ${type}, selector: {app: db}}\n`
   test('other pods, unless a service or the machine leads in from outside', () => {
-    expect(reach(statefulSet(''))).toEqual(['network'])
-    expect(reach(statefulSet('') + service('ClusterIP'))).toEqual(['network'])
-    expect(reach(statefulSet('') + service('LoadBalancer'))).toEqual([undefined])
-    expect(reach(statefulSet('          ports: [{containerPort: 9042, hostPort: 9042}]'))).toEqual([undefined])
+    expect(readExposure(statefulSet(''))).toEqual(['network'])
+    expect(readExposure(statefulSet('') + service('ClusterIP'))).toEqual(['network'])
+    expect(readExposure(statefulSet('') + service('LoadBalancer'))).toEqual([undefined])
+    expect(readExposure(statefulSet('          ports: [{containerPort: 9042, hostPort: 9042}]'))).toEqual([undefined])
   })
 })
 
 describe('CQL of manifests', () => {
-  const schemas = (text: string) => declared(text).flatMap(one => one.schemas.map(({ text: cql }) => cql.trim()))
+  const readSchemas = (text: string) =>
+    readFixture(text).flatMap(deployment => deployment.schemas.map(({ text: cql }) => cql.trim()))
   const keyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"
   const configMap = (name: string, text: string) =>
     `#- cm.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: schema}\ndata:\n  ${name}: |\n    ${text}\n`
 
   test('stands in texts that are named or called so', () => {
-    expect(schemas(configMap('init.cql', keyspace))).toEqual([keyspace])
-    expect(schemas(configMap('init.sh', `cqlsh db -e "${keyspace}"`))).toEqual([keyspace])
-    expect(schemas(configMap('notes.txt', keyspace))).toEqual([])
+    expect(readSchemas(configMap('init.cql', keyspace))).toEqual([keyspace])
+    expect(readSchemas(configMap('init.sh', `cqlsh db -e "${keyspace}"`))).toEqual([keyspace])
+    expect(readSchemas(configMap('notes.txt', keyspace))).toEqual([])
   })
   test('stands in commands of jobs and hooks', () => {
     const job = `#- job.yaml
@@ -201,17 +204,17 @@ spec:
               until cqlsh db -e "DESCRIBE CLUSTER"; do sleep 1; done
               cqlsh db -e "${keyspace}"
 `
-    expect(schemas(job)).toEqual([keyspace])
-    expect(namesOf(job)).toEqual([])
+    expect(readSchemas(job)).toEqual([keyspace])
+    expect(readNodeNames(job)).toEqual([])
     const hook = statefulSet(
       `          lifecycle: {postStart: {exec: {command: [sh, -c, ${JSON.stringify(`cqlsh -e "${keyspace}"`)}]}}}`,
     )
-    expect(schemas(hook)).toEqual([keyspace])
+    expect(readSchemas(hook)).toEqual([keyspace])
   })
 })
 
 test("Instaclustr's datacenters have their names beside the spec, and racks by the alphabet", () => {
-  const nodes = nodesOf(`#- dc.yaml
+  const nodes = readNodes(`#- dc.yaml
 apiVersion: cassandraoperator.instaclustr.com/v1alpha1
 kind: CassandraDataCenter
 metadata: {name: test-dc1}
@@ -228,12 +231,12 @@ spec:
     'cassandra-test-dc1-a-1',
     'cassandra-test-dc1-b-0',
   ])
-  expect(nodes[0]?.release?.value).toBe('3.11.9')
-  expect(setting(nodes[0], 'authenticator')).toBe('PasswordAuthenticator')
+  expect(nodes[0]?.version?.value).toBe('3.11.9')
+  expect(findSetting(nodes[0], 'authenticator')).toBe('PasswordAuthenticator')
 })
 
 test('several Kubernetes clusters share one of casskop', () => {
-  const nodes = nodesOf(`#- multi.yaml
+  const nodes = readNodes(`#- multi.yaml
 apiVersion: db.orange.com/v2
 kind: MultiCasskop
 metadata: {name: multi}

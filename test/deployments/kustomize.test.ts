@@ -1,7 +1,7 @@
 /** Kustomize: what a folder builds on is declared once for each that builds on it, with that one's changes. */
 import { expect, test } from 'vitest'
 import { parseFixture } from '../fixture.ts'
-import { deploymentsOf } from './declared-case.ts'
+import { readDeployments } from './declared-case.ts'
 
 const base = `#- base/kustomization.yaml
 resources: [db.yaml]
@@ -24,17 +24,17 @@ spec:
 `
 
 /** `scope: node release cluster datacenter`. */
-const declared = (text: string) =>
-  deploymentsOf(parseFixture(text).files).flatMap(({ scope, nodes }) =>
-    nodes.map(({ name, release, cassandraYaml, rackdc }) => {
+const describeNodes = (text: string) =>
+  readDeployments(parseFixture(text).files).flatMap(({ scope, nodes }) =>
+    nodes.map(({ name, version, cassandraYaml, rackdc }) => {
       const cluster = /^cluster_name: (.*)$/m.exec(cassandraYaml?.text ?? '')?.[1]
       const datacenter = /^dc=\s*(.*)$/m.exec(rackdc?.text ?? '')?.[1]
-      return `${scope.split(':')[1]}: ${name} ${release?.value} ${cluster} ${datacenter}`
+      return `${scope.split(':')[1]}: ${name} ${version?.value} ${cluster} ${datacenter}`
     }),
   )
 
 test('a base that nobody changes is declared once', () => {
-  expect(declared(base)).toEqual([': db-0 4.1 orders dc1'])
+  expect(describeNodes(base)).toEqual([': db-0 4.1 orders dc1'])
 })
 
 test('each overlay has the base with its own patches, and the base alone is none', () => {
@@ -57,7 +57,7 @@ spec:
         - name: cassandra
           env: [{name: CASSANDRA_DC, value: ${name}}]
 `
-  expect(declared(base + overlay('north', 2) + overlay('south', 1))).toEqual([
+  expect(describeNodes(base + overlay('north', 2) + overlay('south', 1))).toEqual([
     'overlays/north: north-db-0 5.0.2 orders north',
     'overlays/north: north-db-1 5.0.2 orders north',
     'overlays/south: south-db-0 5.0.2 orders south',
@@ -75,7 +75,7 @@ patches:
         path: /spec/template/spec/containers/0/env/-
         value: {name: CASSANDRA_SEEDS, value: "north-db-0.north-db,south-db-0.south-db"}
 `
-  expect(declared(base + overlay('north') + overlay('south'))).toEqual([
+  expect(describeNodes(base + overlay('north') + overlay('south'))).toEqual([
     'south: north-db-0 4.1 orders dc1',
     'south: south-db-0 4.1 orders dc1',
   ])
@@ -91,7 +91,7 @@ patches:
       - {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: CASSANDRA_RACK, value: r9}}
       - {op: remove, path: /spec/template/spec/containers/0/env/0}
 `
-  expect(declared(base + overlay)).toEqual([": db-0 4.1 'Test Cluster' dc1", ": db-1 4.1 'Test Cluster' dc1"])
+  expect(describeNodes(base + overlay)).toEqual([": db-0 4.1 'Test Cluster' dc1", ": db-1 4.1 'Test Cluster' dc1"])
 })
 
 test('patches of an operator resource are no clusters', () => {
@@ -116,7 +116,7 @@ spec:
   cassandra:
     datacenters: [{metadata: {name: dc1}, size: 2}]
 `
-  expect(declared(cluster)).toEqual([
+  expect(describeNodes(cluster)).toEqual([
     ': orders-dc1-default-sts-0 4.1.8 orders dc1',
     ': orders-dc1-default-sts-1 4.1.8 orders dc1',
   ])
@@ -147,9 +147,9 @@ spec:
           volumeMounts: [{name: conf, mountPath: /etc/cassandra/cassandra.yaml, subPath: cassandra.yaml}]
       volumes: [{name: conf, configMap: {name: settings}}]
 `
-  const [deployment] = deploymentsOf(parseFixture(files).files)
+  const [deployment] = readDeployments(parseFixture(files).files)
   expect(deployment?.nodes.map(({ cassandraYaml }) => cassandraYaml?.text)).toEqual([
     'cluster_name: ledger\nnum_tokens: 8\nendpoint_snitch: GossipingPropertyFileSnitch\n',
   ])
-  expect(deployment?.uses.has('k8s/cassandra.yaml')).toBe(true)
+  expect(deployment?.usedPaths.has('k8s/cassandra.yaml')).toBe(true)
 })

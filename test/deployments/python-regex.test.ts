@@ -30,11 +30,11 @@ test.each([
 })
 
 test('match is anchored at the start, and fullmatch at both ends', () => {
-  const results = (subject: string) =>
+  const matchInEachMode = (subject: string) =>
     (['search', 'match', 'fullmatch'] as const).map(mode => matchesRegex(compilePythonRegex('a|ab')!, subject, mode))
-  expect(results('cab')).toEqual([true, false, false])
-  expect(results('ab\n')).toEqual([true, true, false])
-  expect(results('ab')).toEqual([true, true, true])
+  expect(matchInEachMode('cab')).toEqual([true, false, false])
+  expect(matchInEachMode('ab\n')).toEqual([true, true, false])
+  expect(matchInEachMode('ab')).toEqual([true, true, true])
 })
 
 test('generated patterns match as in JavaScript, where both languages agree', () => {

@@ -32,14 +32,17 @@ const action = parse(readFileSync(join(root, 'action.yml'), 'utf8')) as {
 }
 
 let folder = ''
-const at = (path: string) => join(folder, path)
+const toPath = (path: string) => join(folder, path)
 const write = (path: string, text: string) => {
-  mkdirSync(dirname(at(path)), { recursive: true })
-  writeFileSync(at(path), text)
+  mkdirSync(dirname(toPath(path)), { recursive: true })
+  writeFileSync(toPath(path), text)
 }
-const git = (...words: readonly string[]) => {
-  const own = ['-c', 'user.name=test', '-c', 'user.email=test@localhost', '-c', 'commit.gpgsign=false']
-  const { status, stdout, stderr } = spawnSync('git', [...own, ...words], { cwd: at('repository'), encoding: 'utf8' })
+const git = (...args: readonly string[]) => {
+  const configArgs = ['-c', 'user.name=test', '-c', 'user.email=test@localhost', '-c', 'commit.gpgsign=false']
+  const { status, stdout, stderr } = spawnSync('git', [...configArgs, ...args], {
+    cwd: toPath('repository'),
+    encoding: 'utf8',
+  })
   expect({ status, stderr: status === 0 ? '' : stderr }).toEqual({ status: 0, stderr: '' })
   return stdout.trim()
 }
@@ -51,75 +54,82 @@ beforeEach(() => {
   git('add', '.')
   git('commit', '--quiet', '--message', 'first')
   // The package is there from an earlier run.
-  mkdirSync(at('temp/foretell/node_modules/.bin'), { recursive: true })
-  symlinkSync(join(root, 'dist/cli.cjs'), at('temp/foretell/node_modules/.bin/foretell'))
-  write('bin/gh', `#!/bin/sh\nprintf '%s\\n' "$@" >> "${at('asked')}"\ncat "${at('comments')}" 2>/dev/null || true\n`)
-  chmodSync(at('bin/gh'), 0o755)
+  mkdirSync(toPath('temp/foretell/node_modules/.bin'), { recursive: true })
+  symlinkSync(join(root, 'dist/cli.cjs'), toPath('temp/foretell/node_modules/.bin/foretell'))
+  write(
+    'bin/gh',
+    `#!/bin/sh\nprintf '%s\\n' "$@" >> "${toPath('asked')}"\ncat "${toPath('comments')}" 2>/dev/null || true\n`,
+  )
+  chmodSync(toPath('bin/gh'), 0o755)
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Runs the steps with `run` whose names are given; what stands in `${{ }}` must be known. */
 function runSteps(names: readonly string[], inputs: Readonly<Record<string, string>> = {}) {
-  const known = new Map<string, string>([
-    ...Object.entries(action.inputs).map(([name, given]) => [`inputs.${name}`, inputs[name] ?? given.default] as const),
+  const expressions = new Map<string, string>([
+    ...Object.entries(action.inputs).map(([name, input]) => [`inputs.${name}`, inputs[name] ?? input.default] as const),
     ['github.event.pull_request.base.sha', git('rev-parse', 'HEAD')],
     ['github.event.pull_request.number', '7'],
     ['github.repository', 'shop/configuration'],
     ['github.token', 'token'],
   ])
-  const filled = (text: string) =>
+  const interpolate = (text: string) =>
     text.replace(/\$\{\{ (.*?) \}\}/g, (_, name: string) => {
-      expect([...known.keys()]).toContain(name)
-      return known.get(name)!
+      expect([...expressions.keys()]).toContain(name)
+      return expressions.get(name)!
     })
-  let path = `${at('bin')}:${dirname(process.execPath)}:${process.env.PATH}`
-  const answers = new Map<string, { status: number | null; stdout: string }>()
+  let path = `${toPath('bin')}:${dirname(process.execPath)}:${process.env.PATH}`
+  const results = new Map<string, { status: number | null; stdout: string }>()
   for (const step of action.runs.steps.filter(({ name }) => names.includes(name))) {
-    const files = { GITHUB_OUTPUT: at('output'), GITHUB_PATH: at('path'), GITHUB_STEP_SUMMARY: at('summary') }
-    const own = Object.entries(step.env ?? {}).map(([name, value]) => [name, filled(value)])
+    const files = {
+      GITHUB_OUTPUT: toPath('output'),
+      GITHUB_PATH: toPath('path'),
+      GITHUB_STEP_SUMMARY: toPath('summary'),
+    }
+    const stepEnv = Object.entries(step.env ?? {}).map(([name, value]) => [name, interpolate(value)])
     const { status, stdout } = spawnSync('bash', ['--noprofile', '--norc', '-eo', 'pipefail', '-c', step.run!], {
-      cwd: at('repository'),
+      cwd: toPath('repository'),
       encoding: 'utf8',
-      env: { ...process.env, ...files, ...Object.fromEntries(own), RUNNER_TEMP: at('temp'), PATH: path },
+      env: { ...process.env, ...files, ...Object.fromEntries(stepEnv), RUNNER_TEMP: toPath('temp'), PATH: path },
     })
-    answers.set(step.name, { status, stdout })
-    if (existsSync(at('path'))) path = [...readFileSync(at('path'), 'utf8').trim().split('\n'), path].join(':')
-    for (const line of existsSync(at('output')) ? readFileSync(at('output'), 'utf8').trim().split('\n') : [])
-      known.set(`steps.${step.id}.outputs.${line.split('=')[0]}`, line.split('=')[1]!)
+    results.set(step.name, { status, stdout })
+    if (existsSync(toPath('path'))) path = [...readFileSync(toPath('path'), 'utf8').trim().split('\n'), path].join(':')
+    for (const line of existsSync(toPath('output')) ? readFileSync(toPath('output'), 'utf8').trim().split('\n') : [])
+      expressions.set(`steps.${step.id}.outputs.${line.split('=')[0]}`, line.split('=')[1]!)
   }
-  return answers
+  return results
 }
 
 test('a healthy repository passes, and its summary says so', () => {
-  const answers = runSteps(['Install', 'Check', 'Fail where something is wrong'])
-  expect([...answers.values()].map(({ status }) => status)).toEqual([0, 0, 0])
-  expect(JSON.parse(readFileSync(at('repository/foretell.sarif'), 'utf8')).runs).toHaveLength(1)
-  expect(readFileSync(at('summary'), 'utf8')).toContain('3 nodes')
+  const results = runSteps(['Install', 'Check', 'Fail where something is wrong'])
+  expect([...results.values()].map(({ status }) => status)).toEqual([0, 0, 0])
+  expect(JSON.parse(readFileSync(toPath('repository/foretell.sarif'), 'utf8')).runs).toHaveLength(1)
+  expect(readFileSync(toPath('summary'), 'utf8')).toContain('3 nodes')
 })
 
 test('a typo fails the job after everything is told', () => {
   write('repository/dc1/db1/cassandra.yaml', 'cluster_name: shop\nnum_tokens: 16\nconcurrent_reeds: 32\n')
-  const answers = runSteps(['Install', 'Check', 'Fail where something is wrong'], { sarif: 'false' })
-  expect(answers.get('Check')!.stdout).toMatch(/^::error file=.*concurrent_reeds/m)
-  expect([...answers.values()].map(({ status }) => status)).toEqual([0, 0, 1])
+  const results = runSteps(['Install', 'Check', 'Fail where something is wrong'], { sarif: 'false' })
+  expect(results.get('Check')!.stdout).toMatch(/^::error file=.*concurrent_reeds/m)
+  expect([...results.values()].map(({ status }) => status)).toEqual([0, 0, 1])
 })
 
-const saying = ['Install', 'Say what the pull request changes']
+const commentSteps = ['Install', 'Say what the pull request changes']
 
 test('what a pull request changes is one comment, written again after every push', () => {
-  const [path] = [...healthyCluster(1, 3).keys()].filter(one => one.endsWith('cassandra.yaml'))
+  const [path] = [...healthyCluster(1, 3).keys()].filter(filePath => filePath.endsWith('cassandra.yaml'))
   const file = `repository/${path}`
-  write(file, readFileSync(at(file), 'utf8').replace(/^cluster_name: .*$/m, 'cluster_name: another'))
-  expect(runSteps(saying).get(saying[1]!)).toMatchObject({ status: 0 })
-  const asked = readFileSync(at('asked'), 'utf8')
-  expect(asked).toContain('POST\nrepos/shop/configuration/issues/7/comments')
-  expect(asked).toMatch(/body=<!-- foretell diff -->\n[\s\S]*another/)
-  writeFileSync(at('comments'), '42\n')
-  runSteps(saying)
-  expect(readFileSync(at('asked'), 'utf8')).toContain('PATCH\nrepos/shop/configuration/issues/comments/42')
+  write(file, readFileSync(toPath(file), 'utf8').replace(/^cluster_name: .*$/m, 'cluster_name: another'))
+  expect(runSteps(commentSteps).get(commentSteps[1]!)).toMatchObject({ status: 0 })
+  const ghLog = readFileSync(toPath('asked'), 'utf8')
+  expect(ghLog).toContain('POST\nrepos/shop/configuration/issues/7/comments')
+  expect(ghLog).toMatch(/body=<!-- foretell diff -->\n[\s\S]*another/)
+  writeFileSync(toPath('comments'), '42\n')
+  runSteps(commentSteps)
+  expect(readFileSync(toPath('asked'), 'utf8')).toContain('PATCH\nrepos/shop/configuration/issues/comments/42')
 })
 
 test('a pull request that changes nothing in the cluster gets no comment', () => {
-  expect(runSteps(saying).get(saying[1]!)).toMatchObject({ status: 0 })
-  expect(readFileSync(at('asked'), 'utf8')).not.toContain('POST')
+  expect(runSteps(commentSteps).get(commentSteps[1]!)).toMatchObject({ status: 0 })
+  expect(readFileSync(toPath('asked'), 'utf8')).not.toContain('POST')
 })

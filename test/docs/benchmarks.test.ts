@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
-interface Rows {
+interface BenchmarkRows {
   readonly page: string
   readonly mark: string
-  readonly rows: { readonly [name: string]: readonly [what: string, peer: string] }
+  readonly rows: { readonly [name: string]: readonly [label: string, peer: string] }
   readonly growth: { readonly [name: string]: string }
 }
 
-const written: string = '../../tasks/bench/rows.mjs'
-const { growth, mark, page, rows } = (await import(written)) as Rows
+const rowsModulePath: string = '../../tasks/bench/rows.mjs'
+const { growth, mark, page, rows } = (await import(rowsModulePath)) as BenchmarkRows
 
 const text = readFileSync(page, 'utf8')
 
@@ -20,8 +20,8 @@ test('is written by `npm run bench`', () => {
 })
 
 test.each([
-  ...Object.values(rows).map(([what, peer]) => `| ${what} | ${peer} |`),
-  ...Object.values(growth).map(what => `| ${what} |`),
-])('has the row %s', start => {
-  expect(text.split('\n').filter(line => line.startsWith(start))).toHaveLength(1)
+  ...Object.values(rows).map(([label, peer]) => `| ${label} | ${peer} |`),
+  ...Object.values(growth).map(label => `| ${label} |`),
+])('has the row %s', rowPrefix => {
+  expect(text.split('\n').filter(line => line.startsWith(rowPrefix))).toHaveLength(1)
 })

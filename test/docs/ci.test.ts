@@ -10,14 +10,14 @@ import { healthyCluster } from '../fixture.ts'
 const root = join(import.meta.dirname, '../..')
 const page = readFileSync(join(root, 'docs/ci.md'), 'utf8')
 /** The YAML below the comment that names its file. */
-const configuration = (name: string) => parse(page.split(`# ${name}\n`)[1]!.split('```')[0]!)
+const parseExample = (name: string) => parse(page.split(`# ${name}\n`)[1]!.split('```')[0]!)
 
 let folder = ''
 const files = new Map(healthyCluster(1, 3))
-const first = [...files.keys()].find(path => path.endsWith('cassandra.yaml'))!
+const invalidPath = [...files.keys()].find(path => path.endsWith('cassandra.yaml'))!
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'foretell-ci-'))
-  files.set(first, `${files.get(first)}\nconcurrent_reeds: 32\n`)
+  files.set(invalidPath, `${files.get(invalidPath)}\nconcurrent_reeds: 32\n`)
   for (const [path, text] of files) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
@@ -27,22 +27,22 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-const run = (command: string, ...more: readonly string[]) => {
-  const [program, ...words] = command.split(' ')
+const run = (command: string, ...extraArgs: readonly string[]) => {
+  const [program, ...args] = command.split(' ')
   const environment = { ...process.env, PATH: `${dirname(process.execPath)}:${process.env.PATH}` }
-  return spawnSync(program!, [...words, ...more], { cwd: folder, encoding: 'utf8', env: environment })
+  return spawnSync(program!, [...args, ...extraArgs], { cwd: folder, encoding: 'utf8', env: environment })
 }
 
 test('the hook is given the files that it asks for, and fails for the one with the typo', () => {
-  const [hook] = configuration('.pre-commit-config.yaml').repos[0].hooks
-  const wanted = [...files.keys()].filter(path => new RegExp(hook.files).test(path))
-  expect(wanted).toEqual([...files.keys()])
-  expect(run(hook.entry, first)).toMatchObject({ status: 1, stdout: expect.stringContaining('concurrent_reeds') })
-  expect(run(hook.entry, ...wanted.filter(path => path !== first))).toMatchObject({ status: 0, stderr: '' })
+  const [hook] = parseExample('.pre-commit-config.yaml').repos[0].hooks
+  const matchedPaths = [...files.keys()].filter(path => new RegExp(hook.files).test(path))
+  expect(matchedPaths).toEqual([...files.keys()])
+  expect(run(hook.entry, invalidPath)).toMatchObject({ status: 1, stdout: expect.stringContaining('concurrent_reeds') })
+  expect(run(hook.entry, ...matchedPaths.filter(path => path !== invalidPath))).toMatchObject({ status: 0, stderr: '' })
 })
 
 test('the job of GitHub writes the report that it uploads', () => {
-  const { steps } = configuration('.github/workflows/foretell.yml').jobs.foretell
+  const { steps } = parseExample('.github/workflows/foretell.yml').jobs.foretell
   const command = steps.find((step: { run?: string }) => step.run).run
   const upload = steps.find((step: { uses?: string }) => step.uses?.includes('upload-sarif'))
   expect(run(command)).toMatchObject({ status: 1, stdout: '', stderr: '' })
@@ -51,7 +51,7 @@ test('the job of GitHub writes the report that it uploads', () => {
 })
 
 test('the job of GitLab writes the report that it keeps', () => {
-  const { script, artifacts } = configuration('.gitlab-ci.yml').foretell
+  const { script, artifacts } = parseExample('.gitlab-ci.yml').foretell
   expect(run(script[0])).toMatchObject({ status: 1, stdout: '', stderr: '' })
   const path = join(folder, artifacts.reports.codequality)
   expect(existsSync(path)).toBe(true)

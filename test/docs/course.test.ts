@@ -4,32 +4,32 @@
  */
 import { readdirSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { runCommand, transcriptOf } from '../cli/run-command.ts'
+import { captureTranscript, runCommand } from '../cli/run-command.ts'
 import { readFolder } from '../read-corpus.ts'
 
 const lessons = readdirSync('samples/course').filter(name => /^\d/.test(name))
-const filesOf = (lesson: string) =>
+const readLesson = (lesson: string) =>
   new Map(readFolder(`samples/course/${lesson}`).map(({ path, text }) => [path, text]))
 
 test('there are twelve', () => expect(lessons).toHaveLength(12))
 
 describe.each(lessons)('%s', lesson => {
-  const files = filesOf(lesson)
+  const files = readLesson(lesson)
   const page = files.get('README.md')!
 
   test('shows the answers of now', async () => {
-    let now = page
+    let updatedPage = page
     for (const [block, command] of page.matchAll(/^```console\n\$ foretell (.*)\n[\s\S]*?^```$/gm)) {
-      const answer = await transcriptOf(command!, files)
-      now = now.replace(block, () => `\`\`\`console\n${answer}\`\`\``)
+      const transcript = await captureTranscript(command!, files)
+      updatedPage = updatedPage.replace(block, () => `\`\`\`console\n${transcript}\`\`\``)
     }
-    if (process.env.UPDATE === '1') writeFileSync(`samples/course/${lesson}/README.md`, now)
-    else expect(now).toBe(page)
+    if (process.env.UPDATE === '1') writeFileSync(`samples/course/${lesson}/README.md`, updatedPage)
+    else expect(updatedPage).toBe(page)
   })
 
   test('names commands and rules that there are', async () => {
     for (const [, command] of page.matchAll(/`foretell ([^`]+)`/g))
-      expect(await runCommand(command!.split(' '), files), command).toMatchObject({ status: 0, complaint: '' })
+      expect(await runCommand(command!.split(' '), files), command).toMatchObject({ status: 0, errorOutput: '' })
   })
 })
 
@@ -42,14 +42,14 @@ test.each<[string, (text: string, path: string) => string]>([
   ['10', text => text.replace('86400', '864000')],
   ['11', text => text.replace(/'SimpleStrategy'[^}]*/, "'NetworkTopologyStrategy', 'east': 3, 'west': 3")],
   ['12', text => text.replace('serial: SERIAL', 'serial: LOCAL_SERIAL')],
-])('lesson %s is without a warning once it is mended', async (number, mend) => {
-  const files = [...filesOf(lessons.find(name => name.startsWith(number))!)]
-  const check = ['check', '--fail-on', 'warning']
-  expect(await runCommand(check, files)).toMatchObject({ status: 1 })
+])('lesson %s is without a warning once it is mended', async (number, applyFix) => {
+  const files = [...readLesson(lessons.find(name => name.startsWith(number))!)]
+  const argv = ['check', '--fail-on', 'warning']
+  expect(await runCommand(argv, files)).toMatchObject({ status: 1 })
   expect(
     await runCommand(
-      check,
-      files.map(([path, text]) => [path, mend(text, path)] as const),
+      argv,
+      files.map(([path, text]) => [path, applyFix(text, path)] as const),
     ),
   ).toMatchObject({ status: 0 })
 })

@@ -2,18 +2,18 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
-import { definitionAt } from '../../server/src/core/editor/definition.ts'
-import { hoverAt } from '../../server/src/core/editor/hover.ts'
-import { renameableAt } from '../../server/src/core/editor/rename/rename.ts'
-import { textAt } from '../../server/src/core/source/span.ts'
-import { snapshotOf } from '../check.ts'
+import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
+import { findDefinition } from '../../server/src/core/editor/definition.ts'
+import { getHover } from '../../server/src/core/editor/hover.ts'
+import { prepareRename } from '../../server/src/core/editor/rename/rename.ts'
+import { getSpanText } from '../../server/src/core/source/span.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
 const path = 'compose.yaml'
 const text = readFileSync(join(import.meta.dirname, '../../samples/compose-two-datacenters', path), 'utf8')
-const snapshot = snapshotOf(parseFixture(`#- ${path}\n${text}`))
-const hover = (word: string) => hoverAt(snapshot, path, text.indexOf(word) + 1)?.markdown
+const snapshot = buildSnapshot(parseFixture(`#- ${path}\n${text}`))
+const hover = (word: string) => getHover(snapshot, path, text.indexOf(word) + 1)?.markdown
 
 test('a variable is explained as the setting that it becomes', () => {
   expect(hover('GossipingPropertyFileSnitch')).toContain('**endpoint_snitch**')
@@ -32,12 +32,12 @@ test('names are those of datacenters, nodes and keyspaces', () => {
 
 test('a seed leads to its service, and renames it', () => {
   const seed = text.indexOf('ams1,ams2') + 1
-  expect(definitionAt(snapshot, path, seed)?.targets.map(place => place.start)).toEqual([text.indexOf('ams1:')])
-  expect(renameableAt(snapshot, path, seed)).toMatchObject({ value: { name: 'ams1' } })
+  expect(findDefinition(snapshot, path, seed)?.targets.map(target => target.start)).toEqual([text.indexOf('ams1:')])
+  expect(prepareRename(snapshot, path, seed)).toMatchObject({ value: { name: 'ams1' } })
 })
 
 test('each service and keyspace has its lenses', () => {
-  expect(codeLensesOf(snapshot, path).map(({ span, title }) => `${textAt(span)}: ${title}`)).toEqual([
+  expect(getCodeLenses(snapshot, path).map(({ span, title }) => `${getSpanText(span)}: ${title}`)).toEqual([
     'ams1: Simulate outage of ams1…',
     'amsterdam: Simulate outage of datacenter amsterdam…',
     'ams2: Simulate outage of ams2…',

@@ -1,22 +1,22 @@
 /** What each format says and offers at the cursor, `$0`, in a cluster of two datacenters of three nodes. */
 import { expect, test } from 'vitest'
-import { completionsAt } from '../../server/src/core/editor/completion.ts'
-import { definitionAt, referencesAt } from '../../server/src/core/editor/definition.ts'
-import { documentLinksOf } from '../../server/src/core/editor/document-links.ts'
-import { foldingRangesOf } from '../../server/src/core/editor/folding.ts'
-import { formattingOf } from '../../server/src/core/editor/formatting.ts'
-import { hoverAt } from '../../server/src/core/editor/hover.ts'
-import { linkedNamesAt } from '../../server/src/core/editor/linked-editing.ts'
-import { selectionsAt } from '../../server/src/core/editor/selection.ts'
-import { positionAt } from '../../server/src/core/source/line-index.ts'
-import { textAt } from '../../server/src/core/source/span.ts'
+import { getCompletions } from '../../server/src/core/editor/completion.ts'
+import { findDefinition, findReferences } from '../../server/src/core/editor/definition.ts'
+import { getDocumentLinks } from '../../server/src/core/editor/document-links.ts'
+import { getFoldingRanges } from '../../server/src/core/editor/folding.ts'
+import { getFormattingEdits } from '../../server/src/core/editor/formatting.ts'
+import { getHover } from '../../server/src/core/editor/hover.ts'
+import { getLinkedEditingRanges } from '../../server/src/core/editor/linked-editing.ts'
+import { getSelectionRanges } from '../../server/src/core/editor/selection.ts'
+import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
+import { getSpanText } from '../../server/src/core/source/span.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
-function open(files: string) {
+function openFixture(files: string) {
   const fixture = parseFixture(`#- cluster: 2x3\n${files}\n`)
-  const snapshot = snapshotOf(fixture)
+  const snapshot = buildSnapshot(fixture)
   const { file, offset } = fixture.cursor ?? { file: fixture.files.at(-1)!, offset: 0 }
   return { snapshot, file: snapshot.parsed.get(file.path)!.file, path: file.path, offset }
 }
@@ -25,11 +25,11 @@ const schema = `#- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 CREATE TABLE shop.orders (id uuid, day date, PRIMARY KEY (id, day));
 `
-const ring = (cursor: string) => `#- dc1/db1/cassandra.yaml
+const ringFixture = (tokens: string) => `#- dc1/db1/cassandra.yaml
 cluster_name: prod
 listen_address: 10.20.1.11
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-initial_token: ${cursor}
+initial_token: ${tokens}
 seed_provider: [{ class_name: SimpleSeedProvider, parameters: [{ seeds: 10.20.1.12 }] }]
 #- dc1/db2/cassandra.yaml
 cluster_name: prod
@@ -62,13 +62,13 @@ test.each([
   [`${schema}ALTER TABLE shop.orders WITH gc$0_grace_seconds = 3600`, ['has to be repaired within this time']],
   [`${schema}-- foretell: ignore seeds/too-$0few because`, ['**seeds/too-few** · warning', 'live seed to join']],
   [
-    ring('-100,$05000000000000000000'),
+    ringFixture('-100,$05000000000000000000'),
     ['**db1**: ends the range from 100, 27.1 % of the ring', 'Before it **db2** at 100'],
   ],
-])('hover on %s', (files, words) => {
-  const { snapshot, path, offset } = open(files)
-  const markdown = hoverAt(snapshot, path, offset)?.markdown
-  for (const word of words) expect(markdown).toContain(word)
+])('hover on %s', (files, expectedTexts) => {
+  const { snapshot, path, offset } = openFixture(files)
+  const markdown = getHover(snapshot, path, offset)?.markdown
+  for (const text of expectedTexts) expect(markdown).toContain(text)
 })
 
 test.each([
@@ -90,37 +90,41 @@ test.each([
   [`${schema}-- foretell: $0`, ['ignore', 'ignore-file'], []],
   [`${schema}-- foretell: ignore $0`, ['seeds/too-few'], []],
   ['#- dc1/db1/cassandra.yaml\ncluster_name: $0', ['prod'], ['Test Cluster']],
-])('completion in %s', (files, offered, missing) => {
-  const { snapshot, path, offset } = open(files)
-  const labels = completionsAt(snapshot, path, offset).map(({ label }) => label)
-  expect(labels).toEqual(expect.arrayContaining(offered))
-  for (const label of missing) expect(labels).not.toContain(label)
+])('completion in %s', (files, included, excluded) => {
+  const { snapshot, path, offset } = openFixture(files)
+  const labels = getCompletions(snapshot, path, offset).map(({ label }) => label)
+  expect(labels).toEqual(expect.arrayContaining(included))
+  for (const label of excluded) expect(labels).not.toContain(label)
 })
 
 test('a rack leads to its nodes from a topology file, and back', () => {
-  const { snapshot, path, offset } = open(
+  const { snapshot, path, offset } = openFixture(
     '#- dc1/db1/cassandra.yaml\ncluster_name: prod\nendpoint_snitch: PropertyFileSnitch\nlisten_address: 10.20.1.11\n#- dc1/db1/cassandra-topology.properties\n10.20.1.11=dc$01:r1',
   )
-  expect(definitionAt(snapshot, path, offset)?.targets.length).toBeGreaterThan(0)
-  expect(referencesAt(snapshot, path, offset).map(textAt)).toContain('dc1')
+  expect(findDefinition(snapshot, path, offset)?.targets.length).toBeGreaterThan(0)
+  expect(findReferences(snapshot, path, offset).map(getSpanText)).toContain('dc1')
 })
 
 test('an address of a topology file is that of the node', () => {
-  const { snapshot, path, offset } = open('#- dc1/db1/cassandra-topology.properties\n10.20.1$0.12=dc1:r1')
-  expect(hoverAt(snapshot, path, offset)?.markdown).toContain('Node **db2**')
-  expect(definitionAt(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual(['dc1/db2/cassandra.yaml'])
+  const { snapshot, path, offset } = openFixture('#- dc1/db1/cassandra-topology.properties\n10.20.1$0.12=dc1:r1')
+  expect(getHover(snapshot, path, offset)?.markdown).toContain('Node **db2**')
+  expect(findDefinition(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual([
+    'dc1/db2/cassandra.yaml',
+  ])
 })
 
 test('a table leads to its CREATE TABLE, in whichever schema it stands', () => {
-  const { snapshot, path, offset } = open(`${schema}#- change.cql\nUSE shop;\nALTER TABLE ord$0ers ADD note text;`)
-  expect(definitionAt(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual(['schema.cql'])
-  expect(referencesAt(snapshot, path, offset).map(({ file }) => file.path)).toEqual(['change.cql', 'schema.cql'])
+  const { snapshot, path, offset } = openFixture(
+    `${schema}#- change.cql\nUSE shop;\nALTER TABLE ord$0ers ADD note text;`,
+  )
+  expect(findDefinition(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual(['schema.cql'])
+  expect(findReferences(snapshot, path, offset).map(({ file }) => file.path)).toEqual(['change.cql', 'schema.cql'])
 })
 
 test('formatting changes what stands between a key and its value, and nothing that means something', () => {
   const format = (files: string) => {
-    const { snapshot, file, path } = open(files)
-    return applyEdits(file, formattingOf(snapshot, path))
+    const { snapshot, file, path } = openFixture(files)
+    return applyEdits(file, getFormattingEdits(snapshot, path))
   }
   expect(format('#- cassandra-rackdc.properties\ndc = dc1 \nrack:r1\nprefer_local true\ndc_suffix=')).toBe(
     'dc=dc1 \nrack=r1\nprefer_local=true\ndc_suffix=\n\n',
@@ -132,11 +136,13 @@ test('formatting changes what stands between a key and its value, and nothing th
 })
 
 test('a selection grows from the word to the file', () => {
-  const grown = (files: string) => {
-    const { snapshot, path, offset } = open(files)
-    return selectionsAt(snapshot, path, offset).map(textAt)
+  const listSelections = (files: string) => {
+    const { snapshot, path, offset } = openFixture(files)
+    return getSelectionRanges(snapshot, path, offset).map(getSpanText)
   }
-  expect(grown("#- a.cql\nUSE shop;\nALTER KEYSPACE a WITH replication = {'class': 'Simp$0le'};").slice(0, 5)).toEqual([
+  expect(
+    listSelections("#- a.cql\nUSE shop;\nALTER KEYSPACE a WITH replication = {'class': 'Simp$0le'};").slice(0, 5),
+  ).toEqual([
     'Simple',
     "'Simple'",
     "'class': 'Simple'",
@@ -144,7 +150,10 @@ test('a selection grows from the word to the file', () => {
     "ALTER KEYSPACE a WITH replication = {'class': 'Simple'};",
   ])
   expect(
-    grown('#- dc1/db1/cassandra.yaml\nclient_encryption_options:\n  enabled: tr$0ue\n  optional: true').slice(0, 4),
+    listSelections('#- dc1/db1/cassandra.yaml\nclient_encryption_options:\n  enabled: tr$0ue\n  optional: true').slice(
+      0,
+      4,
+    ),
   ).toEqual([
     'true',
     'enabled: true',
@@ -154,33 +163,35 @@ test('a selection grows from the word to the file', () => {
 })
 
 test('comments, blocks and functions are folded', () => {
-  const folds = (files: string) => {
-    const { snapshot, path } = open(files)
-    return foldingRangesOf(snapshot, path)!.map(({ span, kind }) => {
-      const [from, to] = [span.start, span.end].map(at => positionAt(span.file, at).line + 1)
+  const listFolds = (files: string) => {
+    const { snapshot, path } = openFixture(files)
+    return getFoldingRanges(snapshot, path)!.map(({ span, kind }) => {
+      const [from, to] = [span.start, span.end].map(offset => offsetToPosition(span.file, offset).line + 1)
       return `${from}-${to} ${kind}`
     })
   }
-  expect(folds('#- wg0.conf\n# a\n# b\n[Interface]\nMTU = 1420\n\n[Peer]\nPersistentKeepalive = 25\n')).toEqual([
+  expect(listFolds('#- wg0.conf\n# a\n# b\n[Interface]\nMTU = 1420\n\n[Peer]\nPersistentKeepalive = 25\n')).toEqual([
     '3-4 region',
     '6-7 region',
     '1-2 comment',
   ])
-  expect(folds('#- cassandra-env.sh\nif a; then\n  JVM_OPTS="$JVM_OPTS -Xss1m"\n\n  b\nfi\nc')).toEqual(['1-4 region'])
+  expect(listFolds('#- cassandra-env.sh\nif a; then\n  JVM_OPTS="$JVM_OPTS -Xss1m"\n\n  b\nfi\nc')).toEqual([
+    '1-4 region',
+  ])
 })
 
 test('rules and files that are named lead there', () => {
-  const { snapshot, path } = open(
+  const { snapshot, path } = openFixture(
     `${schema}-- foretell: ignore seeds/too-few because\nSOURCE 'more/b.cql'\n#- more/b.cql\nUSE shop;`,
   )
-  expect(documentLinksOf(snapshot, 'schema.cql').map(({ url, path: file }) => file ?? url?.split('#')[1])).toEqual([
+  expect(getDocumentLinks(snapshot, 'schema.cql').map(({ url, path: file }) => file ?? url?.split('#')[1])).toEqual([
     'seedstoo-few',
     'more/b.cql',
   ])
-  expect(documentLinksOf(snapshot, path)).toEqual([])
+  expect(getDocumentLinks(snapshot, path)).toEqual([])
 })
 
 test('a column and its place in the key are one name', () => {
-  const { snapshot, path, offset } = open(schema.replace('day date', 'd$0ay date'))
-  expect(linkedNamesAt(snapshot, path, offset).map(textAt)).toEqual(['day', 'day'])
+  const { snapshot, path, offset } = openFixture(schema.replace('day date', 'd$0ay date'))
+  expect(getLinkedEditingRanges(snapshot, path, offset).map(getSpanText)).toEqual(['day', 'day'])
 })

@@ -1,12 +1,12 @@
 /** Pages of rules are for people: what only tests read is not on them. */
 import { expect, test } from 'vitest'
-import { exampleMarkdown } from '../../server/src/core/help/rule-example.ts'
-import { rulePage } from '../../server/src/core/help/rule-page.ts'
+import { renderRuleExample } from '../../server/src/core/help/rule-example.ts'
+import { renderRulePage } from '../../server/src/core/help/rule-page.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 
 test('the notation of fixtures is on no page', () => {
-  const internal = /^\s*(?:#- |#\s*\^)|\$0|undefined|\(patch/m
-  expect(allRules.filter(rule => internal.test(rulePage(rule))).map(({ id }) => id)).toEqual([])
+  const fixtureSyntaxPattern = /^\s*(?:#- |#\s*\^)|\$0|undefined|\(patch/m
+  expect(allRules.filter(rule => fixtureSyntaxPattern.test(renderRulePage(rule))).map(({ id }) => id)).toEqual([])
 })
 
 test('an example tells what is given, then each file under its path', () => {
@@ -19,7 +19,7 @@ MTU = 9000
 #- edit
 #- removed: dc1/db2
 `
-  expect(exampleMarkdown(fixture)).toBe(`A healthy cluster of 2 datacenters with 3 nodes each, Cassandra 4.1, with:
+  expect(renderRuleExample(fixture)).toBe(`A healthy cluster of 2 datacenters with 3 nodes each, Cassandra 4.1, with:
 
 \`dc1/db1/wg0.conf\`
 
@@ -43,7 +43,7 @@ rpc_interface: wg0
 #- edit
 #- dc1/db1/cassandra.yaml (patch, without num_tokens)
 `
-  expect(exampleMarkdown(fixture)).toBe(`A healthy cluster of 2 nodes, connected by a full WireGuard mesh, with:
+  expect(renderRuleExample(fixture)).toBe(`A healthy cluster of 2 nodes, connected by a full WireGuard mesh, with:
 
 \`dc1/*/cassandra.yaml\` (excerpt; \`rpc_address\` is not set)
 

@@ -1,12 +1,12 @@
 /** Settings inside of operators' resources are settings: found, explained and completed where they stand. */
 import { describe, expect, test } from 'vitest'
-import { completionsAt } from '../../server/src/core/editor/completion.ts'
-import { hoverAt } from '../../server/src/core/editor/hover.ts'
-import { textAt } from '../../server/src/core/source/span.ts'
-import { checkFix, checkOnly, snapshotOf } from '../check.ts'
+import { getCompletions } from '../../server/src/core/editor/completion.ts'
+import { getHover } from '../../server/src/core/editor/hover.ts'
+import { getSpanText } from '../../server/src/core/source/span.ts'
+import { buildSnapshot, checkFix, checkOnly } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
-const k8ssandra = (settings: string) => `#- cluster.yaml
+const k8ssandraFixture = (settings: string) => `#- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
 metadata:
@@ -24,7 +24,7 @@ ${settings}
         racks: [{name: r1}, {name: r2}, {name: r3}]
 `
 
-const datacenter = (settings: string, version = '4.1.8') => `#- dc1.yaml
+const datacenterFixture = (settings: string, version = '4.1.8') => `#- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
 metadata:
@@ -40,54 +40,54 @@ spec:
 ${settings}
 `
 
-function offered(text: string) {
+function complete(text: string) {
   const fixture = parseFixture(text)
   const { file, offset } = fixture.cursor!
-  return completionsAt(snapshotOf(fixture), file.path, offset)
+  return getCompletions(buildSnapshot(fixture), file.path, offset)
 }
 
 describe('what Cassandra refuses is marked where it is written', () => {
   test('a value of the wrong kind', () => {
     checkOnly(
       'settings',
-      k8ssandra(`        concurrent_reads: many
+      k8ssandraFixture(`        concurrent_reads: many
 #                         ^^^^ error[settings/wrong-type]: concurrent_reads`),
     )
   })
   test('a key that the release does not know', () => {
     checkOnly(
       'settings',
-      datacenter(`      start_rpc: false
+      datacenterFixture(`      start_rpc: false
 #     ^^^^^^^^^ 💡 error[settings/key-from-another-version]: removed in 4.0`),
     )
-    checkOnly('settings', datacenter('      start_rpc: false', '3.11.17'))
+    checkOnly('settings', datacenterFixture('      start_rpc: false', '3.11.17'))
   })
   test('and its fix takes the line out of the resource', () => {
     checkFix(
       'settings/key-from-another-version',
-      datacenter('      start_rpc: false\n      num_tokens: 16'),
-      datacenter('      num_tokens: 16'),
+      datacenterFixture('      start_rpc: false\n      num_tokens: 16'),
+      datacenterFixture('      num_tokens: 16'),
     )
   })
 })
 
 test('a setting is explained', () => {
-  const fixture = parseFixture(k8ssandra('        hinted_handoff_en$0abled: true'))
+  const fixture = parseFixture(k8ssandraFixture('        hinted_handoff_en$0abled: true'))
   const { file, offset } = fixture.cursor!
-  const hover = hoverAt(snapshotOf(fixture), file.path, offset)
+  const hover = getHover(buildSnapshot(fixture), file.path, offset)
   expect(JSON.stringify(hover)).toContain('hint')
 })
 
 describe('a word that is being typed is completed', () => {
   test.each([
-    ['alone', k8ssandra('        hinted_h$0')],
-    ['before others', k8ssandra('        hinted_h$0\n        num_tokens: 16')],
-    ['behind others', datacenter('      num_tokens: 16\n      hinted_h$0')],
+    ['alone', k8ssandraFixture('        hinted_h$0')],
+    ['before others', k8ssandraFixture('        hinted_h$0\n        num_tokens: 16')],
+    ['behind others', datacenterFixture('      num_tokens: 16\n      hinted_h$0')],
   ])('%s', (_, text) => {
-    const item = offered(text).find(({ label }) => label === 'hinted_handoff_enabled')
-    expect(item && textAt(item.replace)).toBe('hinted_h')
+    const item = complete(text).find(({ label }) => label === 'hinted_handoff_enabled')
+    expect(item && getSpanText(item.replace)).toBe('hinted_h')
   })
   test('by the release of the resource', () => {
-    expect(offered(datacenter('      start_r$0', '3.11.17')).map(({ label }) => label)).toContain('start_rpc')
+    expect(complete(datacenterFixture('      start_r$0', '3.11.17')).map(({ label }) => label)).toContain('start_rpc')
   })
 })

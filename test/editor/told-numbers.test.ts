@@ -4,12 +4,12 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
-import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
+import { getHover } from '../../server/src/core/editor/hover.ts'
 import { renderMarkdown } from '../../server/src/core/reports/document.ts'
 import { buildFailureDocument } from '../../server/src/core/reports/failure-document.ts'
-import { failureReport } from '../../server/src/core/reports/failure-report.ts'
-import { snapshotOf } from '../check.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { parseFixture } from '../fixture.ts'
 import { unwrap } from '../unwrap.ts'
@@ -17,7 +17,7 @@ import { unwrap } from '../unwrap.ts'
 const workload = (load: string) => `workloads:
   - { keyspace: shop, read: QUORUM, write: QUORUM, serial: SERIAL, clients: [dc1]${load} }
 `
-const declared = (load: string) => `
+const buildFixture = (load: string) => `
 #- cluster: 2x3
 #- foretell.yaml
 cassandra: "5.0"
@@ -47,21 +47,21 @@ seed_provider:
     parameters:
       - seeds: "10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12"
 `
-const everything = declared(', writesPerSecond: 4000, readsPerSecond: 3000, meanWriteSize: 333B')
+const fullFixture = buildFixture(', writesPerSecond: 4000, readsPerSecond: 3000, meanWriteSize: 333B')
 
 /** Every face that tells a number, with the text that a person reads there. */
-async function faces(text: string): Promise<ReadonlyMap<string, string>> {
+async function renderOutputs(text: string): Promise<ReadonlyMap<string, string>> {
   const fixture = parseFixture(text)
-  const snapshot = snapshotOf(fixture)
+  const snapshot = buildSnapshot(fixture)
   const files = new Map(fixture.files.map(file => [file.path, file.text]))
   const hover = (path: string, word: string) =>
-    hoverAt(snapshot, path, files.get(path)!.indexOf(word) + 1)?.markdown ?? ''
-  const found = new Map([
+    getHover(snapshot, path, files.get(path)!.indexOf(word) + 1)?.markdown ?? ''
+  const outputs = new Map([
     ['hover of the keyspace', hover('schema.cql', 'shop')],
     ['hover of a link', hover('foretell.yaml', 'roundTrip')],
     [
       'lenses',
-      codeLensesOf(snapshot, 'schema.cql')
+      getCodeLenses(snapshot, 'schema.cql')
         .map(({ title }) => title)
         .join('\n'),
     ],
@@ -72,57 +72,58 @@ async function faces(text: string): Promise<ReadonlyMap<string, string>> {
     'compaction_throughput',
     'write_request_timeout',
   ])
-    found.set(`hover of ${name}`, hover('dc1/db1/cassandra.yaml', name))
-  for (const lose of ['dc:dc2', 'node:db2'])
+    outputs.set(`hover of ${name}`, hover('dc1/db1/cassandra.yaml', name))
+  for (const target of ['dc:dc2', 'node:db2'])
     for (const forSeconds of [undefined, 7200, 50_000]) {
-      const asked = { lose: [lose], ...(forSeconds === undefined ? {} : { forSeconds }) }
-      const { report, pages } = unwrap(failureReport(snapshot, asked))
-      found.set(
-        `${lose} for ${forSeconds}`,
+      const request = { lose: [target], ...(forSeconds === undefined ? {} : { forSeconds }) }
+      const { report, pages } = unwrap(buildFailureReport(snapshot, request))
+      outputs.set(
+        `${target} for ${forSeconds}`,
         renderMarkdown(buildFailureDocument({ report: report, pages: pages }, false)),
       )
     }
-  found.set('check', (await runCommand(['check', '--format', 'concise'], files)).output)
-  found.set(
+  outputs.set('check', (await runCommand(['check', '--format', 'concise'], files)).output)
+  outputs.set(
     'simulate',
     (await runCommand(['simulate', '--lose', 'dc:dc2', '--for', '2h'], files, { columns: 500 })).output,
   )
-  return found
+  return outputs
 }
 
-const amount =
+const amountPattern =
   /(?:(at least|about|exactly) )?(?<![\w.])(\d+(?:\.\d+)?) (ms|s|min|h|d|bytes|KiB|MiB|GiB|kB|MB|GB|TB|%)(?:\/s)?(?!\w)/g
 /** As foretell.yaml, a setting, a default of the release or the length of the asked loss says it. */
-const written = new Set(
+const inputValues = new Set(
   '83 ms,777 GB,59 min,58 min,9 d,2 h,7 MB,333 bytes,2 s,10 s,3 h,10 d,1 h,13.9 h,18 s,18.4 s,27.6 s,25 MB,1 MiB,24 MiB,64 MiB'.split(
     ',',
   ),
 )
 
 describe('with everything declared', async () => {
-  const all = await faces(everything)
+  const outputs = await renderOutputs(fullFixture)
 
-  test.each([...all.keys()])('%s tells every number with its relation', name => {
-    const bare = [...all.get(name)!.matchAll(amount)].filter(
-      ([, relation, number, unit]) => relation === undefined && !written.has(`${number} ${unit}`),
+  test.each([...outputs.keys()])('%s tells every number with its relation', name => {
+    const unqualified = [...outputs.get(name)!.matchAll(amountPattern)].filter(
+      ([, precision, number, unit]) => precision === undefined && !inputValues.has(`${number} ${unit}`),
     )
     expect(
-      bare.map(({ 0: text, index }) => all.get(name)!.slice(Math.max(0, index - 60), index + text.length)),
+      unqualified.map(({ 0: text, index }) => outputs.get(name)!.slice(Math.max(0, index - 60), index + text.length)),
     ).toEqual([])
   })
 
   test('and never a zero', () => {
-    for (const text of all.values()) expect(text).not.toMatch(/(?:at least|about|exactly) 0(?:\.0+)? /)
+    for (const text of outputs.values()) expect(text).not.toMatch(/(?:at least|about|exactly) 0(?:\.0+)? /)
   })
 
   test('they do tell numbers', () => {
-    const telling = [...all].filter(([, text]) => /(?:at least|about) \d/.test(text)).map(([name]) => name)
-    expect(telling).toEqual([...all.keys()])
+    const withEstimates = [...outputs].filter(([, text]) => /(?:at least|about) \d/.test(text)).map(([name]) => name)
+    expect(withEstimates).toEqual([...outputs.keys()])
   })
 })
 
 test('without a mean write size nothing is said of hints', async () => {
-  const all = await faces(declared(', writesPerSecond: 4000'))
-  for (const [name, text] of all) expect(text, name).not.toMatch(/hint delivery (?:takes|after)|of hints are stored/i)
-  expect(all.get('simulate')).toContain('How long hints take: foretell.yaml does not state meanWriteSize of shop')
+  const outputs = await renderOutputs(buildFixture(', writesPerSecond: 4000'))
+  for (const [name, text] of outputs)
+    expect(text, name).not.toMatch(/hint delivery (?:takes|after)|of hints are stored/i)
+  expect(outputs.get('simulate')).toContain('How long hints take: foretell.yaml does not state meanWriteSize of shop')
 })

@@ -28,14 +28,14 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-const paths = (wanted: readonly string[], exclude: (path: string) => boolean = () => false) =>
-  readPaths(root, root, wanted, exclude).files.map(file => file.path)
+const listPaths = (requestedPaths: readonly string[], exclude: (path: string) => boolean = () => false) =>
+  readPaths(root, root, requestedPaths, exclude).files.map(file => file.path)
 
 describe('a folder', () => {
   test('gives what may matter, without what is ignored, linked or excluded', () => {
-    expect(paths(['.'])).toEqual(['db1/cassandra.yaml', 'foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
-    expect(paths(['.'], path => path === 'db1')).toEqual(['foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
-    expect(paths(['sub'])).toEqual(['sub/wg0.conf', 'sub/x.cql'])
+    expect(listPaths(['.'])).toEqual(['db1/cassandra.yaml', 'foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
+    expect(listPaths(['.'], path => path === 'db1')).toEqual(['foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
+    expect(listPaths(['sub'])).toEqual(['sub/wg0.conf', 'sub/x.cql'])
     expect(listFiles(root).map(path => path.slice(root.length + 1))).toEqual([
       'db1/cassandra.yaml',
       'foretell.yaml',
@@ -51,29 +51,29 @@ describe('a folder', () => {
     const { files, skipped } = readPaths(root, root, ['secret', 'sub'], path => path === 'sub/x.cql')
     expect(files.map(({ path }) => path)).toEqual(['secret/cassandra.yaml', 'secret/wg0.conf', 'sub/wg0.conf'])
     expect(skipped).toEqual([
-      { path: 'secret/nginx.conf', why: 'git ignores it' },
-      { path: 'sub/x.cql', why: 'foretell.yaml excludes it' },
-      { path: 'sub/x.tmp.cql', why: 'git ignores it' },
+      { path: 'secret/nginx.conf', reason: 'git ignores it' },
+      { path: 'sub/x.cql', reason: 'foretell.yaml excludes it' },
+      { path: 'sub/x.tmp.cql', reason: 'git ignores it' },
     ])
     rmSync(join(root, 'secret'), { recursive: true })
   })
   test('a path that is named is read whatever it is', () => {
-    expect(paths(['db1/notes.txt', 'build/cassandra.yaml', 'sub/x.tmp.cql', 'build'])).toEqual([
+    expect(listPaths(['db1/notes.txt', 'build/cassandra.yaml', 'sub/x.tmp.cql', 'build'])).toEqual([
       'db1/notes.txt',
       'build/cassandra.yaml',
       'sub/x.tmp.cql',
     ])
-    expect(paths(['linked'])).toEqual(['linked/cassandra.yaml'])
+    expect(listPaths(['linked'])).toEqual(['linked/cassandra.yaml'])
   })
   test('what is not there is told', () => {
-    expect(readPaths(root, root, ['nowhere'], () => false).unopened).toEqual([
-      { path: 'nowhere', why: 'no such file or folder' },
+    expect(readPaths(root, root, ['nowhere'], () => false).openErrors).toEqual([
+      { path: 'nowhere', reason: 'no such file or folder' },
     ])
   })
   test('bytes that are no text and a byte order mark are kept for the parsers', () => {
-    const text = (path: string) => readPaths(root, root, [path], () => false).files[0]!.text
-    expect(text('sub/x.cql')).toBe('\ufffd\u0000A')
-    expect(text('sub/wg0.conf')).toBe('\ufeff[Interface]')
+    const readText = (path: string) => readPaths(root, root, [path], () => false).files[0]!.text
+    expect(readText('sub/x.cql')).toBe('\ufffd\u0000A')
+    expect(readText('sub/wg0.conf')).toBe('\ufeff[Interface]')
   })
   test('paths are relative to the root that is asked for', () => {
     expect(readPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([
@@ -91,7 +91,7 @@ describe('a folder', () => {
 })
 
 describe('.gitignore', () => {
-  const ignored = (patterns: string, path: string, isFolder = false) =>
+  const matchesPatterns = (patterns: string, path: string, isFolder = false) =>
     isIgnored(path, isFolder, [parseIgnoreFile('', patterns)])
   test.each([
     ['*.log', 'a/b.log', true],
@@ -111,11 +111,11 @@ describe('.gitignore', () => {
     ['*.log\n!keep.log', 'keep.log', false],
     ['x ', 'x', true],
   ])('%j and %s', (patterns, path, expected) => {
-    expect(ignored(patterns, path)).toBe(expected)
+    expect(matchesPatterns(patterns, path)).toBe(expected)
   })
   test('a pattern with a final slash is for folders', () => {
-    expect(ignored('build/', 'build')).toBe(false)
-    expect(ignored('build/', 'build', true)).toBe(true)
+    expect(matchesPatterns('build/', 'build')).toBe(false)
+    expect(matchesPatterns('build/', 'build', true)).toBe(true)
   })
   test('the nearer file decides', () => {
     const files = [parseIgnoreFile('', '*.cql'), parseIgnoreFile('sub', '!a.cql')]

@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { folderWith } from './on-disk.ts'
+import { createTempFolder } from './on-disk.ts'
 
 const yaml = 'cluster_name: prod\nnum_tokens: 16\nnum_tokns: 16\n# caf\u00e9\n'
 const littleEndian = Buffer.from(`\ufeff${yaml}`, 'utf16le')
-const check = ['check', '--format', 'concise', '--fail-on', 'never', '.']
+const checkArgv = ['check', '--format', 'concise', '--fail-on', 'never', '.']
 
 test.each([
   ['UTF-8', Buffer.from(yaml)],
@@ -14,27 +14,29 @@ test.each([
   ['UTF-16, little endian', littleEndian],
   ['UTF-16, big endian', Buffer.from(littleEndian).swap16()],
 ])('%s is read', async (_, bytes) => {
-  const { all } = await folderWith({ 'cassandra.yaml': bytes }).foretell(...check)
-  expect(all).not.toContain('syntax/yaml-unreadable')
-  expect(all).toContain('num_tokns')
+  const { output } = await createTempFolder({ 'cassandra.yaml': bytes }).foretell(...checkArgv)
+  expect(output).not.toContain('syntax/yaml-unreadable')
+  expect(output).toContain('num_tokns')
 })
 
 test('a byte of Latin-1 is refused even in a comment', async () => {
-  const folder = folderWith({ 'cassandra.yaml': Buffer.from(yaml, 'latin1') })
-  expect((await folder.foretell(...check)).all).toMatch(/cassandra.yaml:4:6: error syntax\/yaml-unreadable .*not UTF-8/)
+  const folder = createTempFolder({ 'cassandra.yaml': Buffer.from(yaml, 'latin1') })
+  expect((await folder.foretell(...checkArgv)).output).toMatch(
+    /cassandra.yaml:4:6: error syntax\/yaml-unreadable .*not UTF-8/,
+  )
   writeFileSync(
     join(folder.path, 'cassandra.yaml'),
     '# \ufffd is a character like others\ncluster_name: a\nnum_tokens: 1\n',
   )
-  expect((await folder.foretell(...check)).all).not.toContain('syntax/yaml-unreadable')
+  expect((await folder.foretell(...checkArgv)).output).not.toContain('syntax/yaml-unreadable')
 })
 
 test('a fix keeps the encoding', async () => {
-  const needless = '# foretell: ignore disk/failures-ignored it is set below\n'
-  const text = `\ufeffcluster_name: prod\nnum_tokens: 16\n${needless}disk_failure_policy: stop\n`
-  const folder = folderWith({ 'cassandra.yaml': Buffer.from(text, 'utf16le') })
+  const unusedSuppression = '# foretell: ignore disk/failures-ignored it is set below\n'
+  const text = `\ufeffcluster_name: prod\nnum_tokens: 16\n${unusedSuppression}disk_failure_policy: stop\n`
+  const folder = createTempFolder({ 'cassandra.yaml': Buffer.from(text, 'utf16le') })
   await folder.foretell('check', '--fix', '--fail-on', 'never', '.')
-  const after = readFileSync(join(folder.path, 'cassandra.yaml')).toString('utf16le')
-  expect(after).toContain('\ufeffcluster_name: prod')
-  expect(after).not.toContain('foretell')
+  const fixedText = readFileSync(join(folder.path, 'cassandra.yaml')).toString('utf16le')
+  expect(fixedText).toContain('\ufeffcluster_name: prod')
+  expect(fixedText).not.toContain('foretell')
 })

@@ -4,14 +4,16 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { healthyCluster } from '../fixture.ts'
-import { type Folder, folderWith } from './on-disk.ts'
+import { createTempFolder, type TempFolder } from './on-disk.ts'
 
-const rackdc = 'dc1/db3/cassandra-rackdc.properties'
+const rackdcPath = 'dc1/db3/cassandra-rackdc.properties'
 
-function repositoryWith(more: Readonly<Record<string, string>> = {}): Folder & { git(...words: string[]): string } {
-  const folder = folderWith({ ...Object.fromEntries(healthyCluster(1, 3)), ...more })
-  const git = (...words: string[]) =>
-    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...words], {
+function createRepository(
+  extraFiles: Readonly<Record<string, string>> = {},
+): TempFolder & { git(...args: string[]): string } {
+  const folder = createTempFolder({ ...Object.fromEntries(healthyCluster(1, 3)), ...extraFiles })
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], {
       cwd: folder.path,
       encoding: 'utf8',
     })
@@ -22,43 +24,43 @@ function repositoryWith(more: Readonly<Record<string, string>> = {}): Folder & {
 }
 
 test('the files as they are are compared with a branch, and nothing is touched', async () => {
-  const { path, foretell, git } = repositoryWith()
-  expect(await foretell('diff', '--base', 'main')).toEqual({ status: 0, all: 'No cluster notices this edit.\n' })
-  writeFileSync(join(path, rackdc), 'dc=dc1\nrack=r9\n')
-  const before = git('status', '--porcelain')
-  const { status, all } = await foretell('diff', '--base', 'main')
+  const { path, foretell, git } = createRepository()
+  expect(await foretell('diff', '--base', 'main')).toEqual({ status: 0, output: 'No cluster notices this edit.\n' })
+  writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
+  const statusBefore = git('status', '--porcelain')
+  const { status, output } = await foretell('diff', '--base', 'main')
   expect(status).toBe(1)
-  expect(all).toContain('db3 refuses to start: its data say rack r3, its files r9.')
-  expect(git('status', '--porcelain')).toBe(before)
+  expect(output).toContain('db3 refuses to start: its data say rack r3, its files r9.')
+  expect(git('status', '--porcelain')).toBe(statusBefore)
 })
 
 test('a part of the repository is compared with the same part', async () => {
-  const { path, foretell } = repositoryWith()
-  writeFileSync(join(path, rackdc), 'dc=dc1\nrack=r9\n')
-  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db1')).all).toBe('No cluster notices this edit.\n')
-  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db3')).all).toContain('rack r3')
+  const { path, foretell } = createRepository()
+  writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
+  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db1')).output).toBe('No cluster notices this edit.\n')
+  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db3')).output).toContain('rack r3')
 })
 
 test('what git ignores is no part of the edit', async () => {
-  const { path, foretell } = repositoryWith({ '.gitignore': 'wg0.conf\n' })
+  const { path, foretell } = createRepository({ '.gitignore': 'wg0.conf\n' })
   writeFileSync(join(path, 'dc1/db1/wg0.conf'), '[Interface]\nAddress = 10.20.1.11/24\nListenPort = 51820\n')
-  expect((await foretell('diff', '--base', 'HEAD')).all).toBe('No cluster notices this edit.\n')
+  expect((await foretell('diff', '--base', 'HEAD')).output).toBe('No cluster notices this edit.\n')
 })
 
 test('a file whose text is missing is unknown on both sides', async () => {
-  const { path, foretell, git } = repositoryWith()
-  const id = git('rev-parse', `HEAD:${rackdc}`).trim()
-  rmSync(join(path, '.git/objects', id.slice(0, 2), id.slice(2)))
-  writeFileSync(join(path, rackdc), 'dc=dc1\nrack=r9\n')
-  const { all } = await foretell('diff', '--base', 'HEAD', '--format', 'json')
-  const { findings, unknown } = JSON.parse(all)
+  const { path, foretell, git } = createRepository()
+  const blobId = git('rev-parse', `HEAD:${rackdcPath}`).trim()
+  rmSync(join(path, '.git/objects', blobId.slice(0, 2), blobId.slice(2)))
+  writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
+  const { output } = await foretell('diff', '--base', 'HEAD', '--format', 'json')
+  const { findings, unknown } = JSON.parse(output)
   expect(findings.new.filter(({ effect }: { effect: string }) => effect === 'refuses')).toEqual([])
-  expect(unknown).toContainEqual({ fact: rackdc, why: 'its text is not in this clone' })
+  expect(unknown).toContainEqual({ fact: rackdcPath, why: 'its text is not in this clone' })
 })
 
 test('nothing runs that the repository brings', async () => {
-  const { path, foretell, git } = repositoryWith({ '.gitattributes': '* filter=evil diff=evil\n' })
-  const touch = `touch ${JSON.stringify(join(path, 'touched'))}`
+  const { path, foretell, git } = createRepository({ '.gitattributes': '* filter=evil diff=evil\n' })
+  const touchCommand = `touch ${JSON.stringify(join(path, 'touched'))}`
   for (const name of [
     'filter.evil.smudge',
     'filter.evil.clean',
@@ -66,17 +68,18 @@ test('nothing runs that the repository brings', async () => {
     'core.fsmonitor',
     'core.sshCommand',
   ])
-    git('config', name, touch)
-  git('config', 'alias.cat-file', `!${touch}`)
+    git('config', name, touchCommand)
+  git('config', 'alias.cat-file', `!${touchCommand}`)
   await foretell('diff', '--base', 'HEAD')
   expect(readdirSync(path)).not.toContain('touched')
 })
 
 test('a name that is nothing is said', async () => {
-  const { foretell } = repositoryWith()
+  const { foretell } = createRepository()
   expect(await foretell('diff', '--base', 'nowhere')).toEqual({
     status: 2,
-    all: 'foretell: --base nowhere: no such folder or revision; a shallow clone has its own commits only: fetch the other ones first\n',
+    output:
+      'foretell: --base nowhere: no such folder or revision; a shallow clone has its own commits only: fetch the other ones first\n',
   })
   expect((await foretell('diff', '--base', '--output=x')).status).toBe(2)
 })

@@ -5,78 +5,78 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { folderWith } from './on-disk.ts'
+import { createTempFolder } from './on-disk.ts'
 
 const yaml = 'cluster_name: prod\nnum_tokens: 1\nlisten_address: 10.0.0.1\nnothing: 1\n'
-const check = ['check', '--format', 'concise', '--select', 'syntax', '.']
+const checkArgv = ['check', '--format', 'concise', '--select', 'syntax', '.']
 
 test.each([
   ['a link', 'linked.txt', 'a symbolic link leads there'],
   ['a file behind a linked folder', 'out/tokens.txt', 'a symbolic link leads there'],
   ['a folder', 'folder', 'it is no plain file'],
   ['nothing', 'nothing.txt', 'no such file or folder'],
-])('%s as tokens is a finding at its place', async (_, tokens, why) => {
-  const outside = folderWith({ 'tokens.txt': '1\n' })
-  const folder = folderWith({
+])('%s as tokens is a finding at its place', async (_, tokens, reason) => {
+  const outside = createTempFolder({ 'tokens.txt': '1\n' })
+  const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
     'foretell.yaml': `nodes:\n  db1: { tokens: ${tokens} }\n`,
     'linked.txt': { to: '/dev/zero' },
     out: { to: outside.path },
   })
   mkdirSync(join(folder.path, 'folder'))
-  const { all } = await folder.foretell(...check)
-  expect(all).toContain(`foretell.yaml:2:18: error syntax/foretell-unreadable ${tokens} is not read: ${why}.`)
+  const { output } = await folder.foretell(...checkArgv)
+  expect(output).toContain(`foretell.yaml:2:18: error syntax/foretell-unreadable ${tokens} is not read: ${reason}.`)
 })
 
 test.each(['../x', '/dev/zero', String.raw`..\x`, String.raw`C:\x`, String.raw`\\server\x`, 'a/../../x'])(
   'a path that leads out is no path: %s',
   async path => {
-    const folder = folderWith({
+    const folder = createTempFolder({
       'db1/cassandra.yaml': yaml,
       'foretell.yaml': `baseline: '${path}'\nnodes: { db1: { tokens: '${path}' } }\n`,
     })
-    const { all } = await folder.foretell(...check)
-    expect(all).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable baseline takes a path below')
-    expect(all).toContain('foretell.yaml:2:25: error syntax/foretell-unreadable nodes.db1.tokens takes a path below')
+    const { output } = await folder.foretell(...checkArgv)
+    expect(output).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable baseline takes a path below')
+    expect(output).toContain('foretell.yaml:2:25: error syntax/foretell-unreadable nodes.db1.tokens takes a path below')
     expect(await folder.foretell('check', '--update-baseline')).toMatchObject({ status: 2 })
   },
 )
 
 test('a baseline behind a link is neither read nor written', async () => {
-  const outside = folderWith({ victim: 'precious' })
-  const folder = folderWith({
+  const outside = createTempFolder({ victim: 'precious' })
+  const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
     'foretell.yaml': 'baseline: known.json\n',
     'known.json': { to: join(outside.path, 'victim') },
   })
-  const { all } = await folder.foretell(...check)
-  expect(all).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable known.json is not read')
-  expect(all).not.toContain('precious')
+  const { output } = await folder.foretell(...checkArgv)
+  expect(output).toContain('foretell.yaml:1:11: error syntax/foretell-unreadable known.json is not read')
+  expect(output).not.toContain('precious')
   expect(await folder.foretell('check', '--update-baseline')).toMatchObject({ status: 2 })
   expect(readFileSync(join(outside.path, 'victim'), 'utf8')).toBe('precious')
 })
 
 test('a baseline that is yet to be written is no finding', async () => {
-  const folder = folderWith({ 'db1/cassandra.yaml': yaml, 'foretell.yaml': 'baseline: known.json\n' })
-  expect((await folder.foretell(...check)).all).not.toContain('known.json')
+  const folder = createTempFolder({ 'db1/cassandra.yaml': yaml, 'foretell.yaml': 'baseline: known.json\n' })
+  expect((await folder.foretell(...checkArgv)).output).not.toContain('known.json')
   expect((await folder.foretell('check', '--update-baseline', '.')).status).toBe(0)
   expect(existsSync(join(folder.path, 'known.json'))).toBe(true)
 })
 
 test('a foretell.yaml behind a link is not read, and it is said', async () => {
-  const outside = folderWith({ secret: 'top secret words\n' })
-  const folder = folderWith({
+  const outside = createTempFolder({ secret: 'top secret words\n' })
+  const folder = createTempFolder({
     'db1/cassandra.yaml': yaml,
     'foretell.yaml': { to: join(outside.path, 'secret') },
   })
-  const { all } = await folder.foretell(...check)
-  expect(all).toContain('foretell.yaml is not read: it is a symbolic link')
-  expect(all).not.toContain('top secret')
+  const { output } = await folder.foretell(...checkArgv)
+  expect(output).toContain('foretell.yaml is not read: it is a symbolic link')
+  expect(output).not.toContain('top secret')
 })
 
 test('what has no end is given up', async () => {
-  const folder = folderWith({ 'db1/cassandra.yaml': yaml })
-  const { status, all } = await folder.foretell('check', '--config', '/dev/zero', '.')
+  const folder = createTempFolder({ 'db1/cassandra.yaml': yaml })
+  const { status, output } = await folder.foretell('check', '--config', '/dev/zero', '.')
   expect(status).toBe(2)
-  expect(all).toContain('--config /dev/zero: it is too big')
+  expect(output).toContain('--config /dev/zero: it is too big')
 })

@@ -3,17 +3,19 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { run } from '../../server/src/cli/main.ts'
-import { hostIn } from '../../server/src/entry/node-host.ts'
+import { runCommandLine } from '../../server/src/cli/main.ts'
+import { createNodeHost } from '../../server/src/entry/node-host.ts'
 
-export interface Folder {
+export interface TempFolder {
   readonly path: string
   /** Runs a command there; `all` is what it writes and complains of. */
-  foretell(...words: string[]): Promise<{ readonly status: number; readonly all: string }>
+  foretell(...argv: string[]): Promise<{ readonly status: number; readonly output: string }>
 }
 
 /** Files by path: a text, bytes, or `{ to }` for a symbolic link. */
-export function folderWith(files: Readonly<Record<string, string | Buffer | { readonly to: string }>>): Folder {
+export function createTempFolder(
+  files: Readonly<Record<string, string | Buffer | { readonly to: string }>>,
+): TempFolder {
   const path = mkdtempSync(join(tmpdir(), 'foretell-'))
   onTestFinished(() => rmSync(path, { recursive: true, force: true }))
   for (const [name, content] of Object.entries(files)) {
@@ -23,20 +25,20 @@ export function folderWith(files: Readonly<Record<string, string | Buffer | { re
   }
   return {
     path,
-    foretell: async (...words) => {
-      let all = ''
-      const take = (text: string) => {
-        all += text
+    foretell: async (...argv) => {
+      let output = ''
+      const append = (text: string) => {
+        output += text
       }
-      const surroundings = {
-        write: take,
-        complain: take,
-        terminal: { colours: false, columns: 120 },
-        standardInput: async () => '',
+      const hostOptions = {
+        write: append,
+        writeStderr: append,
+        terminal: { colors: false, columns: 120 },
+        readStdin: async () => '',
         startLanguageServer: async () => undefined,
-        startToolServer: async () => undefined,
+        startMcpServer: async () => undefined,
       }
-      return { status: await run(words, hostIn(path, surroundings)), all }
+      return { status: await runCommandLine(argv, createNodeHost(path, hostOptions)), output }
     },
   }
 }

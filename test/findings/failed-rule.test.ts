@@ -2,35 +2,35 @@
 import { expect, test, vi } from 'vitest'
 import type { FileSubject } from '../../server/src/core/model/file-subject.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
-import { spanOf } from '../../server/src/core/source/span.ts'
+import { createSpan } from '../../server/src/core/source/span.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { converse } from '../lsp/conversation.ts'
+import { startLspSession } from '../lsp/conversation.ts'
 
-vi.mock('../../server/src/core/rules/all-rules.ts', async original => {
-  const { allRules } = await original<{ readonly allRules: readonly AnyRule[] }>()
-  const failing = (scope: string) => ({
+vi.mock('../../server/src/core/rules/all-rules.ts', async importOriginal => {
+  const { allRules } = await importOriginal<{ readonly allRules: readonly AnyRule[] }>()
+  const createFailingRule = (scope: string) => ({
     ...allRules[0]!,
     id: `broken/${scope}`,
     scope,
-    releases: 'all',
+    versions: 'all',
     checkFile: undefined,
     check: () => {
       throw new TypeError('hunter2 of a file')
     },
   })
   const scopes = ['file', 'node', 'datacenter', 'cluster', 'keyspace', 'mesh', 'foretell']
-  const fixless = {
-    ...failing('file'),
+  const ruleWithFailingFix = {
+    ...createFailingRule('file'),
     id: 'broken/fix',
     *check({ parsed }: FileSubject) {
       if (parsed.kind !== 'cassandra-yaml') return
       const fixes = () => {
         throw new TypeError('hunter2 of a file')
       }
-      yield { at: spanOf(parsed.file, 0, 1), message: 'This one cannot be fixed.', fixes }
+      yield { at: createSpan(parsed.file, 0, 1), message: 'This one cannot be fixed.', fixes }
     },
   }
-  return { allRules: [...scopes.map(failing), fixless, ...allRules] }
+  return { allRules: [...scopes.map(createFailingRule), ruleWithFailingFix, ...allRules] }
 })
 vi.mock('../../server/src/core/syntax/cql/parser.ts', () => ({
   parseCql: () => {
@@ -54,27 +54,27 @@ const files = {
 }
 
 test('check says it once for each rule, shows the rest and ends with 2', async () => {
-  const words = ['check', '--format', 'concise', '--fail-on', 'never', '.']
-  const { output, complaint, status } = await runCommand(words, Object.entries(files))
+  const argv = ['check', '--format', 'concise', '--fail-on', 'never', '.']
+  const { output, errorOutput, status } = await runCommand(argv, Object.entries(files))
   expect(output.match(/The rule broken\/\w+/g)?.sort()).toEqual(
     [...new Set(output.match(/The rule broken\/\w+/g))].sort(),
   )
   for (const scope of ['file', 'node', 'cluster', 'foretell'])
     expect(output).toContain(`internal/rule-failed The rule broken/${scope} failed here (TypeError).`)
   expect(output).toContain('nothing_known')
-  expect(output + complaint).not.toContain('hunter2')
+  expect(output + errorOutput).not.toContain('hunter2')
   expect(status).toBe(2)
 })
 
 test('a selection that leaves it out does not hide it', async () => {
-  const words = ['check', '--select', 'settings', '--fail-on', 'never', '.']
-  const { complaint, status } = await runCommand(words, Object.entries(files))
-  expect(complaint).toMatch(/internal\/rule-failed: .*rule broken\/file/)
+  const argv = ['check', '--select', 'settings', '--fail-on', 'never', '.']
+  const { errorOutput, status } = await runCommand(argv, Object.entries(files))
+  expect(errorOutput).toMatch(/internal\/rule-failed: .*rule broken\/file/)
   expect(status).toBe(2)
 })
 
 test('the editor gets all other findings', async () => {
-  const editor = await converse(files)
+  const editor = await startLspSession(files)
   const codes = [...editor.published.values()].flat().map(({ code }) => code)
   expect(codes).toContain('internal/rule-failed')
   expect(codes.filter(code => code !== 'internal/rule-failed').length).toBeGreaterThan(2)
@@ -83,23 +83,23 @@ test('the editor gets all other findings', async () => {
 })
 
 test('a reader that throws costs its file', async () => {
-  const words = ['check', '--format', 'concise', '--fail-on', 'never', '.']
-  const { output, complaint, status } = await runCommand(words, Object.entries(files))
+  const argv = ['check', '--format', 'concise', '--fail-on', 'never', '.']
+  const { output, errorOutput, status } = await runCommand(argv, Object.entries(files))
   expect(output).toContain(
     'schema.cql:1:1: info internal/rule-failed The reader of schema.cql failed here (RangeError)',
   )
   expect(output).toContain('The reader of inventories failed here (RangeError)')
-  expect(output + complaint).not.toContain('hunter2')
+  expect(output + errorOutput).not.toContain('hunter2')
   expect(status).toBe(2)
 })
 
 test('a fix that throws while it is made costs itself, and is said once', async () => {
-  const words = ['check', '--fail-on', 'never', '.']
-  const { output, complaint } = await runCommand(words, Object.entries(files))
+  const argv = ['check', '--fail-on', 'never', '.']
+  const { output, errorOutput } = await runCommand(argv, Object.entries(files))
   expect(output).toContain('This one cannot be fixed.')
-  expect(complaint.match(/internal\/fix-failed: no fixes of broken\/fix/g)).toHaveLength(1)
-  expect(output + complaint).not.toContain('hunter2')
-  const editor = await converse(files)
+  expect(errorOutput.match(/internal\/fix-failed: no fixes of broken\/fix/g)).toHaveLength(1)
+  expect(output + errorOutput).not.toContain('hunter2')
+  const editor = await startLspSession(files)
   const textDocument = { uri: editor.uri('db1/cassandra.yaml') }
   const range = { start: { line: 0, character: 0 }, end: { line: 9, character: 0 } }
   const actions = await editor.request<unknown[]>('textDocument/codeAction', {
@@ -113,7 +113,7 @@ test('a fix that throws while it is made costs itself, and is said once', async 
 })
 
 test.each(['nodes', 'resilience'])('%s says that a reader of deployments failed', async command => {
-  const { complaint, status } = await runCommand([command], Object.entries(files))
-  expect(complaint).toContain('The reader of inventories failed')
+  const { errorOutput, status } = await runCommand([command], Object.entries(files))
+  expect(errorOutput).toContain('The reader of inventories failed')
   expect(status).toBe(2)
 })

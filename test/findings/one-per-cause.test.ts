@@ -1,78 +1,91 @@
 /** One cause is one finding with all its places; merging loses none and brings nothing together that is not one fault. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { quickFixesOf } from '../../server/src/core/editor/quick-fix.ts'
-import { placeByPlace } from '../../server/src/core/findings/finding.ts'
+import { getQuickFixes } from '../../server/src/core/editor/quick-fix.ts'
+import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 
-const judged = (text: string) => snapshotOf(parseFixture(text))
-const placesOf = ({ findings }: Snapshot, rule: string) =>
-  findings.filter(one => one.rule === rule).map(({ places }) => places.map(({ span }) => span.file.path))
+const analyze = (text: string) => buildSnapshot(parseFixture(text))
+const listOccurrencePaths = ({ findings }: Snapshot, rule: string) =>
+  findings
+    .filter(finding => finding.rule === rule)
+    .map(({ occurrences }) => occurrences.map(({ span }) => span.file.path))
 
 const nodes = ['dc1/db1', 'dc1/db2', 'dc1/db3', 'dc1/db4']
 
-const needless = '# foretell: ignore identity/none because\n'
+const unknownRuleComment = '# foretell: ignore identity/none because\n'
 
 describe('one finding', () => {
   test('of a typo that was rolled out, and its fix mends all hosts', () => {
     const typo = { concurrent_reeds: '32' }
-    const snapshot = judged(exampleCluster('1x4', Object.fromEntries(nodes.map(node => [node, typo]))))
-    const found = snapshot.findings.filter(({ rule }) => rule === 'settings/unknown-key')
-    expect(found).toHaveLength(1)
-    const { edits } = found[0]!.fixes()[0]!
-    const mended = edits.map(({ at }) => applyEdits(at.file, edits)).filter(text => !text.includes('concurrent_reeds'))
-    expect(mended).toHaveLength(4)
+    const snapshot = analyze(exampleCluster('1x4', Object.fromEntries(nodes.map(node => [node, typo]))))
+    const typoFindings = snapshot.findings.filter(({ rule }) => rule === 'settings/unknown-key')
+    expect(typoFindings).toHaveLength(1)
+    const { edits } = typoFindings[0]!.fixes()[0]!
+    const fixedTexts = edits
+      .map(({ span }) => applyEdits(span.file, edits))
+      .filter(text => !text.includes('concurrent_reeds'))
+    expect(fixedTexts).toHaveLength(4)
   })
 
   test('is offered in the editor to be fixed at one place, and everywhere', () => {
     const typo = { concurrent_reeds: '32' }
-    const snapshot = judged(exampleCluster('1x2', { 'dc1/db1': typo, 'dc1/db2': typo }))
-    const here = snapshot.findingsOf('dc1/db2/cassandra.yaml').filter(({ rule }) => rule === 'settings/unknown-key')
-    const offers = quickFixesOf(here).map(({ title, edits }) => [title, edits.map(({ at }) => at.file.path)])
-    expect(offers.slice(0, 2)).toEqual([
+    const snapshot = analyze(exampleCluster('1x2', { 'dc1/db1': typo, 'dc1/db2': typo }))
+    const fileFindings = snapshot
+      .getFileFindings('dc1/db2/cassandra.yaml')
+      .filter(({ rule }) => rule === 'settings/unknown-key')
+    const quickFixes = getQuickFixes(fileFindings).map(({ title, edits }) => [
+      title,
+      edits.map(({ span }) => span.file.path),
+    ])
+    expect(quickFixes.slice(0, 2)).toEqual([
       ['Write concurrent_reads', ['dc1/db2/cassandra.yaml']],
       ['Everywhere (2 places): Write concurrent_reads', ['dc1/db1/cassandra.yaml', 'dc1/db2/cassandra.yaml']],
     ])
   })
 
   test('only within a file where files are judged alone', () => {
-    const files = ['a', 'b'].map(folder => `#- ${folder}/cassandra-rackdc.properties\n${needless}${needless}dc=dc1\n`)
-    const { findings } = snapshotOf({ ...parseFixture(files.join('')), isolated: true })
-    const found = findings.filter(({ rule }) => rule === 'suppressions/unknown-rule')
-    expect(found.map(({ places }) => places.map(({ span }) => span.file.path[0]).join(''))).toEqual(['aa', 'bb'])
+    const files = ['a', 'b'].map(
+      folder => `#- ${folder}/cassandra-rackdc.properties\n${unknownRuleComment}${unknownRuleComment}dc=dc1\n`,
+    )
+    const { findings } = buildSnapshot({ ...parseFixture(files.join('')), isolated: true })
+    const unknownRuleFindings = findings.filter(({ rule }) => rule === 'suppressions/unknown-rule')
+    expect(
+      unknownRuleFindings.map(({ occurrences }) => occurrences.map(({ span }) => span.file.path[0]).join('')),
+    ).toEqual(['aa', 'bb'])
   })
 
   test('of one host that no other has a path to', () => {
-    const others = { 2: {}, 3: {}, 4: {} }
-    const text = exampleMesh(4, Object.fromEntries(Object.keys(others).map(n => [n, { peers: { 1: undefined } }])))
-    const findings = judged(text).findings.filter(({ rule }) => rule === 'mesh/one-sided-peer')
-    expect(findings.map(({ places }) => places.length)).toEqual([3])
+    const otherHosts = { 2: {}, 3: {}, 4: {} }
+    const text = exampleMesh(4, Object.fromEntries(Object.keys(otherHosts).map(n => [n, { peers: { 1: undefined } }])))
+    const findings = analyze(text).findings.filter(({ rule }) => rule === 'mesh/one-sided-peer')
+    expect(findings.map(({ occurrences }) => occurrences.length)).toEqual([3])
     expect(findings[0]!.id).toMatch(/:(?:\w+\/)?db1$/)
   })
 
   test('but two for two faults: other words, another cluster', () => {
-    const other = exampleCluster('1x4', {
+    const differentValues = exampleCluster('1x4', {
       'dc1/db1': { concurrent_reads: 'many' },
       'dc1/db2': { concurrent_reads: 'some' },
     })
-    expect(placesOf(judged(other), 'settings/wrong-type')).toHaveLength(2)
+    expect(listOccurrencePaths(analyze(differentValues), 'settings/wrong-type')).toHaveLength(2)
   })
 
   test('a comment covers its own line: the other hosts are still told', () => {
     const typo = { concurrent_reeds: '32' }
     const text = exampleCluster('1x2', { 'dc1/db1': typo, 'dc1/db2': typo })
     const comment = '# foretell: ignore settings/unknown-key it goes with the next release\n'
-    const all = text.split('concurrent_reeds')
-    const once = `${all[0]}concurrent_reeds${all[1]!.replace(/$/, comment)}concurrent_reeds${all[2]}`
-    const snapshot = judged(once)
-    expect(placesOf(snapshot, 'settings/unknown-key')).toHaveLength(1)
-    expect(placesOf(snapshot, 'settings/unknown-key')[0]).toHaveLength(1)
-    expect(placesOf(snapshot, 'suppressions/needless')).toEqual([])
+    const parts = text.split('concurrent_reeds')
+    const suppressedOnOneNode = `${parts[0]}concurrent_reeds${parts[1]!.replace(/$/, comment)}concurrent_reeds${parts[2]}`
+    const snapshot = analyze(suppressedOnOneNode)
+    expect(listOccurrencePaths(snapshot, 'settings/unknown-key')).toHaveLength(1)
+    expect(listOccurrencePaths(snapshot, 'settings/unknown-key')[0]).toHaveLength(1)
+    expect(listOccurrencePaths(snapshot, 'suppressions/needless')).toEqual([])
   })
 })
 
@@ -82,14 +95,14 @@ test('merging loses no place: together the files say what each of them says alon
   fc.assert(
     fc.property(files, contents => {
       const text = contents.map((lines, i) => `#- n${i}/cassandra.yaml\ncluster_name: a\n${lines.join('\n')}\n`)
-      const seen = (snapshot: Snapshot) =>
+      const formatOccurrences = (snapshot: Snapshot) =>
         snapshot.findings
-          .flatMap(placeByPlace)
+          .flatMap(expandOccurrences)
           .filter(({ rule }) => rule.startsWith('settings/'))
           .map(({ rule, span, message }) => `${span.file.path}:${span.start} ${rule} ${message}`)
-      const together = seen(judged(text.join('')))
+      const together = formatOccurrences(analyze(text.join('')))
       expect([...new Set(together)]).toHaveLength(together.length)
-      expect(together.sort()).toEqual(text.flatMap(one => seen(judged(one))).sort())
+      expect(together.sort()).toEqual(text.flatMap(fileText => formatOccurrences(analyze(fileText))).sort())
     }),
     { numRuns: 60 },
   )

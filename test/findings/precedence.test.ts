@@ -1,22 +1,22 @@
 /** One finding for each root cause, and only the ones that it explains give way. */
 import { describe, expect, test } from 'vitest'
-import type { UnnamedFinding } from '../../server/src/core/findings/finding.ts'
-import { inOrderOfYielding, leaveSilenced } from '../../server/src/core/findings/precedence.ts'
-import { namesOfModel } from '../../server/src/core/findings/thing-names.ts'
-import { datacenterNamed, settingOf, type Thing } from '../../server/src/core/model/thing.ts'
+import type { RawFinding } from '../../server/src/core/findings/finding.ts'
+import { removeSuperseded, sortBySupersession } from '../../server/src/core/findings/precedence.ts'
+import { createEntityResolver } from '../../server/src/core/findings/thing-names.ts'
+import { datacenterEntity, type Entity, nodeSettingEntity } from '../../server/src/core/model/thing.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { Severity } from '../../server/src/core/rules/rule.ts'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
 
 const file = { path: 'a', text: '' }
-const finding = (
+const createFinding = (
   rule: string,
-  about: readonly Thing[],
+  entities: readonly Entity[],
   severity: Severity = 'warning',
-  concerns: readonly Thing[] = [],
-): UnnamedFinding => ({
+  relatedEntities: readonly Entity[] = [],
+): RawFinding => ({
   rule,
   severity,
   effect: 'informs',
@@ -24,13 +24,13 @@ const finding = (
   message: rule,
   span: { file, start: 0, end: 0 },
   related: [],
-  about,
-  concerns,
+  entities,
+  relatedEntities,
   fixes: () => [],
 })
 
 /** Two clusters of three nodes, each with a datacenter dc1 and a keyspace shop. */
-const snapshot = snapshotOf(
+const snapshot = buildSnapshot(
   parseFixture(
     ['prod', 'staging']
       .map((name, i) =>
@@ -48,49 +48,66 @@ const snapshot = snapshotOf(
   ),
 )
 const [prod, staging] = snapshot.clusters
-const names = namesOfModel(snapshot)
-const left = (...findings: UnnamedFinding[]) => leaveSilenced(findings, names).map(({ rule }) => rule)
+const entityResolver = createEntityResolver(snapshot)
+const listRemaining = (...findings: RawFinding[]) => removeSuperseded(findings, entityResolver).map(({ rule }) => rule)
 
 describe('a finding gives way', () => {
   test('only to one about the same thing, in the same cluster', () => {
-    const islands = finding('seeds/islands', [prod!])
-    expect(left(islands, finding('seeds/lists-differ', [prod!]))).toEqual(['seeds/islands'])
-    expect(left(islands, finding('seeds/lists-differ', [staging!]))).toHaveLength(2)
+    const islands = createFinding('seeds/islands', [prod!])
+    expect(listRemaining(islands, createFinding('seeds/lists-differ', [prod!]))).toEqual(['seeds/islands'])
+    expect(listRemaining(islands, createFinding('seeds/lists-differ', [staging!]))).toHaveLength(2)
   })
 
   test('of two things that must both be shared, not for one of them', () => {
     const [shop] = prod!.keyspaces
     const [dc1] = prod!.datacenters
-    const exceeds = finding('replication/factor-exceeds-nodes', [shop!, dc1!])
-    expect(left(exceeds, finding('failure/lost-with-one-node', [shop!, dc1!]))).toHaveLength(1)
-    expect(left(exceeds, finding('failure/lost-with-one-node', [shop!, datacenterNamed(prod!, 'dc2')]))).toHaveLength(2)
+    const exceeds = createFinding('replication/factor-exceeds-nodes', [shop!, dc1!])
+    expect(listRemaining(exceeds, createFinding('failure/lost-with-one-node', [shop!, dc1!]))).toHaveLength(1)
     expect(
-      left(exceeds, finding('failure/lost-with-one-node', [staging!.keyspaces[0]!, staging!.datacenters[0]!])),
+      listRemaining(exceeds, createFinding('failure/lost-with-one-node', [shop!, datacenterEntity(prod!, 'dc2')])),
+    ).toHaveLength(2)
+    expect(
+      listRemaining(
+        exceeds,
+        createFinding('failure/lost-with-one-node', [staging!.keyspaces[0]!, staging!.datacenters[0]!]),
+      ),
     ).toHaveLength(2)
   })
 
   test('for a remark about clients not, when it is about seeds', () => {
-    const seeds = finding('seeds/lists-differ', [prod!.nodes[0]!])
-    expect(left(finding('identity/loopback-in-cluster', [prod!.nodes[0]!], 'info'), seeds)).toHaveLength(2)
-    expect(left(finding('identity/loopback-in-cluster', [prod!.nodes[0]!], 'warning'), seeds)).toHaveLength(1)
+    const seeds = createFinding('seeds/lists-differ', [prod!.nodes[0]!])
+    expect(listRemaining(createFinding('identity/loopback-in-cluster', [prod!.nodes[0]!], 'info'), seeds)).toHaveLength(
+      2,
+    )
+    expect(
+      listRemaining(createFinding('identity/loopback-in-cluster', [prod!.nodes[0]!], 'warning'), seeds),
+    ).toHaveLength(1)
   })
 
   test('as drift, to a warning about the same setting of the same node', () => {
     const [db1, db2] = prod!.nodes
-    const about = (node: typeof db1, name: string) => [settingOf(node!, name)]
-    const drift = finding('drift/differs-in-datacenter', about(db1, 'num_tokens'), 'info')
-    expect(left(finding('tokens/count-differs', about(db1, 'num_tokens')), drift)).toEqual(['tokens/count-differs'])
-    expect(left(finding('tokens/count-differs', about(db2, 'num_tokens')), drift)).toHaveLength(2)
-    expect(left(finding('tokens/many-tokens', about(db1, 'num_tokens'), 'info'), drift)).toHaveLength(2)
-    expect(left(finding('detection/hasty-phi', about(db1, 'phi_convict_threshold')), drift)).toHaveLength(2)
+    const settingEntities = (node: typeof db1, name: string) => [nodeSettingEntity(node!, name)]
+    const drift = createFinding('drift/differs-in-datacenter', settingEntities(db1, 'num_tokens'), 'info')
+    expect(listRemaining(createFinding('tokens/count-differs', settingEntities(db1, 'num_tokens')), drift)).toEqual([
+      'tokens/count-differs',
+    ])
+    expect(
+      listRemaining(createFinding('tokens/count-differs', settingEntities(db2, 'num_tokens')), drift),
+    ).toHaveLength(2)
+    expect(
+      listRemaining(createFinding('tokens/many-tokens', settingEntities(db1, 'num_tokens'), 'info'), drift),
+    ).toHaveLength(2)
+    expect(
+      listRemaining(createFinding('detection/hasty-phi', settingEntities(db1, 'phi_convict_threshold')), drift),
+    ).toHaveLength(2)
   })
 
   test('to nothing that gives way itself', () => {
     const [db1] = prod!.nodes
-    const seeds = finding('seeds/lists-differ', [db1!])
-    const tooFew = finding('seeds/too-few', [prod!.datacenters[0]!], 'warning', [db1!])
-    expect(left(seeds, tooFew)).toEqual(['seeds/lists-differ'])
-    expect(left(finding('seeds/port-mismatch', [db1!]), seeds, tooFew)).toEqual([
+    const seeds = createFinding('seeds/lists-differ', [db1!])
+    const tooFew = createFinding('seeds/too-few', [prod!.datacenters[0]!], 'warning', [db1!])
+    expect(listRemaining(seeds, tooFew)).toEqual(['seeds/lists-differ'])
+    expect(listRemaining(createFinding('seeds/port-mismatch', [db1!]), seeds, tooFew)).toEqual([
       'seeds/port-mismatch',
       'seeds/too-few',
     ])
@@ -98,7 +115,7 @@ describe('a finding gives way', () => {
 })
 
 test('a misspelt datacenter is one finding, whatever counts its nodes', () => {
-  const found = snapshotOf(
+  const problems = buildSnapshot(
     parseFixture(
       exampleCluster(
         '1x3',
@@ -107,17 +124,17 @@ test('a misspelt datacenter is one finding, whatever counts its nodes', () => {
       ),
     ),
   ).findings.filter(({ severity }) => severity === 'error' || severity === 'warning')
-  expect(found.filter(({ rule }) => !rule.startsWith('security/')).map(({ rule }) => rule)).toEqual([
+  expect(problems.filter(({ rule }) => !rule.startsWith('security/')).map(({ rule }) => rule)).toEqual([
     'topology/names-nearly-equal',
   ])
 })
 
 test('rules yield to rules and groups that exist', () => {
-  const known = new Set(['*', ...allRules.flatMap(({ id }) => [id, `${id.slice(0, id.indexOf('/'))}/*`])])
-  const named = allRules.flatMap(({ yieldsTo }) => (yieldsTo ?? []).map(({ rule }) => rule))
-  expect(named.filter(id => !known.has(id))).toEqual([])
+  const validPatterns = new Set(['*', ...allRules.flatMap(({ id }) => [id, `${id.slice(0, id.indexOf('/'))}/*`])])
+  const supersedingRules = allRules.flatMap(({ supersededBy }) => (supersededBy ?? []).map(({ rule }) => rule))
+  expect(supersedingRules.filter(id => !validPatterns.has(id))).toEqual([])
 })
 
 test('no rules yield to each other in a circle', () => {
-  expect(() => inOrderOfYielding(allRules)).not.toThrow()
+  expect(() => sortBySupersession(allRules)).not.toThrow()
 })

@@ -6,9 +6,9 @@
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { type Fixture, healthyCluster, parseFixture } from '../fixture.ts'
-import { findingsBelow, under } from './side-by-side.ts'
+import { listFindingsInFolder, moveIntoFolder } from './side-by-side.ts'
 
 /** As `#- cluster: 1x3`, at other addresses and under another name. */
 const healthy: readonly SourceFile[] = [...healthyCluster(1, 3)].map(([path, text]) => ({
@@ -28,42 +28,46 @@ const schema: SourceFile = {
   path: 'schema.cql',
   text: "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};\n",
 }
-const neighbours = { 'a healthy cluster': healthy, 'a broken cluster with equal names': [...broken, schema] }
+const neighbors = { 'a healthy cluster': healthy, 'a broken cluster with equal names': [...broken, schema] }
 
-describe.each(Object.entries(neighbours))('beside %s', (_name, neighbour) => {
-  test.each(allRules.map(rule => [rule.id, rule] as const))('%s is found as alone', (_id, { bad }) => {
-    const fixture = parseFixture(bad)
+describe.each(Object.entries(neighbors))('beside %s', (_name, neighbor) => {
+  test.each(allRules.map(rule => [rule.id, rule] as const))('%s is found as alone', (_id, { invalid }) => {
+    const fixture = parseFixture(invalid)
     // A schema without a cluster of its own is taken as the neighbour's.
-    const own = snapshotOf(fixture).clusters.length > 0
-    const filed = own ? fixture.files : fixture.files.filter(({ path }) => !path.endsWith('.cql'))
-    const alone = findingsBelow('example', { ...fixture, files: under('example', filed) })
+    const hasOwnCluster = buildSnapshot(fixture).clusters.length > 0
+    const exampleFiles = hasOwnCluster ? fixture.files : fixture.files.filter(({ path }) => !path.endsWith('.cql'))
+    const alone = listFindingsInFolder('example', { ...fixture, files: moveIntoFolder('example', exampleFiles) })
     for (const folder of ['a', 'z']) {
-      const files = [...under('example', filed), ...under(folder, neighbour)]
-      expect(findingsBelow('example', { ...fixture, files }), `${folder} beside it`).toEqual(alone)
+      const files = [...moveIntoFolder('example', exampleFiles), ...moveIntoFolder(folder, neighbor)]
+      expect(listFindingsInFolder('example', { ...fixture, files }), `${folder} beside it`).toEqual(alone)
     }
   })
 })
 
 test('many files in one isolated run give what each gives alone', () => {
-  const fixtures = allRules.map(({ id, bad }) => ({ id, fixture: parseFixture(bad) }))
-  const plain = fixtures.filter(({ fixture }) => !fixture.release)
-  const files = plain.flatMap(({ id, fixture }) =>
-    under(
+  const fixtures = allRules.map(({ id, invalid }) => ({ id, fixture: parseFixture(invalid) }))
+  const unversioned = fixtures.filter(({ fixture }) => !fixture.version)
+  const files = unversioned.flatMap(({ id, fixture }) =>
+    moveIntoFolder(
       id,
       fixture.files.filter(file => !/foretell\.ya?ml$/.test(file.path)),
     ),
   )
-  const isolated = (some: readonly SourceFile[]): Fixture => ({ ...plain[0]!.fixture, files: some, isolated: true })
-  const together = snapshotOf(isolated(files)).findings.map(describeByRuleAndPlace)
-  const alone = files.flatMap(file => snapshotOf(isolated([file])).findings.map(describeByRuleAndPlace))
+  const toIsolatedFixture = (subset: readonly SourceFile[]): Fixture => ({
+    ...unversioned[0]!.fixture,
+    files: subset,
+    isolated: true,
+  })
+  const together = buildSnapshot(toIsolatedFixture(files)).findings.map(formatFinding)
+  const alone = files.flatMap(file => buildSnapshot(toIsolatedFixture([file])).findings.map(formatFinding))
   expect(together.sort()).toEqual(alone.sort())
 })
 
-function describeByRuleAndPlace({
+function formatFinding({
   rule,
   severity,
   span,
   message,
-}: ReturnType<typeof snapshotOf>['findings'][number]): string {
+}: ReturnType<typeof buildSnapshot>['findings'][number]): string {
   return `${severity} ${rule} ${span.file.path} ${span.start}-${span.end} ${message}`
 }

@@ -1,6 +1,6 @@
 /** Foretold amounts as people read them: a relation, two digits that count, and no bound past the truth. */
 import { expect, test } from 'vitest'
-import { sayAmount, sayTold } from '../../server/src/core/format/told-number.ts'
+import { formatEstimate, formatEstimateAmount } from '../../server/src/core/format/told-number.ts'
 
 test.each([
   [39_937, 's', 'atLeast', 'at least 11 h'],
@@ -15,11 +15,11 @@ test.each([
   [7.614e9, 'B', 'about', 'about 7.6 GB'],
   [95_325, 'B/s', 'about', 'about 95 kB/s'],
   [0.5, 'share', 'about', 'about 50 %'],
-] as const)('%s %s %s: %s', (value, unit, relation, says) => {
-  expect(sayTold({ value, unit, relation })).toBe(says)
+] as const)('%s %s %s: %s', (value, unit, relation, expected) => {
+  expect(formatEstimate({ value, unit, relation })).toBe(expected)
 })
 
 test('a bound is never rounded up, and what is on a step stays there', () => {
-  expect(sayAmount(10.99 * 3600, 's', 'atLeast')).toBe('10 h')
-  expect(sayAmount(0.07 * 100 * 3600, 's', 'atLeast')).toBe('7 h')
+  expect(formatEstimateAmount(10.99 * 3600, 's', 'atLeast')).toBe('10 h')
+  expect(formatEstimateAmount(0.07 * 100 * 3600, 's', 'atLeast')).toBe('7 h')
 })

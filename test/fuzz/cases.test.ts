@@ -3,13 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parseFixture } from '../fixture.ts'
-import { chanceFrom } from '../model-check/chance.ts'
-import { faultsOf, newWorkspace } from './checks.ts'
+import { createSeededRandom } from '../model-check/chance.ts'
+import { checkInvariants, createFuzzWorkspace } from './checks.ts'
 
 const folder = join(import.meta.dirname, 'cases')
 
 test.each(readdirSync(folder))('%s', name => {
   const { files } = parseFixture(readFileSync(join(folder, name), 'utf8'))
-  const places = [1, 2, 3].flatMap(seed => [...faultsOf(files, newWorkspace(), chanceFrom(seed))])
-  expect(places.filter(fault => !fault.startsWith('slow'))).toEqual([])
+  const faults = [1, 2, 3].flatMap(seed => [...checkInvariants(files, createFuzzWorkspace(), createSeededRandom(seed))])
+  expect(faults.filter(fault => !fault.startsWith('slow'))).toEqual([])
 })

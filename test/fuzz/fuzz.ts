@@ -5,9 +5,9 @@
  */
 import { Session } from 'node:inspector'
 import { parseArgs } from 'node:util'
-import { type Chance, chanceFrom } from '../model-check/chance.ts'
-import { faultsOf, newWorkspace } from './checks.ts'
-import { firstInputs, type Input, mutated } from './inputs.ts'
+import { createSeededRandom, type SeededRandom } from '../model-check/chance.ts'
+import { checkInvariants, createFuzzWorkspace } from './checks.ts'
+import { type FuzzInput, loadSeedInputs, mutateInput } from './inputs.ts'
 
 const { values } = parseArgs({
   options: {
@@ -20,85 +20,89 @@ const { values } = parseArgs({
   },
 })
 
-const kindOf = (fault: string) => fault.replace(/:(?! ?\w+ in ).*$/s, '').replace(/\d+/g, 'N')
+const getFaultKind = (fault: string) => fault.replace(/:(?! ?\w+ in ).*$/s, '').replace(/\d+/g, 'N')
 
 /** Whether something ran since the last time that had never run before. */
-function coverage(): () => boolean {
+function trackCoverage(): () => boolean {
   const session = new Session()
   session.connect()
   session.post('Profiler.enable')
   session.post('Profiler.startPreciseCoverage', { callCount: false, detailed: true })
-  const seen = new Set<string>()
+  const coveredRanges = new Set<string>()
   return () => {
-    const before = seen.size
+    const previousSize = coveredRanges.size
     session.post('Profiler.takePreciseCoverage', (_, { result }) => {
       for (const { url, functions } of result)
         if (url.includes('fuzz'))
           for (const { ranges } of functions)
             for (const { startOffset, endOffset, count } of ranges)
-              if (count > 0) seen.add(`${startOffset}-${endOffset}`)
+              if (count > 0) coveredRanges.add(`${startOffset}-${endOffset}`)
     })
-    return seen.size > before
+    return coveredRanges.size > previousSize
   }
 }
 
 /** Fewer files and fewer lines, as long as the same kind of fault is there. */
-function smallest(input: Input, kind: string): Input {
-  const end = performance.now() + 20_000
-  const has = (files: Input) =>
-    files.length > 0 && [...faultsOf(files, newWorkspace(), chanceFrom(1))].some(fault => kindOf(fault) === kind)
-  let small = input
-  if (!has(small)) return small
+function minimizeInput(input: FuzzInput, kind: string): FuzzInput {
+  const deadline = performance.now() + 20_000
+  const reproduces = (files: FuzzInput) =>
+    files.length > 0 &&
+    [...checkInvariants(files, createFuzzWorkspace(), createSeededRandom(1))].some(
+      fault => getFaultKind(fault) === kind,
+    )
+  let minimized = input
+  if (!reproduces(minimized)) return minimized
   for (const file of input) {
-    const without = small.filter(one => one.path !== file.path)
-    if (performance.now() < end && has(without)) small = without
+    const withoutFile = minimized.filter(candidate => candidate.path !== file.path)
+    if (performance.now() < deadline && reproduces(withoutFile)) minimized = withoutFile
   }
-  for (const { path } of small) {
-    for (let size = 1 << 12; size >= 1; size >>= 1)
-      for (let at = 0; performance.now() < end; ) {
-        const lines = small.find(one => one.path === path)!.text.split('\n')
-        if (at >= lines.length) break
-        const text = [...lines.slice(0, at), ...lines.slice(at + size)].join('\n')
-        const fewer = small.map(one => (one.path === path ? { path, text } : one))
-        if (has(fewer)) small = fewer
-        else at += size
+  for (const { path } of minimized) {
+    for (let chunkSize = 1 << 12; chunkSize >= 1; chunkSize >>= 1)
+      for (let lineIndex = 0; performance.now() < deadline; ) {
+        const lines = minimized.find(candidate => candidate.path === path)!.text.split('\n')
+        if (lineIndex >= lines.length) break
+        const text = [...lines.slice(0, lineIndex), ...lines.slice(lineIndex + chunkSize)].join('\n')
+        const withoutChunk = minimized.map(candidate => (candidate.path === path ? { path, text } : candidate))
+        if (reproduces(withoutChunk)) minimized = withoutChunk
+        else lineIndex += chunkSize
       }
   }
-  return small
+  return minimized
 }
 
-function tell(fault: string, input: Input, name: string): void {
-  console.log(`\n${fault}\n  seed ${name}`)
-  for (const { path, text } of smallest(input, kindOf(fault))) console.log(`#- ${path}\n${text.slice(0, 3000)}`)
+function reportFault(fault: string, input: FuzzInput, seedLabel: string): void {
+  console.log(`\n${fault}\n  seed ${seedLabel}`)
+  for (const { path, text } of minimizeInput(input, getFaultKind(fault)))
+    console.log(`#- ${path}\n${text.slice(0, 3000)}`)
 }
 
 function run(): void {
   const seed = Number(values.seed)
-  const pool: Input[] = [...firstInputs()]
-  const [first] = [pool.length]
-  const isNew = values.guided ? coverage() : () => false
-  const known = new Map<string, number>()
-  let last = newWorkspace()
-  const end = performance.now() + Number(values.seconds) * 1000
-  let number = 0
-  const most = Number(values.count)
-  for (; number < most && performance.now() < end; number++) {
-    const chance: Chance = chanceFrom(seed * 1_000_003 + number)
-    const input = mutated(chance.oneOf(pool), pool, chance)
-    if (number % 100 === 0) last = newWorkspace()
-    if (number % 10_000 === 9999) console.log(`${number + 1} inputs in ${Math.round(process.uptime())} s`)
+  const pool: FuzzInput[] = [...loadSeedInputs()]
+  const [initialPoolSize] = [pool.length]
+  const hasNewCoverage = values.guided ? trackCoverage() : () => false
+  const countsByKind = new Map<string, number>()
+  let reusedWorkspace = createFuzzWorkspace()
+  const deadline = performance.now() + Number(values.seconds) * 1000
+  let inputIndex = 0
+  const maxInputs = Number(values.count)
+  for (; inputIndex < maxInputs && performance.now() < deadline; inputIndex++) {
+    const random: SeededRandom = createSeededRandom(seed * 1_000_003 + inputIndex)
+    const input = mutateInput(random.oneOf(pool), pool, random)
+    if (inputIndex % 100 === 0) reusedWorkspace = createFuzzWorkspace()
+    if (inputIndex % 10_000 === 9999) console.log(`${inputIndex + 1} inputs in ${Math.round(process.uptime())} s`)
     // A second pass takes as long as the first, and has a fault far less often.
-    const faults = faultsOf(input, number % 4 === 0 ? last : undefined, chance)
-    if (isNew() && pool.length < first + 3000) pool.push(input)
+    const faults = checkInvariants(input, inputIndex % 4 === 0 ? reusedWorkspace : undefined, random)
+    if (hasNewCoverage() && pool.length < initialPoolSize + 3000) pool.push(input)
     for (const fault of faults) {
-      const kind = kindOf(fault)
-      if (!known.has(kind)) tell(fault, input, `${seed}, input ${number}`)
-      known.set(kind, (known.get(kind) ?? 0) + 1)
+      const kind = getFaultKind(fault)
+      if (!countsByKind.has(kind)) reportFault(fault, input, `${seed}, input ${inputIndex}`)
+      countsByKind.set(kind, (countsByKind.get(kind) ?? 0) + 1)
     }
   }
-  console.log(`\nSeed ${seed}: ${number} inputs, ${pool.length - first} of them reached something new.`)
-  for (const [kind, count] of known) console.log(`  ${String(count).padStart(6)}  ${kind}`)
-  process.exitCode = known.size === 0 ? 0 : 1
+  console.log(`\nSeed ${seed}: ${inputIndex} inputs, ${pool.length - initialPoolSize} of them reached something new.`)
+  for (const [kind, count] of countsByKind) console.log(`  ${String(count).padStart(6)}  ${kind}`)
+  process.exitCode = countsByKind.size === 0 ? 0 : 1
 }
 
 run()

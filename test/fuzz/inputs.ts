@@ -2,20 +2,20 @@
  * Inputs that nobody wrote: workspaces of the corpus whose lines, words and signs were moved about. They stay close to
  * what readers know, so that faults behind the first refusal are reached, too.
  */
-import { memo } from '../../server/src/core/cache/memo.ts'
+import { memoize } from '../../server/src/core/cache/memo.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { healthyCluster } from '../fixture.ts'
-import type { Chance } from '../model-check/chance.ts'
-import { corpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
-import { plantedSecrets } from '../secrets/planted-secrets.ts'
+import type { SeededRandom } from '../model-check/chance.ts'
+import { listCorpusFolders, readCorpus, readFolder } from '../read-corpus.ts'
+import { plantSecrets } from '../secrets/planted-secrets.ts'
 
-export type Input = readonly SourceFile[]
+export type FuzzInput = readonly SourceFile[]
 
 /** Files of more characters are left out: what is slow on them is asked by size, not by chance. */
-const longestFile = 40_000
-const mostFiles = 12
+const maxFileLength = 40_000
+const maxFiles = 12
 
-const declared = `cassandra: "5.0"
+const projectConfig = `cassandra: "5.0"
 layout: ["{datacenter}/{node}/**"]
 exclude: [attic/**]
 network: { underlayMtu: 1500, links: [{ between: [dc1, dc2], roundTrip: 80ms, mtu: 1400 }] }
@@ -36,158 +36,168 @@ CONSISTENCY LOCAL_QUORUM;
 `
 
 /** What the mutations begin with. */
-export function firstInputs(): readonly Input[] {
-  const small = (files: readonly SourceFile[]) =>
-    files.filter(({ text }) => text.length <= longestFile).slice(0, mostFiles)
-  const made = [...healthyCluster(2, 2)].map(([path, text]) => ({ path, text }))
-  const planted = [...plantedSecrets().files].map(([path, text]) => ({ path, text }))
+export function loadSeedInputs(): readonly FuzzInput[] {
+  const limitFiles = (files: readonly SourceFile[]) =>
+    files.filter(({ text }) => text.length <= maxFileLength).slice(0, maxFiles)
+  const clusterFiles = [...healthyCluster(2, 2)].map(([path, text]) => ({ path, text }))
+  const secretFiles = [...plantSecrets().files].map(([path, text]) => ({ path, text }))
   return [
-    ...corpusFolders('multi-node').map(name => small(readCorpus(`multi-node/${name}`))),
-    ...corpusFolders('stock').map(name => small(readCorpus(`stock/${name}`))),
-    ...small(readCorpus('wireguard')).map(file => [{ ...file, path: `${file.path}.conf` }]),
-    ...['samples', 'test/cases', 'test/deployments'].flatMap(workspacesBelow).map(small),
-    [...made, { path: 'foretell.yaml', text: declared }, { path: 'schema.cql', text: schema }],
-    planted,
+    ...listCorpusFolders('multi-node').map(name => limitFiles(readCorpus(`multi-node/${name}`))),
+    ...listCorpusFolders('stock').map(name => limitFiles(readCorpus(`stock/${name}`))),
+    ...limitFiles(readCorpus('wireguard')).map(file => [{ ...file, path: `${file.path}.conf` }]),
+    ...['samples', 'test/cases', 'test/deployments'].flatMap(readWorkspaces).map(limitFiles),
+    [...clusterFiles, { path: 'foretell.yaml', text: projectConfig }, { path: 'schema.cql', text: schema }],
+    secretFiles,
   ].filter(files => files.length > 0)
 }
 
 /** Each folder that holds a workspace of its own. */
-function workspacesBelow(folder: string): readonly (readonly SourceFile[])[] {
+function readWorkspaces(folder: string): readonly (readonly SourceFile[])[] {
   const byWorkspace = new Map<string, SourceFile[]>()
   for (const { path, text } of readFolder(folder)) {
     if (/\.ts$|expected|solved/.test(path)) continue
-    const [, workspace = '', inside = path] = /^((?:[^/]+\/)?[^/]+\/(?:files\/)?)(.+)$/.exec(path) ?? []
+    const [, workspace = '', relativePath = path] = /^((?:[^/]+\/)?[^/]+\/(?:files\/)?)(.+)$/.exec(path) ?? []
     const files = byWorkspace.get(workspace)
-    if (files) files.push({ path: inside, text })
-    else byWorkspace.set(workspace, [{ path: inside, text }])
+    if (files) files.push({ path: relativePath, text })
+    else byWorkspace.set(workspace, [{ path: relativePath, text }])
   }
   return [...byWorkspace.values()]
 }
 
 /** Signs and words that mean something in some format. */
-const telling =
+const dictionary =
   `{{ }} {% %} {% if x %} {% endif %} <%= %> \${A} $( ) @@A@@ <name> : ; , ' " ''' $$ -- // /* */ # ! | > & * << [ ] { } ( ) = == \\ \\u0041
  - --- ... ? ~ null true 0 -1 1e9 9223372036854775808 0x10 10ms 3h 1GiB 0.0.0.0/0 ::/0 fe80::1%eth0 10.0.0.1,,10.0.0.2 [Interface] [Peer] AND WITH replication
  class SimpleStrategy org.apache.cassandra.locator.SimpleSeedProvider include: extends: &a *a !!str ENC[ sops: hosts: services: kind: foretell: %i ;`.split(
     /\s+/,
   )
 /** Whole keys are known wherever a mutation puts them; a password that lost its name is a word like others. */
-export const plantedKeys = plantedSecrets().secrets.filter(secret => secret.length > 40)
-const signs = [...'\t\r\n \u0000\u0007\u0085\u00a0\u2028\ufeff\ufffd\ud800é𝔸', '\r\n', '\n\n', '  ', '\u202e']
+export const plantedKeys = plantSecrets().secrets.filter(secret => secret.length > 40)
+const specialCharacters = [
+  ...'\t\r\n \u0000\u0007\u0085\u00a0\u2028\ufeff\ufffd\ud800é𝔸',
+  '\r\n',
+  '\n\n',
+  '  ',
+  '\u202e',
+]
 
 /** Mostly once; now and then so often that whatever looks at each of them anew takes seconds. */
-function timesOf(chance: Chance, length: number): number {
-  if (chance.isTrue(0.85)) return 1
-  const times = chance.isTrue(0.8) ? chance.between(2, 300) : chance.between(3000, 50_000)
-  return Math.min(times, Math.ceil(mostLetters / (length + 1)))
+function pickRepeatCount(random: SeededRandom, length: number): number {
+  if (random.isTrue(0.85)) return 1
+  const times = random.isTrue(0.8) ? random.between(2, 300) : random.between(3000, 50_000)
+  return Math.min(times, Math.ceil(maxRepeatedLength / (length + 1)))
 }
 
 /** What is slow above it is no fault of one place. */
-const mostLetters = 1_000_000
+const maxRepeatedLength = 1_000_000
 
 /** A long line: copies that differ of something between commas or brackets, or of the whole value. */
-function withManyItems(line: string, chance: Chance): string {
+function repeatItem(line: string, random: SeededRandom): string {
   const parts = line.split(/([,[\]{}()="])/)
-  const at = 2 * chance.between(0, parts.length >> 1)
-  const [item, cut] = [parts[at]!, chance.between(0, parts[at]!.length)]
+  const itemIndex = 2 * random.between(0, parts.length >> 1)
+  const [item, splitOffset] = [parts[itemIndex]!, random.between(0, parts[itemIndex]!.length)]
   const copies = Array.from(
-    { length: timesOf(chance, item.length) },
-    (_, i) => item.slice(0, cut) + i + item.slice(cut),
+    { length: pickRepeatCount(random, item.length) },
+    (_, i) => item.slice(0, splitOffset) + i + item.slice(splitOffset),
   )
-  return parts.with(at, [item, ...copies].join(',')).join('')
+  return parts.with(itemIndex, [item, ...copies].join(',')).join('')
 }
 
 /** Another text of about the same kind; `other` is one to take pieces from. */
-function mutatedText(text: string, other: string, chance: Chance): string {
+function mutateText(text: string, donorText: string, random: SeededRandom): string {
   const lines = text.split('\n')
-  const at = chance.between(0, lines.length - 1)
-  const offset = chance.between(0, text.length)
-  const length = chance.between(0, Math.min(40, text.length - offset))
-  const others = other.split('\n')
-  const line = () => others[chance.between(0, others.length - 1)]!
-  const joined = (from: number, gone: number, ...put: readonly string[]) =>
-    [...lines.slice(0, from), ...put, ...lines.slice(from + gone)].join('\n')
-  const put = (piece: string) => text.slice(0, offset) + piece + text.slice(offset + length)
-  const word = () => chance.oneOf(chance.isTrue(0.15) ? plantedKeys : telling)
-  switch (chance.between(0, 13)) {
+  const lineIndex = random.between(0, lines.length - 1)
+  const offset = random.between(0, text.length)
+  const length = random.between(0, Math.min(40, text.length - offset))
+  const donorLines = donorText.split('\n')
+  const pickDonorLine = () => donorLines[random.between(0, donorLines.length - 1)]!
+  const spliceLines = (start: number, deleteCount: number, ...inserted: readonly string[]) =>
+    [...lines.slice(0, start), ...inserted, ...lines.slice(start + deleteCount)].join('\n')
+  const replaceRange = (replacement: string) => text.slice(0, offset) + replacement + text.slice(offset + length)
+  const pickToken = () => random.oneOf(random.isTrue(0.15) ? plantedKeys : dictionary)
+  switch (random.between(0, 13)) {
     case 0:
-      return joined(at, chance.between(1, 4))
+      return spliceLines(lineIndex, random.between(1, 4))
     case 1:
-      return joined(at, 0, lines[chance.between(0, lines.length - 1)]!)
+      return spliceLines(lineIndex, 0, lines[random.between(0, lines.length - 1)]!)
     case 2:
-      return joined(at, 0, line(), line())
+      return spliceLines(lineIndex, 0, pickDonorLine(), pickDonorLine())
     case 3:
-      return joined(at, 1, line())
+      return spliceLines(lineIndex, 1, pickDonorLine())
     case 4:
-      return joined(at, 1, `${' '.repeat(chance.between(0, 9))}${lines[at]!.trimStart()}`)
+      return spliceLines(lineIndex, 1, `${' '.repeat(random.between(0, 9))}${lines[lineIndex]!.trimStart()}`)
     case 5:
       return text.slice(0, offset)
     case 6:
-      return put('')
+      return replaceRange('')
     case 7:
-      return put(chance.oneOf(signs))
+      return replaceRange(random.oneOf(specialCharacters))
     case 8:
-      return put(chance.oneOf(telling).repeat(timesOf(chance, 10)))
+      return replaceRange(random.oneOf(dictionary).repeat(pickRepeatCount(random, 10)))
     case 9:
-      return joined(at, 1, lines[at]!.replace(/(?<=[:=] ?)[^ ].*/, word))
+      return spliceLines(lineIndex, 1, lines[lineIndex]!.replace(/(?<=[:=] ?)[^ ].*/, pickToken))
     case 10: {
-      const rest = /[\w./-]+/y
-      rest.lastIndex = offset
-      const found = rest.exec(text)
-      return found ? text.slice(0, offset) + word() + text.slice(offset + found[0].length) : put(' ')
+      const wordPattern = /[\w./-]+/y
+      wordPattern.lastIndex = offset
+      const match = wordPattern.exec(text)
+      return match ? text.slice(0, offset) + pickToken() + text.slice(offset + match[0].length) : replaceRange(' ')
     }
     case 11: {
       // Copies that differ: no answer for one of them serves the next.
-      const [line, cut] = [lines[at]!, chance.between(0, lines[at]!.length)]
+      const [line, splitOffset] = [lines[lineIndex]!, random.between(0, lines[lineIndex]!.length)]
       const copies = Array.from(
-        { length: timesOf(chance, line.length) },
-        (_, i) => line.slice(0, cut) + i + line.slice(cut),
+        { length: pickRepeatCount(random, line.length) },
+        (_, i) => line.slice(0, splitOffset) + i + line.slice(splitOffset),
       )
-      return joined(at, 0, copies.join('\n'))
+      return spliceLines(lineIndex, 0, copies.join('\n'))
     }
     case 12:
-      return joined(at, 1, withManyItems(lines[at]!, chance))
+      return spliceLines(lineIndex, 1, repeatItem(lines[lineIndex]!, random))
     default:
-      return joined(
-        at,
+      return spliceLines(
+        lineIndex,
         1,
-        `${lines[at]!}${chance.isTrue(0.5) ? '\n' : ''}`.repeat(1 + timesOf(chance, lines[at]!.length)),
+        `${lines[lineIndex]!}${random.isTrue(0.5) ? '\n' : ''}`.repeat(
+          1 + pickRepeatCount(random, lines[lineIndex]!.length),
+        ),
       )
   }
 }
 
 /** A change in a comment asks little, and stock files are mostly comments. */
-const blocksOf = memo(({ text }: SourceFile) => text.replace(/^[ \t]*(?:#(?!.*foretell).*)?\n/gm, '').split(/^(?=\S)/m))
+const splitBlocks = memoize(({ text }: SourceFile) =>
+  text.replace(/^[ \t]*(?:#(?!.*foretell).*)?\n/gm, '').split(/^(?=\S)/m),
+)
 
-const mostBlocks = 24
+const maxBlocks = 24
 
 /** Without comments, and of a long file its beginning and some other stretch. */
-function shortened(file: SourceFile, chance: Chance): SourceFile {
-  const blocks = blocksOf(file)
-  const from = chance.between(4, Math.max(4, blocks.length - mostBlocks))
-  return { path: file.path, text: [...blocks.slice(0, 4), ...blocks.slice(from, from + mostBlocks)].join('') }
+function shortenFile(file: SourceFile, random: SeededRandom): SourceFile {
+  const blocks = splitBlocks(file)
+  const start = random.between(4, Math.max(4, blocks.length - maxBlocks))
+  return { path: file.path, text: [...blocks.slice(0, 4), ...blocks.slice(start, start + maxBlocks)].join('') }
 }
 
 /** One in twenty is the whole workspace, three are a few of its files, the others one or two short ones. */
-function partOf(input: Input, chance: Chance): SourceFile[] {
-  const [from, size] = [chance.between(0, input.length - 1), chance.between(1, 20)]
+function pickFiles(input: FuzzInput, random: SeededRandom): SourceFile[] {
+  const [start, size] = [random.between(0, input.length - 1), random.between(1, 20)]
   if (size === 1) return [...input]
-  if (size <= 4) return input.slice(from, from + size)
-  return input.slice(from, from + (size <= 8 ? 2 : 1)).map(file => shortened(file, chance))
+  if (size <= 4) return input.slice(start, start + size)
+  return input.slice(start, start + (size <= 8 ? 2 : 1)).map(file => shortenFile(file, random))
 }
 
 /** One to eight changes of a workspace. */
-export function mutated(input: Input, pool: readonly Input[], chance: Chance): Input {
-  const files = partOf(input, chance)
-  for (let left = chance.between(1, 8); left > 0 && files.length > 0; left--) {
-    const at = chance.between(0, files.length - 1)
-    const file = files[at]!
-    const other = chance.oneOf(chance.oneOf(pool))
-    if (chance.isTrue(0.04)) files.splice(at, 1)
-    else if (chance.isTrue(0.02) && files.length < mostFiles + 4) files.push(other)
+export function mutateInput(input: FuzzInput, pool: readonly FuzzInput[], random: SeededRandom): FuzzInput {
+  const files = pickFiles(input, random)
+  for (let remaining = random.between(1, 8); remaining > 0 && files.length > 0; remaining--) {
+    const fileIndex = random.between(0, files.length - 1)
+    const file = files[fileIndex]!
+    const donorFile = random.oneOf(random.oneOf(pool))
+    if (random.isTrue(0.04)) files.splice(fileIndex, 1)
+    else if (random.isTrue(0.02) && files.length < maxFiles + 4) files.push(donorFile)
     else {
-      const text = mutatedText(file.text, chance.isTrue(0.5) ? file.text : other.text, chance)
-      files[at] = { path: file.path, text: text.slice(0, 4 * longestFile) }
+      const text = mutateText(file.text, random.isTrue(0.5) ? file.text : donorFile.text, random)
+      files[fileIndex] = { path: file.path, text: text.slice(0, 4 * maxFileLength) }
     }
   }
   // A path has one text.

@@ -6,12 +6,12 @@
 import { parseArgs } from 'node:util'
 import { writeHeapSnapshot } from 'node:v8'
 import { CancellationTokenSource } from 'vscode-languageserver/node'
-import { placeByPlace } from '../../server/src/core/findings/finding.ts'
-import { positionAt } from '../../server/src/core/source/line-index.ts'
+import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
+import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { type Conversation, converse } from '../lsp/conversation.ts'
-import { type Chance, chanceFrom } from '../model-check/chance.ts'
-import { firstInputs, mutated } from './inputs.ts'
+import { type LspSession, startLspSession } from '../lsp/conversation.ts'
+import { createSeededRandom, type SeededRandom } from '../model-check/chance.ts'
+import { loadSeedInputs, mutateInput } from './inputs.ts'
 
 const { values } = parseArgs({
   options: {
@@ -21,24 +21,24 @@ const { values } = parseArgs({
     snapshot: { type: 'string' },
   },
 })
-const edits = Number(values.edits)
+const editCount = Number(values.edits)
 const seed = Number(values.seed)
 const rounds = 10
 /** MiB above the start, however many edits there are. Compiled code and full caches weigh 28 after 50,000. */
-const mostGrowth = 35
+const maxHeapGrowthMib = 35
 /** Files that come and go at once. */
-const manyFiles = Math.min(2000, edits)
+const bulkFileCount = Math.min(2000, editCount)
 
-interface Stress {
-  readonly it: Conversation
-  readonly chance: Chance
-  readonly open: Map<string, string>
+interface StressContext {
+  readonly session: LspSession
+  readonly random: SeededRandom
+  readonly openDocuments: Map<string, string>
   /** Answers that are awaited: of each only that there is one. */
   readonly pending: Promise<unknown>[]
   version: number
 }
 
-const requests = [
+const requestMethods = [
   'hover',
   'completion',
   'definition',
@@ -53,171 +53,182 @@ const requests = [
   'prepareRename',
 ].map(name => `textDocument/${name}`)
 
-const nonsense: readonly unknown[] = [null, [], 7, 'x', {}, { textDocument: null }, { textDocument: { uri: 5 } }]
+const malformedParams: readonly unknown[] = [null, [], 7, 'x', {}, { textDocument: null }, { textDocument: { uri: 5 } }]
 
-function randomText(stress: Stress, path: string): string {
-  const { chance, open, it } = stress
-  const pool = startInputs
-  const text = open.get(path) ?? it.disk.get(path) ?? ''
-  return mutated([{ path, text }], pool, chance).find(one => one.path === path)?.text ?? ''
+function mutateDocument(context: StressContext, path: string): string {
+  const { random, openDocuments, session } = context
+  const pool = seedInputs
+  const text = openDocuments.get(path) ?? session.disk.get(path) ?? ''
+  return mutateInput([{ path, text }], pool, random).find(file => file.path === path)?.text ?? ''
 }
 
-const startInputs = firstInputs()
+const seedInputs = loadSeedInputs()
 
-function send(stress: Stress, method: string, params: unknown): void {
-  void stress.it.client.sendNotification(method, params as object)
+function send(context: StressContext, method: string, params: unknown): void {
+  void context.session.client.sendNotification(method, params as object)
 }
 
-function edit(stress: Stress, path: string): void {
-  const text = randomText(stress, path)
-  const textDocument = { uri: stress.it.uri(path), version: ++stress.version }
-  if (stress.open.has(path)) send(stress, 'textDocument/didChange', { textDocument, contentChanges: [{ text }] })
-  else send(stress, 'textDocument/didOpen', { textDocument: { ...textDocument, languageId: 'plaintext', text } })
-  stress.open.set(path, text)
+function editDocument(context: StressContext, path: string): void {
+  const text = mutateDocument(context, path)
+  const textDocument = { uri: context.session.uri(path), version: ++context.version }
+  if (context.openDocuments.has(path))
+    send(context, 'textDocument/didChange', { textDocument, contentChanges: [{ text }] })
+  else send(context, 'textDocument/didOpen', { textDocument: { ...textDocument, languageId: 'plaintext', text } })
+  context.openDocuments.set(path, text)
 }
 
-function ask(stress: Stress, path: string): void {
-  const { chance, it, pending } = stress
-  const textDocument = { uri: it.uri(path) }
+function sendRandomRequest(context: StressContext, path: string): void {
+  const { random, session, pending } = context
+  const textDocument = { uri: session.uri(path) }
   const params = {
     textDocument,
-    position: { line: chance.between(0, 60), character: chance.between(0, 40) },
+    position: { line: random.between(0, 60), character: random.between(0, 40) },
     options: { tabSize: 2, insertSpaces: true },
     context: { includeDeclaration: true },
   }
-  const method = chance.oneOf(requests)
-  const source = new CancellationTokenSource()
-  const given = chance.isTrue(0.03) ? chance.oneOf(nonsense) : params
-  pending.push(it.client.sendRequest(method, given as object, source.token).catch(() => undefined))
-  if (chance.isTrue(0.3)) source.cancel()
+  const method = random.oneOf(requestMethods)
+  const cancellation = new CancellationTokenSource()
+  const sentParams = random.isTrue(0.03) ? random.oneOf(malformedParams) : params
+  pending.push(session.client.sendRequest(method, sentParams as object, cancellation.token).catch(() => undefined))
+  if (random.isTrue(0.3)) cancellation.cancel()
 }
 
-function touchDisk(stress: Stress, path: string): void {
-  const { chance, it } = stress
-  const isGone = chance.isTrue(0.2)
-  const type = isGone ? 3 : it.disk.has(path) ? 2 : 1
-  if (isGone) it.disk.delete(path)
-  else it.disk.set(path, randomText(stress, path))
-  send(stress, 'workspace/didChangeWatchedFiles', { changes: [{ uri: it.uri(path), type }] })
+function changeFileOnDisk(context: StressContext, path: string): void {
+  const { random, session } = context
+  const isDeleted = random.isTrue(0.2)
+  const type = isDeleted ? 3 : session.disk.has(path) ? 2 : 1
+  if (isDeleted) session.disk.delete(path)
+  else session.disk.set(path, mutateDocument(context, path))
+  send(context, 'workspace/didChangeWatchedFiles', { changes: [{ uri: session.uri(path), type }] })
 }
 
 /** Thousands of files appear, or all of their folder goes. */
-function touchMany({ it }: Stress, isThere: boolean): void {
-  const paths = Array.from({ length: manyFiles }, (_, i) => `many/n${i}/cassandra-rackdc.properties`)
+function setBulkFiles({ session }: StressContext, shouldExist: boolean): void {
+  const paths = Array.from({ length: bulkFileCount }, (_, i) => `many/n${i}/cassandra-rackdc.properties`)
   for (const path of paths)
-    if (isThere) it.disk.set(path, `dc=dc${path.length}\nrack=r1\n`)
-    else it.disk.delete(path)
-  const gone = [{ uri: it.uri('many'), type: 3 }]
-  const changes = isThere ? paths.map(path => ({ uri: it.uri(path), type: 1 })) : gone
-  void it.client.sendNotification('workspace/didChangeWatchedFiles', { changes })
+    if (shouldExist) session.disk.set(path, `dc=dc${path.length}\nrack=r1\n`)
+    else session.disk.delete(path)
+  const folderDeletion = [{ uri: session.uri('many'), type: 3 }]
+  const changes = shouldExist ? paths.map(path => ({ uri: session.uri(path), type: 1 })) : folderDeletion
+  void session.client.sendNotification('workspace/didChangeWatchedFiles', { changes })
 }
 
 /** As the editor shows them, and as a fresh look finds them. */
-function differences({ it, open }: Stress): readonly string[] {
-  const files = new Map([...it.disk, ...open])
+function compareDiagnostics({ session, openDocuments }: StressContext): readonly string[] {
+  const files = new Map([...session.disk, ...openDocuments])
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: [...files].map(([path, text]) => ({ path, text })) })
-  const line = (path: string, at: { line: number; character: number }, code: unknown, message: string) =>
-    `${path}:${at.line}:${at.character} ${code} ${message}`
+  const formatDiagnostic = (
+    path: string,
+    position: { line: number; character: number },
+    code: unknown,
+    message: string,
+  ) => `${path}:${position.line}:${position.character} ${code} ${message}`
   const fresh = workspace
     .snapshot()
-    .findings.flatMap(placeByPlace)
+    .findings.flatMap(expandOccurrences)
     .map(({ span, rule, message }) => {
-      const { line: row, column } = positionAt(span.file, span.start)
-      return line(span.file.path, { line: row, character: column }, rule, message)
+      const { line: row, column } = offsetToPosition(span.file, span.start)
+      return formatDiagnostic(span.file.path, { line: row, character: column }, rule, message)
     })
-  const shown = [...it.published].flatMap(([path, list]) =>
-    list.map(({ range, code, message }) => line(path, range.start, code, String(message))),
+  const published = [...session.published].flatMap(([path, diagnostics]) =>
+    diagnostics.map(({ range, code, message }) => formatDiagnostic(path, range.start, code, String(message))),
   )
-  const [expected, said] = [new Set(fresh), new Set(shown)]
+  const [expected, actual] = [new Set(fresh), new Set(published)]
   return [
-    ...[...expected].filter(one => !said.has(one)).map(one => `missing: ${one}`),
-    ...[...said].filter(one => !expected.has(one)).map(one => `left over: ${one}`),
+    ...[...expected].filter(diagnostic => !actual.has(diagnostic)).map(diagnostic => `missing: ${diagnostic}`),
+    ...[...actual].filter(diagnostic => !expected.has(diagnostic)).map(diagnostic => `left over: ${diagnostic}`),
   ]
 }
 
 /** Everything that was sent is read and judged. */
-async function settle(stress: Stress): Promise<void> {
-  await Promise.all(stress.pending.splice(0))
+async function waitForIdle(context: StressContext): Promise<void> {
+  await Promise.all(context.pending.splice(0))
   for (const text of ['dc=a\nrack=b\n', 'dc=a\nrack=c\n'])
-    await stress.it.after(() => {
-      stress.it.disk.set('last/cassandra-rackdc.properties', text)
-      const changes = [{ uri: stress.it.uri('last/cassandra-rackdc.properties'), type: 1 }]
-      return stress.it.client.sendNotification('workspace/didChangeWatchedFiles', { changes })
+    await context.session.runAndWait(() => {
+      context.session.disk.set('last/cassandra-rackdc.properties', text)
+      const changes = [{ uri: context.session.uri('last/cassandra-rackdc.properties'), type: 1 }]
+      return context.session.client.sendNotification('workspace/didChangeWatchedFiles', { changes })
     })
 }
 
 /** MiB. */
-function usedHeap(): number {
+function measureHeap(): number {
   globalThis.gc?.()
   return Math.round(process.memoryUsage().heapUsed / 2 ** 20)
 }
 
-function close(stress: Stress, path: string): void {
-  send(stress, 'textDocument/didClose', { textDocument: { uri: stress.it.uri(path) } })
-  stress.open.delete(path)
+function closeDocument(context: StressContext, path: string): void {
+  send(context, 'textDocument/didClose', { textDocument: { uri: context.session.uri(path) } })
+  context.openDocuments.delete(path)
 }
 
-function removeAndAddFolder(stress: Stress): void {
-  const folders = [{ uri: stress.it.uri('').slice(0, -1), name: 'workspace' }]
-  send(stress, 'workspace/didChangeWorkspaceFolders', { event: { added: [], removed: folders } })
-  send(stress, 'workspace/didChangeWorkspaceFolders', { event: { added: folders, removed: [] } })
+function removeAndAddFolder(context: StressContext): void {
+  const folders = [{ uri: context.session.uri('').slice(0, -1), name: 'workspace' }]
+  send(context, 'workspace/didChangeWorkspaceFolders', { event: { added: [], removed: folders } })
+  send(context, 'workspace/didChangeWorkspaceFolders', { event: { added: folders, removed: [] } })
 }
 
-async function editAtRandom(stress: Stress, paths: readonly string[], count: number): Promise<void> {
-  const { chance } = stress
-  for (let done = 0; done < count; done++) {
-    const path = chance.oneOf(paths)
-    edit(stress, path)
-    if (chance.isTrue(0.5)) ask(stress, path)
-    if (chance.isTrue(0.1)) touchDisk(stress, path)
-    if (chance.isTrue(0.05)) close(stress, path)
-    if (chance.isTrue(0.002)) removeAndAddFolder(stress)
-    if (chance.isTrue(0.01))
-      send(stress, chance.oneOf(['no/such', '$/no', 'textDocument/didSave']), chance.oneOf(nonsense))
+async function editAtRandom(context: StressContext, paths: readonly string[], count: number): Promise<void> {
+  const { random } = context
+  for (let editIndex = 0; editIndex < count; editIndex++) {
+    const path = random.oneOf(paths)
+    editDocument(context, path)
+    if (random.isTrue(0.5)) sendRandomRequest(context, path)
+    if (random.isTrue(0.1)) changeFileOnDisk(context, path)
+    if (random.isTrue(0.05)) closeDocument(context, path)
+    if (random.isTrue(0.002)) removeAndAddFolder(context)
+    if (random.isTrue(0.01))
+      send(context, random.oneOf(['no/such', '$/no', 'textDocument/didSave']), random.oneOf(malformedParams))
     // As fast as it is read, not faster: else one pass would judge them all.
-    if (done % 20 === 19) await Promise.all(stress.pending.splice(0))
+    if (editIndex % 20 === 19) await Promise.all(context.pending.splice(0))
   }
-  await settle(stress)
+  await waitForIdle(context)
 }
 
-async function restore(stress: Stress, files: Readonly<Record<string, string>>): Promise<void> {
-  const { it } = stress
-  for (const path of [...stress.open.keys()]) close(stress, path)
-  for (const [path, text] of Object.entries(files)) it.disk.set(path, text)
-  touchMany(stress, false)
-  const changes = Object.keys(files).map(path => ({ uri: it.uri(path), type: 1 }))
-  send(stress, 'workspace/didChangeWatchedFiles', { changes })
-  await settle(stress)
+async function restoreFiles(context: StressContext, files: Readonly<Record<string, string>>): Promise<void> {
+  const { session } = context
+  for (const path of [...context.openDocuments.keys()]) closeDocument(context, path)
+  for (const [path, text] of Object.entries(files)) session.disk.set(path, text)
+  setBulkFiles(context, false)
+  const changes = Object.keys(files).map(path => ({ uri: session.uri(path), type: 1 }))
+  send(context, 'workspace/didChangeWatchedFiles', { changes })
+  await waitForIdle(context)
   // The editor's side lives in this process, too.
-  it.log.length = 0
+  session.log.length = 0
 }
 
 async function run(): Promise<void> {
   const files = Object.fromEntries(
-    startInputs.slice(0, 12).flatMap((input, i) => input.slice(0, 3).map(one => [`w${i}/${one.path}`, one.text])),
+    seedInputs.slice(0, 12).flatMap((input, i) => input.slice(0, 3).map(file => [`w${i}/${file.path}`, file.text])),
   )
-  const it = await converse(files, { capabilities: { workspace: { workspaceFolders: true } } })
-  const stress: Stress = { it, chance: chanceFrom(seed), open: new Map(), pending: [], version: 1 }
-  const heaps = [usedHeap()]
-  const different: string[] = []
+  const session = await startLspSession(files, { capabilities: { workspace: { workspaceFolders: true } } })
+  const context: StressContext = {
+    session,
+    random: createSeededRandom(seed),
+    openDocuments: new Map(),
+    pending: [],
+    version: 1,
+  }
+  const heapSizes = [measureHeap()]
+  const mismatches: string[] = []
   for (let round = 0; round < rounds; round++) {
-    if (round % 3 === 0) touchMany(stress, true)
-    await editAtRandom(stress, Object.keys(files), Math.ceil(edits / rounds))
-    for (const one of differences(stress)) different.push(one)
-    await restore(stress, files)
-    heaps.push(usedHeap())
+    if (round % 3 === 0) setBulkFiles(context, true)
+    await editAtRandom(context, Object.keys(files), Math.ceil(editCount / rounds))
+    for (const mismatch of compareDiagnostics(context)) mismatches.push(mismatch)
+    await restoreFiles(context, files)
+    heapSizes.push(measureHeap())
   }
   if (values.snapshot) writeHeapSnapshot(values.snapshot)
-  const errors = it.errors.filter(error => !/^Notification|Unhandled method/.test(error))
-  console.log(`Seed ${seed}: ${edits} edits; heap at first and after each round: ${heaps.join(' ')} MiB.`)
-  console.log(`${different.length} differences to a fresh look, ${errors.length} errors in the log.`)
-  for (const one of [...different, ...new Set(errors)].slice(0, 30)) console.log(`  ${one}`)
+  const errors = session.errors.filter(error => !/^Notification|Unhandled method/.test(error))
+  console.log(`Seed ${seed}: ${editCount} edits; heap at first and after each round: ${heapSizes.join(' ')} MiB.`)
+  console.log(`${mismatches.length} differences to a fresh look, ${errors.length} errors in the log.`)
+  for (const problem of [...mismatches, ...new Set(errors)].slice(0, 30)) console.log(`  ${problem}`)
   // The median of the last five: after a single round a huge file may still be among the last that were read.
-  const grows = heaps.slice(-5).sort((a, b) => a - b)[2]! > heaps[0]! + mostGrowth
-  if (grows) console.log('  the heap grows')
-  await it.end()
-  process.exit(different.length + errors.length > 0 || grows ? 1 : 0)
+  const hasLeak = heapSizes.slice(-5).sort((a, b) => a - b)[2]! > heapSizes[0]! + maxHeapGrowthMib
+  if (hasLeak) console.log('  the heap grows')
+  await session.end()
+  process.exit(mismatches.length + errors.length > 0 || hasLeak ? 1 : 0)
 }
 
 void run()

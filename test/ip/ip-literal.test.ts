@@ -1,27 +1,27 @@
 /** The two points in which the readers of literal addresses differ, and what neither of them takes. */
 import { expect, test } from 'vitest'
-import { type IpReader, readIpv4, readIpv6 } from '../../server/src/core/ip/ip-literal.ts'
+import { type IpDialect, parseIpv4, parseIpv6 } from '../../server/src/core/ip/ip-literal.ts'
 
-const both = (read: (text: string, reader: IpReader) => bigint | undefined, text: string) => [
-  read(text, 'inet_pton'),
-  read(text, 'java'),
+const parseWithBoth = (parse: (text: string, reader: IpDialect) => bigint | undefined, text: string) => [
+  parse(text, 'inet_pton'),
+  parse(text, 'java'),
 ]
 
 test('a leading zero is refused by inet_pton and decimal to Java', () => {
-  expect(both(readIpv4, '10.0.0.1')).toEqual([0x0a000001n, 0x0a000001n])
-  expect(both(readIpv4, '010.0.0.001')).toEqual([undefined, 0x0a000001n])
-  expect(both(readIpv6, '::ffff:10.0.0.01')).toEqual([undefined, 0xffff_0a00_0001n])
+  expect(parseWithBoth(parseIpv4, '10.0.0.1')).toEqual([0x0a000001n, 0x0a000001n])
+  expect(parseWithBoth(parseIpv4, '010.0.0.001')).toEqual([undefined, 0x0a000001n])
+  expect(parseWithBoth(parseIpv6, '::ffff:10.0.0.01')).toEqual([undefined, 0xffff_0a00_0001n])
 })
 
 test('an IPv4 address before the gap is refused by inet_pton alone', () => {
-  expect(both(readIpv6, '1.2.3.4::')).toEqual([undefined, 0x0102_0304n << 96n])
-  expect(both(readIpv6, '1::2')).toEqual([(1n << 112n) | 2n, (1n << 112n) | 2n])
+  expect(parseWithBoth(parseIpv6, '1.2.3.4::')).toEqual([undefined, 0x0102_0304n << 96n])
+  expect(parseWithBoth(parseIpv6, '1::2')).toEqual([(1n << 112n) | 2n, (1n << 112n) | 2n])
 })
 
 test.each(['', '1.2.3', '1.2.3.4.5', '1.2.3.256', '1.2.3.', '.1.2.3', '0001.2.3.4', '1.2.3.4 ', 'a.b.c.d'])(
   'neither reads %j as IPv4',
   text => {
-    expect(both(readIpv4, text)).toEqual([undefined, undefined])
+    expect(parseWithBoth(parseIpv4, text)).toEqual([undefined, undefined])
   },
 )
 
@@ -36,5 +36,5 @@ test.each([
   '::g',
   '1.2.3.4',
 ])('neither reads %j as IPv6', text => {
-  expect(both(readIpv6, text)).toEqual([undefined, undefined])
+  expect(parseWithBoth(parseIpv6, text)).toEqual([undefined, undefined])
 })

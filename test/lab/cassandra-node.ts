@@ -15,7 +15,7 @@ export interface LabNode {
   readonly tokens: readonly bigint[]
 }
 
-const packages = [
+const exportedPackages = [
   'java.base/jdk.internal.misc',
   'java.base/jdk.internal.ref',
   'java.base/sun.nio.ch',
@@ -24,7 +24,7 @@ const packages = [
   'java.rmi/sun.rmi.server',
   'java.sql/java.sql',
 ]
-const opened = [
+const openedPackages = [
   'java.io',
   'java.lang',
   'java.lang.module',
@@ -51,15 +51,15 @@ const opened = [
 
 /** What these releases reach into, and later Java keeps closed. */
 const javaFlags = [
-  ...packages.flatMap(name => ['--add-exports', `${name}=ALL-UNNAMED`]),
-  ...opened.flatMap(name => ['--add-opens', `java.base/${name}=ALL-UNNAMED`]),
+  ...exportedPackages.flatMap(name => ['--add-exports', `${name}=ALL-UNNAMED`]),
+  ...openedPackages.flatMap(name => ['--add-opens', `java.base/${name}=ALL-UNNAMED`]),
   '--add-opens',
   'jdk.management/com.sun.management.internal=ALL-UNNAMED',
 ]
 
 /** Fetches a release's jars into .cache/ unless they are there; the folder. */
-export function jarsOf(release: string): string {
-  const folder = `${process.cwd()}/.cache/cassandra/${release}/lib`
+export function fetchJars(version: string): string {
+  const folder = `${process.cwd()}/.cache/cassandra/${version}/lib`
   if (existsSync(folder)) return folder
   const result = spawnSync(
     'mvn',
@@ -68,19 +68,19 @@ export function jarsOf(release: string): string {
       '-B',
       '-f',
       'test/bench/java/pom.xml',
-      `-Dcassandra=${release}`,
-      ...(release.startsWith('3.') ? ['-Pthrift'] : []),
+      `-Dcassandra=${version}`,
+      ...(version.startsWith('3.') ? ['-Pthrift'] : []),
       'dependency:copy-dependencies',
       `-DoutputDirectory=${folder}`,
     ],
     { stdio: 'inherit', timeout: 600_000 },
   )
-  if (result.status !== 0) throw new Error(`Maven did not fetch cassandra-all ${release}`)
+  if (result.status !== 0) throw new Error(`Maven did not fetch cassandra-all ${version}`)
   return folder
 }
 
 /** How a node's Java is started. */
-export interface Launch {
+export interface LaunchOptions {
   readonly jmxPort: number
   /** What a command is put behind, so that it runs in a namespace. */
   readonly inside?: readonly string[]
@@ -88,7 +88,7 @@ export interface Launch {
 }
 
 /** Where a node runs, and what its settings have beside the usual. */
-export interface Circumstances extends Launch {
+export interface NodeOptions extends LaunchOptions {
   readonly seeds: readonly string[]
   /** Where clients connect, if elsewhere than other nodes. */
   readonly clientAddress?: string
@@ -98,16 +98,16 @@ export interface Circumstances extends Launch {
 export const clientPort = 19042
 
 /** For labs that wait for other nodes themselves: a start is some eight seconds shorter. */
-export const withoutSettling = '-Dcassandra.skip_wait_for_gossip_to_settle=0'
+export const skipGossipWaitOption = '-Dcassandra.skip_wait_for_gossip_to_settle=0'
 
-const started: ChildProcess[] = []
+const startedProcesses: ChildProcess[] = []
 
 /** Writes a node's configuration under `home` and starts it. Its output goes to home/NAME/output.txt. */
-export function startNode(release: string, home: string, node: LabNode, circumstances: Circumstances): ChildProcess {
+export function startNode(version: string, home: string, node: LabNode, options: NodeOptions): ChildProcess {
   const folder = join(home, node.name)
   rmSync(folder, { recursive: true, force: true })
-  writeFiles(folder, configurationOf(release, node, circumstances))
-  return launch(release, folder, circumstances)
+  writeFiles(folder, createNodeFiles(version, node, options))
+  return launchNode(version, folder, options)
 }
 
 export function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
@@ -116,12 +116,12 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
 }
 
 /** The files of a small node, by name. */
-export function configurationOf(
-  release: string,
+export function createNodeFiles(
+  version: string,
   node: LabNode,
-  { seeds, clientAddress = node.address, settings = [] }: Omit<Circumstances, keyof Launch>,
+  { seeds, clientAddress = node.address, settings = [] }: Omit<NodeOptions, keyof LaunchOptions>,
 ): Readonly<Record<string, string>> {
-  const old = release.startsWith('4.0') || release.startsWith('3.')
+  const isBefore41 = version.startsWith('4.0') || version.startsWith('3.')
   const yaml = `cluster_name: lab
 num_tokens: ${node.tokens.length}
 initial_token: '${node.tokens.join(',')}'
@@ -138,7 +138,7 @@ storage_port: 17000
 native_transport_port: ${clientPort}
 start_native_transport: true
 commitlog_sync: periodic
-${old ? 'commitlog_sync_period_in_ms: 10000\ncommitlog_segment_size_in_mb: 8\ncommitlog_total_space_in_mb: 64\nmemtable_heap_space_in_mb: 48\nfile_cache_size_in_mb: 32' : 'commitlog_sync_period: 10000ms\ncommitlog_segment_size: 8MiB\ncommitlog_total_space: 64MiB\nmemtable_heap_space: 48MiB\nfile_cache_size: 32MiB'}
+${isBefore41 ? 'commitlog_sync_period_in_ms: 10000\ncommitlog_segment_size_in_mb: 8\ncommitlog_total_space_in_mb: 64\nmemtable_heap_space_in_mb: 48\nfile_cache_size_in_mb: 32' : 'commitlog_sync_period: 10000ms\ncommitlog_segment_size: 8MiB\ncommitlog_total_space: 64MiB\nmemtable_heap_space: 48MiB\nfile_cache_size: 32MiB'}
 concurrent_reads: 8
 concurrent_writes: 8
 concurrent_counter_writes: 4
@@ -148,19 +148,19 @@ ${settings.map(line => `${line}\n`).join('')}`
 }
 
 /** Starts a node on the files and the data that lie in a folder. Its output goes to output.txt there. */
-export function launch(
-  release: string,
+export function launchNode(
+  version: string,
   folder: string,
-  { jmxPort, inside = [], javaOptions = [] }: Launch,
+  { jmxPort, inside = [], javaOptions = [] }: LaunchOptions,
 ): ChildProcess {
   writeFileSync(
     join(folder, 'logback.xml'),
     '<configuration><appender name="O" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%date %-5level %msg%n</pattern></encoder></appender><root level="INFO"><appender-ref ref="O"/></root></configuration>\n',
   )
-  const jars = jarsOf(release)
+  const jars = fetchJars(version)
   const jamm = readdirSync(jars).find(name => /^jamm-.*\.jar$/.test(name))
   const output = openSync(join(folder, 'output.txt'), 'w')
-  const words = [
+  const argv = [
     ...inside,
     'java',
     ...(jamm ? [`-javaagent:${join(jars, jamm)}`] : []),
@@ -181,46 +181,46 @@ export function launch(
     `${folder}:${jars}/*`,
     'org.apache.cassandra.service.CassandraDaemon',
   ]
-  const child = spawn(words[0]!, words.slice(1), { cwd: folder, stdio: ['ignore', output, output] })
+  const child = spawn(argv[0]!, argv.slice(1), { cwd: folder, stdio: ['ignore', output, output] })
   closeSync(output)
-  started.push(child)
+  startedProcesses.push(child)
   return child
 }
 
-export const hasEnded = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
+export const hasExited = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null
 
 /** The first answer that is neither false nor undefined; an error after five minutes, with what was last thrown. */
-export async function eventually<T>(
-  what: string,
-  ask: () => T | false | undefined | Promise<T | false | undefined>,
+export async function waitUntil<T>(
+  description: string,
+  poll: () => T | false | undefined | Promise<T | false | undefined>,
 ): Promise<T> {
   let cause: unknown
-  for (const end = performance.now() + 300_000; performance.now() < end; await pause(250))
+  for (const deadline = performance.now() + 300_000; performance.now() < deadline; await pause(250))
     try {
-      const answer = await ask()
-      if (answer !== false && answer !== undefined) return answer
+      const result = await poll()
+      if (result !== false && result !== undefined) return result
     } catch (error) {
       cause = error
     }
-  throw new Error(`waited in vain until ${what}`, { cause })
+  throw new Error(`waited in vain until ${description}`, { cause })
 }
 
 /** Waits until a node serves clients; an error where it ends first. */
-export async function connected(address: string, child: ChildProcess): Promise<Connection> {
-  const answer = await eventually<Connection | 'ended'>(`${address} answers`, () =>
-    hasEnded(child) ? 'ended' : openConnection(address, clientPort, 60_000),
+export async function connectWhenReady(address: string, child: ChildProcess): Promise<Connection> {
+  const result = await waitUntil<Connection | 'ended'>(`${address} answers`, () =>
+    hasExited(child) ? 'ended' : openConnection(address, clientPort, 60_000),
   )
-  if (answer === 'ended') throw new Error(`${address} ended by itself: see its output.txt`)
-  return answer
+  if (result === 'ended') throw new Error(`${address} ended by itself: see its output.txt`)
+  return result
 }
 
 /** Asks a node over JMX, as an operator does; what it printed, or its complaint as an error. */
-export async function nodetool(
-  release: string,
-  { jmxPort, inside = [] }: Launch,
+export async function runNodetool(
+  version: string,
+  { jmxPort, inside = [] }: LaunchOptions,
   command: readonly string[],
 ): Promise<string> {
-  const words = [
+  const argv = [
     ...inside,
     'java',
     ...javaFlags,
@@ -228,30 +228,30 @@ export async function nodetool(
     '-XX:TieredStopAtLevel=1',
     '-Dcom.sun.jndi.rmiURLParsing=legacy',
     '-cp',
-    `${jarsOf(release)}/*`,
-    release.startsWith('3.') ? 'test/lab/OldNodeTool.java' : 'org.apache.cassandra.tools.NodeTool',
+    `${fetchJars(version)}/*`,
+    version.startsWith('3.') ? 'test/lab/OldNodeTool.java' : 'org.apache.cassandra.tools.NodeTool',
     '-h',
     '127.0.0.1',
     '-p',
     String(jmxPort),
     ...command,
   ]
-  return (await promisify(execFile)(words[0]!, words.slice(1), { timeout: 120_000 })).stdout
+  return (await promisify(execFile)(argv[0]!, argv.slice(1), { timeout: 120_000 })).stdout
 }
 
 /** Ends a node at once, as a crash would; resolves when it is gone. */
-export const killNode = (child: ChildProcess) => endedBy(child, 'SIGKILL')
+export const killNode = (child: ChildProcess) => terminate(child, 'SIGKILL')
 
 /** Lets a node flush and say goodbye, as a service manager would; resolves when it is gone. */
 export async function stopNode(child: ChildProcess): Promise<void> {
-  const limit = setTimeout(() => child.kill('SIGKILL'), 90_000)
-  await endedBy(child, 'SIGTERM')
-  clearTimeout(limit)
+  const killTimer = setTimeout(() => child.kill('SIGKILL'), 90_000)
+  await terminate(child, 'SIGTERM')
+  clearTimeout(killTimer)
 }
 
-function endedBy(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+function terminate(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   return new Promise(resolve => {
-    if (hasEnded(child)) return resolve()
+    if (hasExited(child)) return resolve()
     child.once('exit', () => resolve())
     child.kill(signal)
   })
@@ -259,13 +259,13 @@ function endedBy(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
 
 /** Does something with nodes, and ends all that were started: also when it fails, or the process is told to end. */
 export async function withNodes<T>(work: () => Promise<T>): Promise<T> {
-  const end = () => Promise.all(started.splice(0).map(killNode))
-  const stop = () => void end().then(() => process.exit(2))
+  const killAll = () => Promise.all(startedProcesses.splice(0).map(killNode))
+  const stop = () => void killAll().then(() => process.exit(2))
   process.on('SIGINT', stop).on('SIGTERM', stop)
   try {
     return await work()
   } finally {
-    await end()
+    await killAll()
     process.off('SIGINT', stop).off('SIGTERM', stop)
   }
 }

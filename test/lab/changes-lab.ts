@@ -4,23 +4,23 @@
  * half. Needs Java 17 and Maven.
  */
 import { withNodes } from './cassandra-node.ts'
-import { planLab } from './plan-lab.ts'
-import { type Observe, restartLab } from './restart-lab.ts'
+import { runPlanLab } from './plan-lab.ts'
+import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
 
-const words = process.argv.slice(2)
-const releases = words.filter(word => !word.startsWith('--'))
-const isSmall = words.includes('--small')
-let [observed, faults] = [0, 0]
+const args = process.argv.slice(2)
+const versions = args.filter(arg => !arg.startsWith('--'))
+const isSmall = args.includes('--small')
+let [observed, mismatches] = [0, 0]
 
-for (const release of releases) {
-  const observe: Observe = (what, fault) => {
+for (const version of versions) {
+  const observe: ExperimentReporter = (description, mismatch) => {
     observed++
-    if (fault !== undefined) faults++
-    console.log(fault === undefined ? `✓ ${release} ${what}` : `✗ ${release} ${what}: ${fault}`)
+    if (mismatch !== undefined) mismatches++
+    console.log(mismatch === undefined ? `✓ ${version} ${description}` : `✗ ${version} ${description}: ${mismatch}`)
   }
-  if (!words.includes('--plans')) await withNodes(() => restartLab(release, isSmall ? 8 : 1, observe))
-  if (!words.includes('--restarts') && (!isSmall || release === releases[0]))
-    await withNodes(() => planLab(release, observe))
+  if (!args.includes('--plans')) await withNodes(() => runRestartLab(version, isSmall ? 8 : 1, observe))
+  if (!args.includes('--restarts') && (!isSmall || version === versions[0]))
+    await withNodes(() => runPlanLab(version, observe))
 }
-console.log(`${observed - faults} of ${observed} restarts and steps went as foretold`)
-process.exit(faults === 0 && observed > 0 ? 0 : 1)
+console.log(`${observed - mismatches} of ${observed} restarts and steps went as foretold`)
+process.exit(mismatches === 0 && observed > 0 ? 0 : 1)

@@ -10,7 +10,12 @@ export interface DelayedLink {
  * back is not held. Nodes open a connection for each direction, so that a question and its answer take the delay
  * once, whoever asks.
  */
-export function delayedLink(address: string, target: string, port: number, milliseconds: number): Promise<DelayedLink> {
+export function startDelayedLink(
+  address: string,
+  target: string,
+  port: number,
+  delayMillis: number,
+): Promise<DelayedLink> {
   const sockets = new Set<Socket>()
   const server: Server = createServer(incoming => {
     const outgoing = connect({ host: target, port, noDelay: true })
@@ -24,8 +29,8 @@ export function delayedLink(address: string, target: string, port: number, milli
         outgoing.destroy()
       })
     }
-    incoming.on('data', piece => setTimeout(() => outgoing.writable && outgoing.write(piece), milliseconds))
-    outgoing.on('data', piece => incoming.write(piece))
+    incoming.on('data', chunk => setTimeout(() => outgoing.writable && outgoing.write(chunk), delayMillis))
+    outgoing.on('data', chunk => incoming.write(chunk))
   })
   const close = () => {
     server.close()

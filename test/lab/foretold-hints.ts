@@ -1,16 +1,20 @@
 /** What the arithmetic of hints says today of the outages that the lab measured (hint-experiments.ts). */
-import { type HintSettings, hintBacklog, hintBytes } from '../../server/src/core/analysis/time/hint-backlog.ts'
-import { parseRelease } from '../../server/src/core/catalog/release.ts'
+import {
+  computeHintBytes,
+  estimateHintBacklog,
+  type HintSettings,
+} from '../../server/src/core/analysis/time/hint-backlog.ts'
+import { parseVersion } from '../../server/src/core/catalog/release.ts'
 import type { LabResults } from './lab-results.ts'
 
 /** An int key and a blob of 1000 bytes are a mutation of 1042. */
-export const bytesOfHint = hintBytes(1042, 864_000)
-export const capBytes = 4 * 2 ** 20
-export const windowSeconds = 40
+export const bytesPerHint = computeHintBytes(1042, 864_000)
+export const hintCapBytes = 4 * 2 ** 20
+export const hintWindowSeconds = 40
 /** Bytes a second: delivery outlasts the window. */
-export const slowThrottle = 8 * 1024
+export const slowHintThrottle = 8 * 1024
 
-const shipped: HintSettings = {
+const defaultSettings: HintSettings = {
   throttle: 2 ** 20,
   threads: 2,
   window: 3 * 3600,
@@ -20,24 +24,27 @@ const shipped: HintSettings = {
   phiConvictThreshold: 8,
 }
 
-export function foretoldHints({ version, delayMillis, hints, cap, secondOutage }: LabResults) {
-  const backlog = (writes: number, settings: Partial<HintSettings>, outageSeconds = 10) =>
-    hintBacklog({
-      release: parseRelease(version)!.line,
-      targets: [(writes * bytesOfHint) / outageSeconds],
+export function predictHints({ version, delayMillis, hints, cap, secondOutage }: LabResults) {
+  const predictBacklog = (writes: number, settings: Partial<HintSettings>, outageSeconds = 10) =>
+    estimateHintBacklog({
+      version: parseVersion(version)!.series,
+      targetRates: [(writes * bytesPerHint) / outageSeconds],
       endpoints: 3,
       outageSeconds,
       roundTripMillis: delayMillis,
-      settings: { ...shipped, ...settings },
+      settings: { ...defaultSettings, ...settings },
     })
-  const capped = (writes: number) => backlog(writes, { sizePerHost: capBytes }).bytes
+  const predictCappedBytes = (writes: number) => predictBacklog(writes, { sizePerHost: hintCapBytes }).bytes
   return {
-    hints: backlog(hints.writes, {}),
-    cap: { bytes: capped(cap.writes), furtherBytes: capped(cap.writes + cap.furtherWrites) - capped(cap.writes) },
-    hintedAgain: secondOutage.map(({ isPersistent, firstWrites, outageSeconds, afterSeconds, writes }) => {
-      const settings = { window: windowSeconds, throttle: slowThrottle, windowIsPersistent: isPersistent }
-      const { refusal } = backlog(firstWrites, settings, outageSeconds)
-      return refusal && refusal.from <= afterSeconds && afterSeconds < refusal.until ? 0 : writes
+    hints: predictBacklog(hints.writes, {}),
+    cap: {
+      bytes: predictCappedBytes(cap.writes),
+      furtherBytes: predictCappedBytes(cap.writes + cap.furtherWrites) - predictCappedBytes(cap.writes),
+    },
+    secondOutageHints: secondOutage.map(({ isPersistent, firstWrites, outageSeconds, afterSeconds, writes }) => {
+      const settings = { window: hintWindowSeconds, throttle: slowHintThrottle, windowIsPersistent: isPersistent }
+      const { blackout } = predictBacklog(firstWrites, settings, outageSeconds)
+      return blackout && blackout.from <= afterSeconds && afterSeconds < blackout.until ? 0 : writes
     }),
   }
 }

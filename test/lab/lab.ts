@@ -12,23 +12,27 @@
 import type { ChildProcess } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
-import { placeReplicas, replicasOfToken } from '../../server/src/core/analysis/replicas/replica-placement.ts'
+import { getTokenReplicas, placeReplicas } from '../../server/src/core/analysis/replicas/replica-placement.ts'
 import {
-  allowedLevels,
   type ConsistencyLevel,
+  listAllowedLevels,
   type Operation,
 } from '../../server/src/core/analysis/requests/consistency-level.ts'
-import { type Answer, answerTo, type CoordinatorView } from '../../server/src/core/analysis/requests/request-answer.ts'
-import { type Check, checksOf } from '../../server/src/core/analysis/requests/request-checks.ts'
-import { clusterShape, type PlacedReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
-import { splitMix64 } from '../../server/src/core/analysis/ring/drawn-rings.ts'
-import { tokenOfKey } from '../../server/src/core/analysis/ring/partition-key.ts'
-import { ringOf } from '../../server/src/core/analysis/ring/token-ring.ts'
-import type { ReleaseLine } from '../../server/src/core/catalog/releases/release-lines.ts'
-import { connected, killNode, type LabNode, startNode, withNodes } from './cassandra-node.ts'
-import { type Connection, done, type Reply, type WireLevel } from './native-protocol.ts'
+import {
+  type CoordinatorView,
+  evaluateRequirements,
+  type RequestResult,
+} from '../../server/src/core/analysis/requests/request-answer.ts'
+import { getRequirements, type Requirement } from '../../server/src/core/analysis/requests/request-checks.ts'
+import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-shape.ts'
+import { createSplitMix64 } from '../../server/src/core/analysis/ring/drawn-rings.ts'
+import { computeKeyToken } from '../../server/src/core/analysis/ring/partition-key.ts'
+import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
+import type { VersionSeries } from '../../server/src/core/catalog/releases/release-lines.ts'
+import { connectWhenReady, killNode, type LabNode, startNode, withNodes } from './cassandra-node.ts'
+import { type Connection, executeCql, type Reply, type WireLevel } from './native-protocol.ts'
 
-const places = [
+const locations = [
   ['dc1', 'r1'],
   ['dc1', 'r2'],
   ['dc1', 'r3'],
@@ -36,54 +40,53 @@ const places = [
   ['dc2', 'r1'],
   ['dc2', 'r2'],
 ] as const
-const draw = splitMix64(20261121n)
-const nodes: LabNode[] = places.map(([datacenter, rack], i) => ({
+const nextToken = createSplitMix64(20261121n)
+const nodes: LabNode[] = locations.map(([datacenter, rack], i) => ({
   name: `node${i + 1}`,
   address: `127.0.0.${11 + i}`,
   datacenter,
   rack,
-  tokens: [draw(), draw(), draw(), draw()],
+  tokens: [nextToken(), nextToken(), nextToken(), nextToken()],
 }))
-const shape = clusterShape(nodes.map(node => ({ ...node, tokenCount: 4 })))
-const ring = ringOf(shape)
-const nts = (factors: Record<string, number>): PlacedReplication => ({
+const topology = createTopology(nodes.map(node => ({ ...node, tokenCount: 4 })))
+const ring = buildTokenRing(topology)
+const createNtsReplication = (factors: Record<string, number>): RingReplication => ({
   kind: 'networkTopology',
-  factors: new Map(Object.entries(factors).map(([name, all]) => [name, { all, transient: 0 }])),
+  rfByDatacenter: new Map(Object.entries(factors).map(([name, rf]) => [name, { total: rf, transient: 0 }])),
 })
-const keyspaces: { name: string; replication: PlacedReplication }[] = [
-  { name: 'nts33', replication: nts({ dc1: 3, dc2: 3 }) },
-  { name: 'nts22', replication: nts({ dc1: 2, dc2: 2 }) },
-  { name: 'only2', replication: nts({ dc2: 2 }) },
-  { name: 'nts35', replication: nts({ dc1: 3, dc2: 5 }) },
-  { name: 'simple3', replication: { kind: 'simple', factor: { all: 3, transient: 0 } } },
+const keyspaces: { name: string; replication: RingReplication }[] = [
+  { name: 'nts33', replication: createNtsReplication({ dc1: 3, dc2: 3 }) },
+  { name: 'nts22', replication: createNtsReplication({ dc1: 2, dc2: 2 }) },
+  { name: 'only2', replication: createNtsReplication({ dc2: 2 }) },
+  { name: 'nts35', replication: createNtsReplication({ dc1: 3, dc2: 5 }) },
+  { name: 'simple3', replication: { kind: 'simple', rf: { total: 3, transient: 0 } } },
 ]
 /** Lost one after another: what is lost stays lost. */
-const losses = [[], ['node3'], ['node2'], ['node6']]
+const failureSteps = [[], ['node3'], ['node2'], ['node6']]
 /**
  * Keys to choose from: an LWT takes a key that none had before, for an unfinished round would be finished first; a
  * batch needs two partitions.
  */
-const keys = 3000
+const keyCount = 3000
 /** Replica sets of each keyspace that are asked for. */
-const mostSets = 6
+const maxReplicaSets = 6
 
-const deadline = (start: number, minutes: number) => {
+const checkDeadline = (start: number, minutes: number) => {
   if (performance.now() - start > minutes * 60_000) throw new Error(`not done after ${minutes} minutes`)
 }
 
-function cqlReplication(replication: PlacedReplication): string {
-  if (replication.kind === 'simple')
-    return `{'class': 'SimpleStrategy', 'replication_factor': ${replication.factor.all}}`
-  return `{'class': 'NetworkTopologyStrategy', ${[...replication.factors].map(([name, { all }]) => `'${name}': ${all}`).join(', ')}}`
+function formatReplicationMap(replication: RingReplication): string {
+  if (replication.kind === 'simple') return `{'class': 'SimpleStrategy', 'replication_factor': ${replication.rf.total}}`
+  return `{'class': 'NetworkTopologyStrategy', ${[...replication.rfByDatacenter].map(([name, { total }]) => `'${name}': ${total}`).join(', ')}}`
 }
 
 /**
  * Until each survivor sees exactly the survivors: a write at ALL with every node a replica names how many are alive.
  */
-async function noticed(survivors: readonly Connection[], alive: number, start: number): Promise<void> {
+async function waitForFailureDetection(survivors: readonly Connection[], alive: number, start: number): Promise<void> {
   for (const connection of survivors) {
     for (;;) {
-      deadline(start, 12)
+      checkDeadline(start, 12)
       const reply = await connection.query('INSERT INTO nts33.t (id, v) VALUES (999, 1)', 'ALL')
       if (alive === nodes.length ? reply.kind === 'ok' : reply.kind === 'error' && reply.alive === alive) break
       await pause(1000)
@@ -91,28 +94,32 @@ async function noticed(survivors: readonly Connection[], alive: number, start: n
   }
 }
 
-function viewOf(replicas: readonly number[], lost: ReadonlySet<number>, datacenter: string): CoordinatorView {
-  const within = (dc: string | null) => replicas.filter(node => dc === null || nodes[node]!.datacenter === dc)
-  const alive = (dc: string | null) => within(dc).filter(node => !lost.has(node)).length
-  const local = nodes.flatMap((node, i) => (node.datacenter === datacenter ? [i] : []))
+function createCoordinatorView(
+  replicas: readonly number[],
+  downNodes: ReadonlySet<number>,
+  datacenter: string,
+): CoordinatorView {
+  const listReplicas = (dc: string | null) => replicas.filter(node => dc === null || nodes[node]!.datacenter === dc)
+  const alive = (dc: string | null) => listReplicas(dc).filter(node => !downNodes.has(node)).length
+  const localNodes = nodes.flatMap((node, i) => (node.datacenter === datacenter ? [i] : []))
   return {
     alive,
     fullAlive: alive,
-    placed: dc => within(dc).length,
-    localNodes: local.length,
-    localAlive: local.filter(node => !lost.has(node)).length,
-    everyNode: lost.size === 0,
+    placed: dc => listReplicas(dc).length,
+    localNodes: localNodes.length,
+    localAlive: localNodes.filter(node => !downNodes.has(node)).length,
+    reachesAllNodes: downNodes.size === 0,
   }
 }
 
-const said = (answer: Answer) =>
-  answer.kind === 'unavailable'
-    ? `unavailable ${answer.level} ${answer.required}/${answer.alive}`
-    : answer.kind === 'timeout'
-      ? `timeout ${answer.level}`
-      : answer.kind
+const formatPrediction = (response: RequestResult) =>
+  response.kind === 'unavailable'
+    ? `unavailable ${response.level} ${response.required}/${response.alive}`
+    : response.kind === 'timeout'
+      ? `timeout ${response.level}`
+      : response.kind
 
-function heard(reply: Reply): string {
+function formatReply(reply: Reply): string {
   if (reply.kind === 'ok') return 'ok'
   if (reply.code === 0x1000) return `unavailable ${reply.level} ${reply.required}/${reply.alive}`
   if (reply.code === 0x1100 || reply.code === 0x1200) return `timeout ${reply.level}`
@@ -120,98 +127,102 @@ function heard(reply: Reply): string {
 }
 
 /** Which of several short datacenters EACH_QUORUM names is arbitrary. */
-function answers(checks: readonly Check[], view: CoordinatorView): ReadonlySet<string> {
-  const all = new Set([said(answerTo(checks, view))])
-  for (const check of checks) {
-    if (check.kind !== 'replicas') continue
-    for (const clause of check.clauses) {
-      const first = { ...check, clauses: [clause, ...check.clauses.filter(each => each !== clause)] }
-      all.add(
-        said(
-          answerTo(
-            checks.map(each => (each === check ? first : each)),
+function listPossibleResponses(requirements: readonly Requirement[], view: CoordinatorView): ReadonlySet<string> {
+  const responses = new Set([formatPrediction(evaluateRequirements(requirements, view))])
+  for (const requirement of requirements) {
+    if (requirement.kind !== 'replicas') continue
+    for (const clause of requirement.clauses) {
+      const reordered = { ...requirement, clauses: [clause, ...requirement.clauses.filter(other => other !== clause)] }
+      responses.add(
+        formatPrediction(
+          evaluateRequirements(
+            requirements.map(other => (other === requirement ? reordered : other)),
             view,
           ),
         ),
       )
     }
   }
-  return all
+  return responses
 }
 
-const statement: {
-  readonly [O in Exclude<Operation, 'scan' | 'truncate'>]: (keyspace: string, key: number, other: number) => string
+const statementBuilders: {
+  readonly [O in Exclude<Operation, 'scan' | 'truncate'>]: (keyspace: string, key: number, secondKey: number) => string
 } = {
   read: (keyspace, key) => `SELECT v FROM ${keyspace}.t WHERE id = ${key}`,
   write: (keyspace, key) => `INSERT INTO ${keyspace}.t (id, v) VALUES (${key}, 1)`,
   counter: (keyspace, key) => `UPDATE ${keyspace}.c SET n = n + 1 WHERE id = ${key}`,
   // A batch of one partition is an ordinary write: it needs no batchlog.
-  batch: (keyspace, key, other) =>
-    `BEGIN BATCH INSERT INTO ${keyspace}.t (id, v) VALUES (${key}, 1) INSERT INTO ${keyspace}.t (id, v) VALUES (${other}, 1) APPLY BATCH`,
+  batch: (keyspace, key, secondKey) =>
+    `BEGIN BATCH INSERT INTO ${keyspace}.t (id, v) VALUES (${key}, 1) INSERT INTO ${keyspace}.t (id, v) VALUES (${secondKey}, 1) APPLY BATCH`,
   lwt: (keyspace, key) => `UPDATE ${keyspace}.l SET v = 1 WHERE id = ${key} IF v != 2`,
 }
 
 /** For each replica set of a keyspace, keys that have it. */
-function keysBySet(
-  replication: PlacedReplication,
+function groupKeysByReplicaSet(
+  replication: RingReplication,
 ): ReadonlyMap<string, { readonly replicas: readonly number[]; readonly unused: number[] }> {
   const placement = placeReplicas(ring, replication)
   const sets = new Map<string, { readonly replicas: readonly number[]; readonly unused: number[] }>()
-  for (let key = 0; key < keys; key++) {
-    const token = tokenOfKey([{ type: 'int', value: String(key) }])
-    if (token.kind === 'refused') throw new Error(token.why)
-    const replicas = replicasOfToken(placement, token.token)
+  for (let key = 0; key < keyCount; key++) {
+    const token = computeKeyToken([{ type: 'int', value: String(key) }])
+    if (token.kind === 'refused') throw new Error(token.reason)
+    const replicas = getTokenReplicas(placement, token.token)
     const name = [...replicas].sort().join('+')
-    const known = sets.get(name)
-    if (known) known.unused.push(key)
-    else if (sets.size < mostSets) sets.set(name, { replicas, unused: [key] })
+    const pool = sets.get(name)
+    if (pool) pool.unused.push(key)
+    else if (sets.size < maxReplicaSets) sets.set(name, { replicas, unused: [key] })
   }
   return sets
 }
 
-type Pools = ReadonlyMap<string, ReturnType<typeof keysBySet>>
+type KeyPools = ReadonlyMap<string, ReturnType<typeof groupKeysByReplicaSet>>
 
-async function compare(
+async function compareResponses(
   connection: Connection,
   datacenter: string,
-  lost: ReadonlySet<number>,
-  release: ReleaseLine,
-  pools: Pools,
-): Promise<{ asked: number; wrong: string[] }> {
-  const wrong: string[] = []
-  let asked = 0
+  downNodes: ReadonlySet<number>,
+  series: VersionSeries,
+  pools: KeyPools,
+): Promise<{ total: number; mismatches: string[] }> {
+  const mismatches: string[] = []
+  let total = 0
   for (const { name, replication } of keyspaces) {
     for (const [set, { replicas, unused }] of pools.get(name)!) {
-      const [key, other] = [unused.shift()!, unused.shift()!]
+      const [key, secondKey] = [unused.shift()!, unused.shift()!]
       for (const operation of ['read', 'write', 'counter', 'batch', 'lwt'] as const) {
-        for (const level of allowedLevels(operation)) {
-          const commits: (ConsistencyLevel | undefined)[] =
+        for (const level of listAllowedLevels(operation)) {
+          const commitLevels: (ConsistencyLevel | undefined)[] =
             operation === 'lwt' ? ['QUORUM', 'LOCAL_QUORUM', 'EACH_QUORUM'] : [undefined]
-          for (const commitLevel of commits) {
-            const checks = checksOf(
+          for (const commitLevel of commitLevels) {
+            const resolved = getRequirements(
               { operation, level, datacenter, ...(commitLevel ? { commitLevel } : {}) },
               replication,
-              release,
+              series,
             )
-            const ours =
-              checks.kind === 'refused'
+            const predicted =
+              resolved.kind === 'refused'
                 ? new Set(['refused'])
-                : answers(checks.checks, viewOf(replicas, lost, datacenter))
-            const ask = async () => {
-              const cql = statement[operation](name, operation === 'lwt' ? unused.shift()! : key, other)
+                : listPossibleResponses(resolved.requirements, createCoordinatorView(replicas, downNodes, datacenter))
+            const send = async () => {
+              const cql = statementBuilders[operation](name, operation === 'lwt' ? unused.shift()! : key, secondKey)
               const serial = commitLevel ? (level as WireLevel) : undefined
-              return heard(await connection.query(cql, (commitLevel ?? level) as WireLevel, serial))
+              return formatReply(await connection.query(cql, (commitLevel ?? level) as WireLevel, serial))
             }
-            let theirs = await ask()
+            let actual = await send()
             // A busy machine lets requests wait too long, or takes a node for dead; what is lost stays so.
-            for (let left = 4; left > 0 && !ours.has(theirs) && /^(?:timeout|unavailable)/.test(theirs); left--) {
+            for (
+              let retries = 4;
+              retries > 0 && !predicted.has(actual) && /^(?:timeout|unavailable)/.test(actual);
+              retries--
+            ) {
               await pause(1000)
-              theirs = await ask()
+              actual = await send()
             }
-            asked++
-            if (!ours.has(theirs)) {
-              wrong.push(
-                `${datacenter} ${name} {${set}} ${operation} ${level}${commitLevel ? `/${commitLevel}` : ''}: server ${theirs}, we ${[...ours].join(' or ')}`,
+            total++
+            if (!predicted.has(actual)) {
+              mismatches.push(
+                `${datacenter} ${name} {${set}} ${operation} ${level}${commitLevel ? `/${commitLevel}` : ''}: server ${actual}, we ${[...predicted].join(' or ')}`,
               )
             }
           }
@@ -219,16 +230,16 @@ async function compare(
       }
     }
   }
-  return { asked, wrong }
+  return { total, mismatches }
 }
 
-async function lab(version: string): Promise<number> {
-  const release = /^\d+\.\d+/.exec(version)![0] as ReleaseLine
+async function runLab(version: string): Promise<number> {
+  const series = /^\d+\.\d+/.exec(version)![0] as VersionSeries
   const home = `${process.cwd()}/.cache/lab/${version}`
   mkdirSync(home, { recursive: true })
   const start = performance.now()
   const children = new Map<string, ChildProcess>()
-  let wrong = 0
+  let mismatchCount = 0
   await withNodes(async () => {
     const connections = new Map<string, Connection>()
     for (const [i, node] of nodes.entries()) {
@@ -237,49 +248,55 @@ async function lab(version: string): Promise<number> {
         node.name,
         startNode(version, home, node, { seeds: ['127.0.0.11', '127.0.0.14'], jmxPort: 17190 + i }),
       )
-      connections.set(node.name, await connected(node.address, children.get(node.name)!))
+      connections.set(node.name, await connectWhenReady(node.address, children.get(node.name)!))
     }
     console.log(`${version}: six nodes after ${((performance.now() - start) / 1000).toFixed(0)} s`)
-    const first = connections.get('node1')!
+    const firstConnection = connections.get('node1')!
     for (const { name, replication } of keyspaces) {
-      await done(first, `CREATE KEYSPACE ${name} WITH replication = ${cqlReplication(replication)}`)
-      await done(first, `CREATE TABLE ${name}.t (id int PRIMARY KEY, v int)`)
-      await done(first, `CREATE TABLE ${name}.l (id int PRIMARY KEY, v int)`)
-      await done(first, `CREATE TABLE ${name}.c (id int PRIMARY KEY, n counter)`)
+      await executeCql(
+        firstConnection,
+        `CREATE KEYSPACE ${name} WITH replication = ${formatReplicationMap(replication)}`,
+      )
+      await executeCql(firstConnection, `CREATE TABLE ${name}.t (id int PRIMARY KEY, v int)`)
+      await executeCql(firstConnection, `CREATE TABLE ${name}.l (id int PRIMARY KEY, v int)`)
+      await executeCql(firstConnection, `CREATE TABLE ${name}.c (id int PRIMARY KEY, n counter)`)
     }
-    const lost = new Set<number>()
-    const pools: Pools = new Map(keyspaces.map(({ name, replication }) => [name, keysBySet(replication)]))
-    for (const names of losses) {
+    const downNodes = new Set<number>()
+    const pools: KeyPools = new Map(
+      keyspaces.map(({ name, replication }) => [name, groupKeysByReplicaSet(replication)]),
+    )
+    for (const names of failureSteps) {
       for (const name of names) {
-        lost.add(nodes.findIndex(node => node.name === name))
+        downNodes.add(nodes.findIndex(node => node.name === name))
         connections.get(name)!.close()
         connections.delete(name)
         await killNode(children.get(name)!)
         children.delete(name)
       }
-      await noticed([...connections.values()], nodes.length - lost.size, start)
-      for (const datacenter of shape.datacenters) {
-        const coordinator = nodes.find((node, i) => node.datacenter === datacenter && !lost.has(i))
+      await waitForFailureDetection([...connections.values()], nodes.length - downNodes.size, start)
+      for (const datacenter of topology.datacenters) {
+        const coordinator = nodes.find((node, i) => node.datacenter === datacenter && !downNodes.has(i))
         if (!coordinator) continue
-        const result = await compare(connections.get(coordinator.name)!, datacenter, lost, release, pools)
-        wrong += result.wrong.length
-        const title = lost.size === 0 ? 'nothing lost' : `lost ${[...lost].map(i => nodes[i]!.name).join(', ')}`
+        const result = await compareResponses(connections.get(coordinator.name)!, datacenter, downNodes, series, pools)
+        mismatchCount += result.mismatches.length
+        const title =
+          downNodes.size === 0 ? 'nothing lost' : `lost ${[...downNodes].map(i => nodes[i]!.name).join(', ')}`
         console.log(
-          `${version}: ${title}, asked from ${datacenter}: ${result.asked - result.wrong.length} of ${result.asked} answers as foretold`,
+          `${version}: ${title}, asked from ${datacenter}: ${result.total - result.mismatches.length} of ${result.total} answers as foretold`,
         )
-        for (const line of result.wrong.slice(0, 20)) console.log(`  ${line}`)
+        for (const line of result.mismatches.slice(0, 20)) console.log(`  ${line}`)
       }
     }
     for (const connection of connections.values()) connection.close()
   })
-  if (wrong === 0) rmSync(home, { recursive: true, force: true })
+  if (mismatchCount === 0) rmSync(home, { recursive: true, force: true })
   console.log(
-    `${version}: ${wrong === 0 ? 'green' : `${wrong} answers differ`} after ${((performance.now() - start) / 1000).toFixed(0)} s`,
+    `${version}: ${mismatchCount === 0 ? 'green' : `${mismatchCount} answers differ`} after ${((performance.now() - start) / 1000).toFixed(0)} s`,
   )
-  return wrong
+  return mismatchCount
 }
 
 let failed = 0
 for (const version of process.argv.length > 2 ? process.argv.slice(2) : ['5.0.9', '4.1.10'])
-  failed += await lab(version)
+  failed += await runLab(version)
 process.exit(failed === 0 ? 0 : 1)

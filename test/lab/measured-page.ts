@@ -2,85 +2,105 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { foretoldHints } from './foretold-hints.ts'
+import { predictHints } from './foretold-hints.ts'
 import type { LabResults } from './lab-results.ts'
 
 const folder = join(process.cwd(), 'test/conformance/time/lab')
 
-export function labResults(): readonly LabResults[] {
+export function readLabResults(): readonly LabResults[] {
   const files = readdirSync(folder).filter(name => name.endsWith('.json'))
   return files.sort().map(name => JSON.parse(readFileSync(join(folder, name), 'utf8')) as LabResults)
 }
 
-interface Compared {
+interface MeasurementComparison {
   readonly what: string
   readonly unit: string
-  readonly foretold: number
+  readonly predicted: number
   readonly measured: number
   /** `above`: more than the margin over a floor, as on a busy machine. That refutes no floor. */
   readonly verdict: 'agrees' | 'above' | 'refuted'
 }
-type Pair = Omit<Compared, 'verdict'>
+type Measurement = Omit<MeasurementComparison, 'verdict'>
 
-const pair = (what: string, unit: string, foretold: number, measured: number): Pair => ({
+const createMeasurement = (what: string, unit: string, predicted: number, measured: number): Measurement => ({
   what,
   unit,
-  foretold,
+  predicted,
   measured,
 })
 
 /** Files of hints have a header each, which is not foretold. */
-const equal = (one: Pair): Compared => ({
-  ...one,
-  verdict: one.measured >= one.foretold && one.measured <= one.foretold * 1.001 ? 'agrees' : 'refuted',
+const compareExact = (measurement: Measurement): MeasurementComparison => ({
+  ...measurement,
+  verdict:
+    measurement.measured >= measurement.predicted && measurement.measured <= measurement.predicted * 1.001
+      ? 'agrees'
+      : 'refuted',
 })
 
-function floor(one: Pair, most: number, least = one.foretold): Compared {
-  if (one.measured < least || !Number.isFinite(one.measured)) return { ...one, verdict: 'refuted' }
-  return { ...one, verdict: one.measured > most ? 'above' : 'agrees' }
+function compareLowerBound(measurement: Measurement, max: number, min = measurement.predicted): MeasurementComparison {
+  if (measurement.measured < min || !Number.isFinite(measurement.measured))
+    return { ...measurement, verdict: 'refuted' }
+  return { ...measurement, verdict: measurement.measured > max ? 'above' : 'agrees' }
 }
 
-const operationWords: Readonly<Record<string, string>> = {
+const operationLabels: Readonly<Record<string, string>> = {
   lwt: 'LWT',
   lwtNotApplied: 'LWT that does not apply',
   serialRead: 'read',
 }
 
-export function comparisonsOf(results: LabResults): Readonly<Record<'hints' | 'requests', readonly Compared[]>> {
+export function compareMeasurements(
+  results: LabResults,
+): Readonly<Record<'hints' | 'requests', readonly MeasurementComparison[]>> {
   const { hints, cap, secondOutage, requests } = results
-  const told = foretoldHints(results)
-  const delivery = Math.round(told.hints.deliverySeconds * 10) / 10
+  const prediction = predictHints(results)
+  const delivery = Math.round(prediction.hints.deliverySeconds * 10) / 10
   return {
     hints: [
-      equal(pair(`stored for ${hints.writes} writes`, 'B', told.hints.bytes, hints.bytes)),
-      floor(pair('their delivery, first to last', 's', delivery, hints.deliverySeconds), 1.1 * delivery, delivery - 2),
-      floor(pair(`stored for ${cap.writes} writes under a cap`, 'B', told.cap.bytes, cap.bytes), 1.5 * told.cap.bytes),
-      equal(pair(`stored for ${cap.furtherWrites} further writes`, 'B', told.cap.furtherBytes, cap.furtherBytes)),
-      ...secondOutage.map(({ isPersistent, writes, hinted }, at) =>
-        equal(
-          pair(
+      compareExact(createMeasurement(`stored for ${hints.writes} writes`, 'B', prediction.hints.bytes, hints.bytes)),
+      compareLowerBound(
+        createMeasurement('their delivery, first to last', 's', delivery, hints.deliverySeconds),
+        1.1 * delivery,
+        delivery - 2,
+      ),
+      compareLowerBound(
+        createMeasurement(`stored for ${cap.writes} writes under a cap`, 'B', prediction.cap.bytes, cap.bytes),
+        1.5 * prediction.cap.bytes,
+      ),
+      compareExact(
+        createMeasurement(
+          `stored for ${cap.furtherWrites} further writes`,
+          'B',
+          prediction.cap.furtherBytes,
+          cap.furtherBytes,
+        ),
+      ),
+      ...secondOutage.map(({ isPersistent, writes, hinted }, index) =>
+        compareExact(
+          createMeasurement(
             `${writes} writes of a second outage, hint_window_persistent_enabled: ${isPersistent}`,
             'hints',
-            told.hintedAgain[at]!,
+            prediction.secondOutageHints[index]!,
             hinted,
           ),
         ),
       ),
     ],
     requests: requests.map(({ client, operation, level, serial, paxos, foretoldMs, measuredMs }) => {
-      const at = serial && serial !== level ? `${serial}, commit at ${level}` : level
-      const what = `from ${client}: ${operationWords[operation] ?? operation} at ${at}${paxos ? `, paxos ${paxos}` : ''}`
-      return floor(pair(what, 'ms', foretoldMs, measuredMs), 1.1 * foretoldMs + 50)
+      const levelText = serial && serial !== level ? `${serial}, commit at ${level}` : level
+      const what = `from ${client}: ${operationLabels[operation] ?? operation} at ${levelText}${paxos ? `, paxos ${paxos}` : ''}`
+      return compareLowerBound(createMeasurement(what, 'ms', foretoldMs, measuredMs), 1.1 * foretoldMs + 50)
     }),
   }
 }
 
-function tableOf(head: string, rows: readonly Compared[]): string {
-  const lines = rows.map(({ what, unit, foretold, measured }) => {
-    const told = foretold === 0 && unit === 'ms' ? 'no trip' : `${foretold} ${unit}`
-    return `| ${what} | ${told} | ${measured} ${unit} | ${foretold > 0 ? (measured / foretold).toFixed(2) : '–'} |`
+function renderTable(header: string, rows: readonly MeasurementComparison[]): string {
+  const lines = rows.map(({ what, unit, predicted, measured }) => {
+    const predictedText = predicted === 0 && unit === 'ms' ? 'no trip' : `${predicted} ${unit}`
+    return `| ${what} | ${predictedText} | ${measured} ${unit} | ${predicted > 0 ? (measured / predicted).toFixed(2) : '–'} |`
   })
-  return [`| ${head} | measured | ratio |`, '|---|--:|--:|--:|', ...lines].join('\n')
+  return [`| ${header} | measured | ratio |`, '|---|--:|--:|--:|', ...lines].join('\n')
 }
 
 const introduction = `# Measured times
@@ -95,14 +115,14 @@ Two nodes stand in dc1 and one in dc2, each with a copy of everything. A relay d
 * **The cap** (max_hints_size_per_host) is compared with files, so it is passed by what one flush brings.
 * **The second outage** begins while hints of the first one, older than max_hint_window, still wait.`
 
-export function measuredPage(results: readonly LabResults[]): string {
-  const parts = results.flatMap(one => {
-    const { hints, requests } = comparisonsOf(one)
+export function renderMeasuredTimesPage(results: readonly LabResults[]): string {
+  const sections = results.flatMap(result => {
+    const { hints, requests } = compareMeasurements(result)
     return [
-      `## Cassandra ${one.version}, round trip of ${one.delayMillis} ms`,
-      tableOf('hints | foretold', hints),
-      tableOf('request | foretold, at least', requests),
+      `## Cassandra ${result.version}, round trip of ${result.delayMillis} ms`,
+      renderTable('hints | foretold', hints),
+      renderTable('request | foretold, at least', requests),
     ]
   })
-  return `${[introduction, ...parts].join('\n\n')}\n`
+  return `${[introduction, ...sections].join('\n\n')}\n`
 }

@@ -34,8 +34,9 @@ export interface Connection {
   close(): void
 }
 
-const unavailable = 0x1000
-const levelName = (code: number) => Object.entries(levelCodes).find(([, each]) => each === code)?.[0] ?? String(code)
+const unavailableErrorCode = 0x1000
+const getLevelName = (code: number) =>
+  Object.entries(levelCodes).find(([, levelCode]) => levelCode === code)?.[0] ?? String(code)
 
 export interface Login {
   readonly name: string
@@ -49,11 +50,11 @@ export interface Login {
 export async function openConnection(
   host: string,
   port: number,
-  milliseconds: number,
+  timeoutMillis: number,
   login?: Login,
 ): Promise<Connection> {
   const socket = await new Promise<Socket>((resolve, reject) => {
-    const opening = connect({ host, port, timeout: milliseconds }, () => {
+    const opening = connect({ host, port, timeout: timeoutMillis }, () => {
       // Silence counts only while a reply is awaited.
       opening.setTimeout(0)
       resolve(opening)
@@ -62,19 +63,19 @@ export async function openConnection(
     opening.once('timeout', () => opening.destroy(new Error(`${host} does not answer`)))
   })
   let received = Buffer.alloc(0)
-  let waiting: { resolve: (reply: Reply) => void; reject: (error: Error) => void } | undefined
+  let pending: { resolve: (reply: Reply) => void; reject: (error: Error) => void } | undefined
   socket.on('data', data => {
     received = Buffer.concat([received, data])
     if (received.length < 9 || received.length < 9 + received.readInt32BE(5)) return
-    const reply = parsed(received[4]!, received.subarray(9, 9 + received.readInt32BE(5)))
+    const reply = parseReply(received[4]!, received.subarray(9, 9 + received.readInt32BE(5)))
     received = received.subarray(9 + received.readInt32BE(5))
     socket.setTimeout(0)
-    waiting?.resolve(reply)
-    waiting = undefined
+    pending?.resolve(reply)
+    pending = undefined
   })
   const fail = (error: Error) => {
-    waiting?.reject(error)
-    waiting = undefined
+    pending?.reject(error)
+    pending = undefined
   }
   socket.on('error', fail)
   socket.on('timeout', () => socket.destroy(new Error(`${host} does not answer`)))
@@ -82,69 +83,73 @@ export async function openConnection(
   const send = (opcode: number, body: Buffer) =>
     new Promise<Reply>((resolve, reject) => {
       if (socket.destroyed) return reject(new Error(`${host} closed the connection`))
-      waiting = { resolve, reject }
-      socket.setTimeout(milliseconds)
-      const head = Buffer.from([4, 0, 0, 0, opcode, 0, 0, 0, 0])
-      head.writeInt32BE(body.length, 5)
-      socket.write(Buffer.concat([head, body]))
+      pending = { resolve, reject }
+      socket.setTimeout(timeoutMillis)
+      const header = Buffer.from([4, 0, 0, 0, opcode, 0, 0, 0, 0])
+      header.writeInt32BE(body.length, 5)
+      socket.write(Buffer.concat([header, body]))
     })
-  const text = (value: string) =>
+  const encodeString = (value: string) =>
     Buffer.concat([Buffer.from([value.length >> 8, value.length & 255]), Buffer.from(value)])
-  const started = await send(1, Buffer.concat([Buffer.from([0, 1]), text('CQL_VERSION'), text('3.0.0')]))
+  const startupReply = await send(
+    1,
+    Buffer.concat([Buffer.from([0, 1]), encodeString('CQL_VERSION'), encodeString('3.0.0')]),
+  )
   // READY has no body; AUTHENTICATE names the authenticator.
-  const isAsked = started.kind === 'ok' && started.body.length > 0
-  const answer = isAsked && login ? await send(15, longText(`\0${login.name}\0${login.password}`)) : started
-  if (answer.kind === 'error') {
+  const needsLogin = startupReply.kind === 'ok' && startupReply.body.length > 0
+  const handshakeReply =
+    needsLogin && login ? await send(15, encodeLongString(`\0${login.name}\0${login.password}`)) : startupReply
+  if (handshakeReply.kind === 'error') {
     socket.destroy()
-    throw new Error(answer.message)
+    throw new Error(handshakeReply.message)
   }
   return {
     query(cql, level, serial) {
       const flags = serial ? [0x10, 0, levelCodes[serial]] : [0]
-      return send(7, Buffer.concat([longText(cql), Buffer.from([0, levelCodes[level], ...flags])]))
+      return send(7, Buffer.concat([encodeLongString(cql), Buffer.from([0, levelCodes[level], ...flags])]))
     },
     close: () => socket.destroy(),
   }
 }
 
-function longText(text: string): Buffer {
+function encodeLongString(text: string): Buffer {
   const length = Buffer.alloc(4)
   length.writeInt32BE(Buffer.byteLength(text))
   return Buffer.concat([length, Buffer.from(text)])
 }
 
 /** The body of the answer; what the node refuses is an error. */
-export async function done(connection: Connection, cql: string, level: WireLevel = 'ONE'): Promise<Buffer> {
+export async function executeCql(connection: Connection, cql: string, level: WireLevel = 'ONE'): Promise<Buffer> {
   const reply = await connection.query(cql, level)
   if (reply.kind === 'error') throw new Error(`${cql}: ${reply.message}`)
   return reply.body
 }
 
 /** How many rows there are of `TABLE WHERE …`: the answer ends with its only value. */
-export async function countOf(connection: Connection, rows: string, level: WireLevel): Promise<number> {
-  const body = await done(connection, `SELECT count(*) FROM ${rows}`, level)
+export async function countRows(connection: Connection, from: string, level: WireLevel): Promise<number> {
+  const body = await executeCql(connection, `SELECT count(*) FROM ${from}`, level)
   return Number(body.readBigInt64BE(body.length - 8))
 }
 
-function parsed(opcode: number, body: Buffer): Reply {
+function parseReply(opcode: number, body: Buffer): Reply {
   if (opcode !== 0) return { kind: 'ok', body: Buffer.from(body) }
   const code = body.readInt32BE(0)
   const length = body.readUInt16BE(4)
   const message = body.toString('utf8', 6, 6 + length)
-  if (code !== unavailable)
+  if (code !== unavailableErrorCode)
     return {
       kind: 'error',
       code,
       message,
-      ...(code === 0x1100 || code === 0x1200 ? { level: levelName(body.readUInt16BE(6 + length)) } : {}),
+      ...(code === 0x1100 || code === 0x1200 ? { level: getLevelName(body.readUInt16BE(6 + length)) } : {}),
     }
-  const at = 6 + length
+  const offset = 6 + length
   return {
     kind: 'error',
     code,
     message,
-    level: levelName(body.readUInt16BE(at)),
-    required: body.readInt32BE(at + 2),
-    alive: body.readInt32BE(at + 6),
+    level: getLevelName(body.readUInt16BE(offset)),
+    required: body.readInt32BE(offset + 2),
+    alive: body.readInt32BE(offset + 6),
   }
 }

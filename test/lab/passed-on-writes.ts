@@ -5,73 +5,85 @@
  * reason against it: gossip goes round by others, so that both ends count as alive. Such an answer may be either.
  * Measured by this lab; sources: StorageProxy.sendToHintedReplicas, StorageProxy.findSuitableReplica.
  */
-import type { DescribedKeyspace, Request } from '../model-check/described-cluster.ts'
+import type { KeyspaceSpec, Request } from '../model-check/described-cluster.ts'
 import {
-  type Gone,
-  isServedReaching,
-  type ModelledCluster,
-  mayFindNothingReaching,
-  reachedFrom,
+  getReachableNodes,
+  type ModelFailure,
+  mayReadEmptyWithReachable,
+  type ReferenceModel,
+  succeedsWithReachable,
 } from '../model-check/model-failure.ts'
 import type { Replica } from '../model-check/model-replicas.ts'
 
-export interface AskedAfter {
-  readonly model: ModelledCluster
-  readonly keyspace: DescribedKeyspace
+export interface RequestDuringFailure {
+  readonly model: ReferenceModel
+  readonly keyspace: KeyspaceSpec
   readonly request: Request
-  readonly gone: Gone
+  readonly failure: ModelFailure
 }
 
 /** Whether the request is served, for every choice that the servers have: true, false, or both. */
-export function possibleAnswers(
-  about: AskedAfter,
+export function listPossibleResults(
+  context: RequestDuringFailure,
   coordinator: string,
   replicas: readonly Replica[],
 ): ReadonlySet<boolean> {
-  const { model, request, gone } = about
-  const served = (reached: ReadonlySet<string>) => isServedReaching(about, replicas, reached)
+  const { model, request, failure } = context
+  const succeeds = (reached: ReadonlySet<string>) => succeedsWithReachable(context, replicas, reached)
   if (request.operation === 'read' || request.operation === 'lwt') {
-    const reached = reachedFrom(model, gone, coordinator)
-    return new Set([served(reached), ...(mayFindNothingReaching(about, replicas, reached) ? [false] : [])])
+    const reached = getReachableNodes(model, failure, coordinator)
+    return new Set([succeeds(reached), ...(mayReadEmptyWithReachable(context, replicas, reached) ? [false] : [])])
   }
-  if (request.operation !== 'counter') return new Set(deliveries(about, coordinator, replicas).map(served))
-  const believed = believedAlive(about, coordinator)
-  const living = replicas.map(({ node }) => node).filter(({ name }) => believed.has(name))
-  const near = living.filter(({ datacenter }) => datacenter === request.clientDatacenter)
+  if (request.operation !== 'counter') return new Set(listDeliveries(context, coordinator, replicas).map(succeeds))
+  const consideredUp = findNodesConsideredUp(context, coordinator)
+  const liveReplicas = replicas.map(({ node }) => node).filter(({ name }) => consideredUp.has(name))
+  const localReplicas = liveReplicas.filter(({ datacenter }) => datacenter === request.clientDatacenter)
   return new Set(
-    (near.length > 0 ? near : living).flatMap(({ name: leader }) =>
-      reachedFrom(model, gone, coordinator).has(leader) ? deliveries(about, leader, replicas).map(served) : [false],
+    (localReplicas.length > 0 ? localReplicas : liveReplicas).flatMap(({ name: leader }) =>
+      getReachableNodes(model, failure, coordinator).has(leader)
+        ? listDeliveries(context, leader, replicas).map(succeeds)
+        : [false],
     ),
   )
 }
 
 /** Whoever news of comes, over however many others. */
-function believedAlive({ model, gone }: AskedAfter, from: string): ReadonlySet<string> {
-  const heard = new Set([from])
-  for (const name of heard) for (const next of reachedFrom(model, gone, name)) heard.add(next)
-  return heard
+function findNodesConsideredUp({ model, failure }: RequestDuringFailure, from: string): ReadonlySet<string> {
+  const visited = new Set([from])
+  for (const name of visited) for (const next of getReachableNodes(model, failure, name)) visited.add(next)
+  return visited
 }
 
 /** For each choice of who passes the write on in the other datacenters: the copies that take it and can say so. */
-function deliveries(about: AskedAfter, from: string, replicas: readonly Replica[]): readonly ReadonlySet<string>[] {
-  const { model, gone } = about
-  const reached = reachedFrom(model, gone, from)
-  const believed = believedAlive(about, from)
-  const own = model.cluster.nodes.find(({ name }) => name === from)!.datacenter
-  const others = new Set(replicas.map(({ node }) => node.datacenter).filter(name => name !== own))
-  const near = new Set(
-    [...reached].filter(name => model.cluster.nodes.some(n => n.name === name && n.datacenter === own)),
+function listDeliveries(
+  context: RequestDuringFailure,
+  from: string,
+  replicas: readonly Replica[],
+): readonly ReadonlySet<string>[] {
+  const { model, failure } = context
+  const reached = getReachableNodes(model, failure, from)
+  const consideredUp = findNodesConsideredUp(context, from)
+  const localDatacenter = model.cluster.nodes.find(({ name }) => name === from)!.datacenter
+  const remoteDatacenters = new Set(
+    replicas.map(({ node }) => node.datacenter).filter(name => name !== localDatacenter),
   )
-  let choices: readonly ReadonlySet<string>[] = [near]
-  for (const datacenter of others) {
-    const there = replicas
+  const localNodes = new Set(
+    [...reached].filter(name =>
+      model.cluster.nodes.some(node => node.name === name && node.datacenter === localDatacenter),
+    ),
+  )
+  let choices: readonly ReadonlySet<string>[] = [localNodes]
+  for (const datacenter of remoteDatacenters) {
+    const remoteReplicas = replicas
       .map(({ node }) => node)
-      .filter(node => node.datacenter === datacenter && believed.has(node.name))
-    if (there.length === 0) continue
-    choices = there.flatMap(({ name: first }) => {
-      const takes = reached.has(first) ? reachedFrom(model, gone, first) : new Set<string>()
-      const taken = there.map(({ name }) => name).filter(name => takes.has(name) && reached.has(name))
-      return choices.map(before => new Set([...before, ...taken]))
+      .filter(node => node.datacenter === datacenter && consideredUp.has(node.name))
+    if (remoteReplicas.length === 0) continue
+    choices = remoteReplicas.flatMap(({ name: forwarder }) => {
+      const forwardedTo = reached.has(forwarder) ? getReachableNodes(model, failure, forwarder) : new Set<string>()
+      const acknowledging = remoteReplicas
+        .map(({ name }) => name)
+        .filter(name => forwardedTo.has(name) && reached.has(name))
+      return choices.map(choice => new Set([...choice, ...acknowledging]))
     })
   }
   return choices

@@ -4,27 +4,27 @@
  */
 
 import { join } from 'node:path'
-import { changeReport } from '../../server/src/core/change-review/change-report.ts'
+import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
 import type { PlanRequest } from '../../server/src/core/plans/procedure.ts'
 import type { Plan, PlannedStep } from '../../server/src/core/plans/write-plan.ts'
-import { ask, planFor } from '../plans/plan-of.ts'
-import { eventually } from './cassandra-node.ts'
-import { countOf, done, type Login } from './native-protocol.ts'
+import { requestPlan, requirePlan } from '../plans/plan-of.ts'
+import { waitUntil } from './cassandra-node.ts'
+import { countRows, executeCql, type Login } from './native-protocol.ts'
 import {
-  addressOf,
   allRows,
-  asClient,
-  carryOut,
-  type PlannedCluster,
-  restart,
-  serves,
-  startPlannedCluster,
-  startsWith,
+  assertNodesServe,
+  executeAction,
+  getWorkspaceAddress,
+  type PlanCluster,
+  restartNode,
+  startPlanCluster,
+  tryRestartNode,
+  withClientConnection,
 } from './planned-cluster.ts'
-import { type Observe, outputOf } from './restart-lab.ts'
+import { type ExperimentReporter, readNodeOutput } from './restart-lab.ts'
 
 /** What the operator adds to a step. */
-interface ByHand {
+interface StepHooks {
   /** Nodes that the step says clients cannot use yet. */
   readonly without?: string
   readonly before?: () => Promise<void>
@@ -32,107 +32,115 @@ interface ByHand {
 }
 
 /** `byHand` goes by the first words of steps; one that no step has is an error. */
-async function follow(
-  cluster: PlannedCluster,
+async function executePlan(
+  cluster: PlanCluster,
   plan: Plan,
-  observe: Observe,
-  byHand: Readonly<Record<string, ByHand>>,
+  observe: ExperimentReporter,
+  hooks: Readonly<Record<string, StepHooks>>,
 ): Promise<void> {
-  const added = new Map<PlannedStep | undefined, ByHand>(
-    Object.entries(byHand).map(([words, what]) => [plan.steps.find(step => step.do.startsWith(words)), what]),
+  const hooksByStep = new Map<PlannedStep | undefined, StepHooks>(
+    Object.entries(hooks).map(([prefix, stepHooks]) => [
+      plan.steps.find(step => step.title.startsWith(prefix)),
+      stepHooks,
+    ]),
   )
-  if (added.has(undefined)) throw new Error(`${plan.name} has other steps than the lab knows`)
+  if (hooksByStep.has(undefined)) throw new Error(`${plan.name} has other steps than the lab knows`)
   for (const step of plan.steps) {
-    const { without, before, after } = added.get(step) ?? {}
-    const clientsGoOn = () =>
-      serves(
+    const { without: excludedNode, before, after } = hooksByStep.get(step) ?? {}
+    const checkClients = () =>
+      assertNodesServe(
         cluster,
-        [...cluster.running.keys()].filter(name => name !== without),
+        [...cluster.running.keys()].filter(name => name !== excludedNode),
       )
     await before?.()
     cluster.files = step.after
-    for (const action of step.actions) await carryOut(cluster, action, clientsGoOn)
-    await clientsGoOn()
+    for (const action of step.actions) await executeAction(cluster, action, checkClients)
+    await checkClients()
     await after?.()
-    observe(`${plan.name}: ${step.do}`)
+    observe(`${plan.name}: ${step.title}`)
   }
 }
 
 /** What is wrong where a statement is not refused with these words. */
-async function unlessRefused(words: RegExp, cql: string, login?: Login): Promise<string | undefined> {
-  const reply = await eventually('db1 answers', () =>
-    asClient('db1', login, connection => connection.query(cql, 'ONE')),
+async function checkRejected(messagePattern: RegExp, cql: string, login?: Login): Promise<string | undefined> {
+  const reply = await waitUntil('db1 answers', () =>
+    withClientConnection('db1', login, connection => connection.query(cql, 'ONE')),
   )
   if (reply.kind === 'ok') return 'it is accepted'
-  return words.test(reply.message) ? undefined : reply.message
+  return messagePattern.test(reply.message) ? undefined : reply.message
 }
 
-async function encrypt(cluster: PlannedCluster, observe: Observe): Promise<void> {
-  const result = ask('internode-encryption', { to: 'all' }, cluster.files)
+async function enableEncryption(cluster: PlanCluster, observe: ExperimentReporter): Promise<void> {
+  const result = requestPlan('internode-encryption', { to: 'all' }, cluster.files)
   if (!result.ok) return console.log(`no plan for TLS: ${result.error}`)
   const plan = result.value
-  const dialling = plan.steps[1]!.after
-  const { added } = changeReport(cluster.files.snapshot, dialling.snapshot, undefined)
-  const isWarnedOf = added.some(({ rule }) => rule === 'change/encryption-at-once')
-  const hasStarted = await startsWith(cluster, 'db2', dialling)
-  if (hasStarted) await serves(cluster)
-  const isCutOff = outputOf(join(cluster.home, 'db2')).includes('Unable to gossip with any peers')
+  const outboundTlsState = plan.steps[1]!.after
+  const { added } = buildChangeReport(cluster.files.snapshot, outboundTlsState.snapshot, undefined)
+  const hasWarning = added.some(({ rule }) => rule === 'change/encryption-at-once')
+  const hasStarted = await tryRestartNode(cluster, 'db2', outboundTlsState)
+  if (hasStarted) await assertNodesServe(cluster)
+  const isCutOff = readNodeOutput(join(cluster.home, 'db2')).includes('Unable to gossip with any peers')
   observe(
     `TLS with optional: true before others have keystores: the node ${hasStarted ? 'serves' : 'does not start'}`,
-    (isWarnedOf ? isCutOff && !hasStarted : hasStarted) ? undefined : '`foretell diff` says otherwise',
+    (hasWarning ? isCutOff && !hasStarted : hasStarted) ? undefined : '`foretell diff` says otherwise',
   )
-  await restart(cluster, 'db2')
-  await follow(cluster, plan, observe, {})
-  const plain = [...cluster.running.keys()].filter(
-    name => !outputOf(join(cluster.home, name)).includes('encryption: encrypted'),
+  await restartNode(cluster, 'db2')
+  await executePlan(cluster, plan, observe, {})
+  const unencryptedNodes = [...cluster.running.keys()].filter(
+    name => !readNodeOutput(join(cluster.home, name)).includes('encryption: encrypted'),
   )
-  observe('in the end every node listens for TLS alone', plain.length === 0 ? undefined : `not ${plain}`)
+  observe(
+    'in the end every node listens for TLS alone',
+    unencryptedNodes.length === 0 ? undefined : `not ${unencryptedNodes}`,
+  )
 }
 
-async function addDatacenter(cluster: PlannedCluster, observe: Observe): Promise<void> {
-  const request: PlanRequest = { datacenter: 'dc2', hosts: [{ name: 'db3', address: addressOf('db3') }] }
-  await follow(cluster, planFor('add-datacenter', request, cluster.files), observe, {
-    'Start the nodes': { after: () => restart(cluster, 'db3') },
+async function addDatacenter(cluster: PlanCluster, observe: ExperimentReporter): Promise<void> {
+  const request: PlanRequest = { datacenter: 'dc2', hosts: [{ name: 'db3', address: getWorkspaceAddress('db3') }] }
+  await executePlan(cluster, requirePlan('add-datacenter', request, cluster.files), observe, {
+    'Start the nodes': { after: () => restartNode(cluster, 'db3') },
     'Keep copies': {
       without: 'db3',
       async after() {
-        const found = await eventually('dc2 answers', () =>
-          asClient('db3', undefined, connection => countOf(connection, `${allRows} AND id = 0`, 'LOCAL_QUORUM')),
+        const rowCount = await waitUntil('dc2 answers', () =>
+          withClientConnection('db3', undefined, connection =>
+            countRows(connection, `${allRows} AND id = 0`, 'LOCAL_QUORUM'),
+          ),
         )
         observe(
           'out of order: before the rebuild dc2 answers without an old row',
-          found === 0 ? undefined : 'it has it',
+          rowCount === 0 ? undefined : 'it has it',
         )
       },
     },
   })
 }
 
-const shipped = { name: 'cassandra', password: 'cassandra' }
+const defaultSuperuser = { name: 'cassandra', password: 'cassandra' }
 const operator = { name: 'operator', password: 'of the lab' }
 const client = { name: 'client', password: 'of the lab' }
 
-async function askForLogins(cluster: PlannedCluster, observe: Observe): Promise<void> {
+async function enableAuthentication(cluster: PlanCluster, observe: ExperimentReporter): Promise<void> {
   const run = (login: Login, cql: string) =>
-    eventually(cql, () => asClient('db1', login, connection => done(connection, cql)))
-  const create = ({ name, password }: Login) =>
+    waitUntil(cql, () => withClientConnection('db1', login, connection => executeCql(connection, cql)))
+  const formatCreateRole = ({ name, password }: Login) =>
     `CREATE ROLE IF NOT EXISTS ${name} WITH PASSWORD = '${password}' AND LOGIN = true`
   const [read, grant] = [`SELECT id FROM ${allRows}`, `GRANT ALL ON KEYSPACE shop TO ${client.name}`]
-  await follow(cluster, planFor('login', {}, cluster.files), observe, {
+  await executePlan(cluster, requirePlan('login', {}, cluster.files), observe, {
     'Ask for logins on one node': {
       without: 'db1',
       before: async () =>
         observe(
           'out of order: no role is made where no login is asked for',
-          await unlessRefused(/anonymous|doesn't support PASSWORD/, create(client)),
+          await checkRejected(/anonymous|doesn't support PASSWORD/, formatCreateRole(client)),
         ),
       async after() {
         observe(
           'out of order: a client without a login is refused',
-          await unlessRefused(/Unexpected message QUERY/, read),
+          await checkRejected(/Unexpected message QUERY/, read),
         )
-        await run(shipped, `${create(operator)} AND SUPERUSER = true`)
-        await run(operator, create(client))
+        await run(defaultSuperuser, `${formatCreateRole(operator)} AND SUPERUSER = true`)
+        await run(operator, formatCreateRole(client))
         await run(operator, 'ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false')
       },
     },
@@ -146,12 +154,12 @@ async function askForLogins(cluster: PlannedCluster, observe: Observe): Promise<
       before: async () =>
         observe(
           'out of order: nothing is granted where no permission is asked for',
-          await unlessRefused(/not supported by AllowAllAuthorizer/, grant, operator),
+          await checkRejected(/not supported by AllowAllAuthorizer/, grant, operator),
         ),
       async after() {
         observe(
           'out of order: a role without permissions is refused',
-          await unlessRefused(/no SELECT permission/, read, client),
+          await checkRejected(/no SELECT permission/, read, client),
         )
         await run(operator, grant)
       },
@@ -159,7 +167,7 @@ async function askForLogins(cluster: PlannedCluster, observe: Observe): Promise<
   })
 }
 
-export async function planLab(release: string, observe: Observe): Promise<void> {
-  const cluster = await startPlannedCluster(release)
-  for (const procedure of [encrypt, addDatacenter, askForLogins]) await procedure(cluster, observe)
+export async function runPlanLab(version: string, observe: ExperimentReporter): Promise<void> {
+  const cluster = await startPlanCluster(version)
+  for (const procedure of [enableEncryption, addDatacenter, enableAuthentication]) await procedure(cluster, observe)
 }

@@ -2,24 +2,24 @@
 import type { ChildProcess } from 'node:child_process'
 import { join } from 'node:path'
 import {
-  connected,
-  eventually,
+  connectWhenReady,
   type LabNode,
-  launch,
-  nodetool,
+  launchNode,
+  runNodetool,
+  skipGossipWaitOption,
   startNode,
   stopNode,
+  waitUntil,
   withNodes,
-  withoutSettling,
 } from './cassandra-node.ts'
-import { delayedLink } from './delayed-link.ts'
-import { type Connection, done } from './native-protocol.ts'
+import { startDelayedLink } from './delayed-link.ts'
+import { type Connection, executeCql } from './native-protocol.ts'
 
 export const delayMillis = 80
 /** Every node of a datacenter has everything: whoever coordinates is a replica. */
-export const factors = { dc1: 2, dc2: 1 }
+export const replicationFactors = { dc1: 2, dc2: 1 }
 
-const behind = '127.0.0.33'
+const relayAddress = '127.0.0.33'
 const nodes = [
   { name: 'near1', address: '127.0.0.21', datacenter: 'dc1', rack: 'r1', tokens: [-6n * 10n ** 18n, 3n * 10n ** 18n] },
   { name: 'near2', address: '127.0.0.22', datacenter: 'dc1', rack: 'r2', tokens: [-3n * 10n ** 18n, 6n * 10n ** 18n] },
@@ -30,7 +30,7 @@ export type NodeName = (typeof nodes)[number]['name']
 export interface SlowLinkCluster {
   readonly version: string
   readonly home: string
-  readonly connectionTo: (name: NodeName) => Connection
+  readonly getConnection: (name: NodeName) => Connection
   readonly nodetool: (name: NodeName, ...command: string[]) => Promise<string>
   /** Both resolve once the near nodes have noticed. */
   readonly stopFar: () => Promise<void>
@@ -38,27 +38,27 @@ export interface SlowLinkCluster {
 }
 
 const schema = [
-  `CREATE KEYSPACE lab WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factors.dc1}, 'dc2': ${factors.dc2}}`,
+  `CREATE KEYSPACE lab WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${replicationFactors.dc1}, 'dc2': ${replicationFactors.dc2}}`,
   'CREATE TABLE lab.t (id int PRIMARY KEY, v int)',
   'CREATE TABLE lab.l (id int PRIMARY KEY, v int)',
   'CREATE TABLE lab.c (id int PRIMARY KEY, n counter)',
   'CREATE TABLE lab.b (id int PRIMARY KEY, v blob)',
 ]
 
-const launchOf = (name: NodeName) => ({
+const getLaunchOptions = (name: NodeName) => ({
   jmxPort: 17290 + nodes.findIndex(node => node.name === name),
-  javaOptions: [withoutSettling],
+  javaOptions: [skipGossipWaitOption],
 })
 
 /** Starts empty nodes with further lines of cassandra.yaml, and ends them when the work is done. */
-export async function onSlowLink<T>(
+export async function withSlowLinkCluster<T>(
   version: string,
-  settingsOf: (name: NodeName) => readonly string[],
+  getSettings: (name: NodeName) => readonly string[],
   work: (cluster: SlowLinkCluster) => Promise<T>,
 ): Promise<T> {
-  const link = await delayedLink(behind, nodes[2].address, 17000, delayMillis)
+  const link = await startDelayedLink(relayAddress, nodes[2].address, 17000, delayMillis)
   try {
-    return await withNodes(async () => work(await startCluster(version, settingsOf)))
+    return await withNodes(async () => work(await startCluster(version, getSettings)))
   } finally {
     link.close()
   }
@@ -66,38 +66,41 @@ export async function onSlowLink<T>(
 
 async function startCluster(
   version: string,
-  settingsOf: (name: NodeName) => readonly string[],
+  getSettings: (name: NodeName) => readonly string[],
 ): Promise<SlowLinkCluster> {
   const home = `${process.cwd()}/.cache/lab/latency-${version}`
   const running = new Map<string, { readonly child: ChildProcess; readonly connection: Connection }>()
-  const keep = async ({ name, address }: LabNode, child: ChildProcess) =>
-    running.set(name, { child, connection: await connected(address, child) })
-  const connectionTo = (name: NodeName) => running.get(name)!.connection
-  const seeFar = async (isUp: boolean) => {
+  const register = async ({ name, address }: LabNode, child: ChildProcess) =>
+    running.set(name, { child, connection: await connectWhenReady(address, child) })
+  const getConnection = (name: NodeName) => running.get(name)!.connection
+  const waitForFarState = async (isUp: boolean) => {
     for (const { name } of isUp ? nodes : nodes.slice(0, 2))
-      await eventually(`${name} has noticed`, async () => {
-        const reply = await connectionTo(name).query('SELECT v FROM lab.b WHERE id = -1', 'ALL')
-        return isUp ? reply.kind === 'ok' : reply.kind === 'error' && reply.alive === factors.dc1
+      await waitUntil(`${name} has noticed`, async () => {
+        const reply = await getConnection(name).query('SELECT v FROM lab.b WHERE id = -1', 'ALL')
+        return isUp ? reply.kind === 'ok' : reply.kind === 'error' && reply.alive === replicationFactors.dc1
       })
   }
   for (const node of nodes) {
-    const settings = [...settingsOf(node.name), ...(node.name === 'far' ? [`broadcast_address: ${behind}`] : [])]
-    await keep(node, startNode(version, home, node, { seeds: [nodes[0].address], settings, ...launchOf(node.name) }))
+    const settings = [...getSettings(node.name), ...(node.name === 'far' ? [`broadcast_address: ${relayAddress}`] : [])]
+    await register(
+      node,
+      startNode(version, home, node, { seeds: [nodes[0].address], settings, ...getLaunchOptions(node.name) }),
+    )
   }
-  for (const cql of schema) await eventually(cql, () => done(connectionTo('near1'), cql))
-  await seeFar(true)
+  for (const cql of schema) await waitUntil(cql, () => executeCql(getConnection('near1'), cql))
+  await waitForFarState(true)
   return {
     version,
     home,
-    connectionTo,
-    nodetool: (name, ...command) => nodetool(version, launchOf(name), command),
+    getConnection,
+    nodetool: (name, ...command) => runNodetool(version, getLaunchOptions(name), command),
     async stopFar() {
       await stopNode(running.get('far')!.child)
-      await seeFar(false)
+      await waitForFarState(false)
     },
     async startFar() {
-      await keep(nodes[2], launch(version, join(home, 'far'), launchOf('far')))
-      await seeFar(true)
+      await register(nodes[2], launchNode(version, join(home, 'far'), getLaunchOptions('far')))
+      await waitForFarState(true)
     },
   }
 }

@@ -1,8 +1,8 @@
 /** The cluster of the tunnel lab: three nodes and two, each datacenter behind a gateway that runs no Cassandra. */
-import type { DescribedCluster, DescribedNode } from '../model-check/described-cluster.ts'
-import { gateways } from '../model-check/random-mesh.ts'
+import type { ClusterSpec, NodeSpec } from '../model-check/described-cluster.ts'
+import { createGatewayMesh } from '../model-check/random-mesh.ts'
 
-const node = (name: string, rack: string, token: bigint): DescribedNode => ({
+const createNode = (name: string, rack: string, token: bigint): NodeSpec => ({
   name,
   datacenter: `dc${name[1]}`,
   rack,
@@ -11,24 +11,24 @@ const node = (name: string, rack: string, token: bigint): DescribedNode => ({
 })
 
 const nodes = [
-  node('d1n1', 'r1', -8_000_000_000_000_000_000n),
-  node('d1n2', 'r2', -6_500_000_000_000_000_000n),
-  node('d1n3', 'r3', -5_000_000_000_000_000_000n),
-  node('d2n1', 'r1', -7_000_000_000_000_000_000n),
-  node('d2n2', 'r2', -5_500_000_000_000_000_000n),
+  createNode('d1n1', 'r1', -8_000_000_000_000_000_000n),
+  createNode('d1n2', 'r2', -6_500_000_000_000_000_000n),
+  createNode('d1n3', 'r3', -5_000_000_000_000_000_000n),
+  createNode('d2n1', 'r1', -7_000_000_000_000_000_000n),
+  createNode('d2n2', 'r2', -5_500_000_000_000_000_000n),
 ]
 
-export const drawnMesh: DescribedCluster = {
-  release: '5.0',
+export const tunnelCluster: ClusterSpec = {
+  version: '5.0',
   partitioner: 'Murmur3Partitioner',
   paxos: 'v1',
-  tokensWritten: true,
+  tokensKnown: true,
   nodes,
   keyspaces: [
     { name: 'three', strategy: 'NetworkTopologyStrategy', options: { dc1: '3', dc2: '2' } },
     { name: 'two', strategy: 'NetworkTopologyStrategy', options: { dc1: '2', dc2: '1' } },
   ],
-  tunnelEnds: gateways(nodes),
+  interfaces: createGatewayMesh(nodes),
   workloads: [],
-  promises: [],
+  assertions: [],
 }

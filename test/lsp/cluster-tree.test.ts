@@ -1,39 +1,39 @@
 /** The tree of clusters: what is in what, what each says of itself, where it stands and what losing it is called. */
 import { afterEach, describe, expect, test } from 'vitest'
 import {
-  type ClusterTreeAnswer,
   type ClusterTreeNode,
+  type ClusterTreeResponse,
   clusterTreeRequest,
 } from '../../server/src/lsp/custom-requests.ts'
-import { type Conversation, converse } from './conversation.ts'
-import { twoDatacenters, yamlOf } from './two-datacenters.ts'
+import { type LspSession, startLspSession } from './conversation.ts'
+import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
 
-let it: Conversation
+let lsp: LspSession
 afterEach(async () => {
-  expect(it.errors).toEqual([])
-  await it.end()
+  expect(lsp.errors).toEqual([])
+  await lsp.end()
 })
 
-async function treeOf(files: Readonly<Record<string, string>>): Promise<readonly ClusterTreeNode[]> {
-  it = await converse(files)
-  return (await it.request<ClusterTreeAnswer>(clusterTreeRequest, {})).clusters
+async function requestTree(files: Readonly<Record<string, string>>): Promise<readonly ClusterTreeNode[]> {
+  lsp = await startLspSession(files)
+  return (await lsp.request<ClusterTreeResponse>(clusterTreeRequest, {})).clusters
 }
 
 /** `kind name · detail`, indented by depth; files by their name alone. */
-function drawn(nodes: readonly ClusterTreeNode[], indent = ''): string[] {
+function renderTree(nodes: readonly ClusterTreeNode[], indent = ''): string[] {
   return nodes.flatMap(({ kind, name, detail, children }) => [
     `${indent}${kind} ${name}${kind === 'file' ? '' : ` · ${detail}`}`,
-    ...drawn(children, `${indent}  `),
+    ...renderTree(children, `${indent}  `),
   ])
 }
 
 /** Every node below these, themselves included. */
-const all = (nodes: readonly ClusterTreeNode[]): readonly ClusterTreeNode[] =>
-  nodes.flatMap(node => [node, ...all(node.children)])
+const flattenTree = (nodes: readonly ClusterTreeNode[]): readonly ClusterTreeNode[] =>
+  nodes.flatMap(node => [node, ...flattenTree(node.children)])
 
 describe('two datacenters', () => {
   test('are drawn with racks, nodes, files and keyspaces', async () => {
-    const lines = drawn(await treeOf(twoDatacenters()))
+    const lines = renderTree(await requestTree(createTwoDcFiles()))
     expect(lines.slice(0, 7)).toEqual([
       'cluster prod · Cassandra 5.0 (taken from its keys) · 6 nodes',
       '  datacenter dc1 · 3 nodes, 3 racks',
@@ -47,42 +47,42 @@ describe('two datacenters', () => {
     expect(lines.filter(line => line.startsWith('  datacenter'))).toHaveLength(2)
   })
   test('each say where they stand, and what losing them is called', async () => {
-    const nodes = all(await treeOf(twoDatacenters()))
-    const named = (kind: ClusterTreeNode['kind'], name: string) =>
+    const nodes = flattenTree(await requestTree(createTwoDcFiles()))
+    const getNode = (kind: ClusterTreeNode['kind'], name: string) =>
       nodes.find(node => node.kind === kind && node.name === name)!
     expect(nodes.every(({ cluster }) => cluster === 'prod')).toBe(true)
-    expect(named('datacenter', 'dc2')).toMatchObject({
+    expect(getNode('datacenter', 'dc2')).toMatchObject({
       loseId: 'dc:dc2',
-      at: { uri: it.uri('dc2/db21/cassandra-rackdc.properties') },
+      at: { uri: lsp.uri('dc2/db21/cassandra-rackdc.properties') },
     })
-    expect(named('rack', 'r2').loseId).toBe('rack:dc1/r2')
-    expect(named('node', 'db13').loseId).toBe('node:db13')
-    expect(named('keyspace', 'shop')).toMatchObject({
-      at: { uri: it.uri('schema.cql'), range: { start: { line: 0, character: 16 } } },
+    expect(getNode('rack', 'r2').loseId).toBe('rack:dc1/r2')
+    expect(getNode('node', 'db13').loseId).toBe('node:db13')
+    expect(getNode('keyspace', 'shop')).toMatchObject({
+      at: { uri: lsp.uri('schema.cql'), range: { start: { line: 0, character: 16 } } },
     })
-    expect(named('keyspace', 'shop')).not.toHaveProperty('loseId')
-    expect(named('file', 'cassandra.yaml')).toMatchObject({
+    expect(getNode('keyspace', 'shop')).not.toHaveProperty('loseId')
+    expect(getNode('file', 'cassandra.yaml')).toMatchObject({
       detail: 'dc1/db11/cassandra.yaml',
-      at: { uri: it.uri('dc1/db11/cassandra.yaml'), range: { start: { line: 0, character: 0 } } },
+      at: { uri: lsp.uri('dc1/db11/cassandra.yaml'), range: { start: { line: 0, character: 0 } } },
     })
-    const known = (await it.request<{ id: string }[]>('foretell/losableThings', {})).map(({ id }) => id)
-    const losable = nodes.flatMap(({ loseId }) => loseId ?? [])
-    expect(losable.filter(id => !known.includes(id))).toEqual([])
+    const targetIds = (await lsp.request<{ id: string }[]>('foretell/losableThings', {})).map(({ id }) => id)
+    const treeIds = nodes.flatMap(({ loseId }) => loseId ?? [])
+    expect(treeIds.filter(id => !targetIds.includes(id))).toEqual([])
   })
   test('a stated release is said as it is', async () => {
-    const [cluster] = await treeOf({ ...twoDatacenters(), 'foretell.yaml': 'cassandra: "4.1"\n' })
+    const [cluster] = await requestTree({ ...createTwoDcFiles(), 'foretell.yaml': 'cassandra: "4.1"\n' })
     expect(cluster!.detail).toBe('Cassandra 4.1 · 6 nodes')
   })
 })
 
 test('nodes without a rack stand in their datacenter, nodes without a datacenter in the cluster', async () => {
-  const clouds = yamlOf(1, 2).replace('GossipingPropertyFileSnitch', 'Ec2Snitch')
+  const ec2Yaml = createNodeYaml(1, 2).replace('GossipingPropertyFileSnitch', 'Ec2Snitch')
   const files = {
-    'db1/cassandra.yaml': yamlOf(1, 1),
+    'db1/cassandra.yaml': createNodeYaml(1, 1),
     'db1/cassandra-rackdc.properties': 'dc=dc1\nrack={{ rack }}\n',
-    'db2/cassandra.yaml': clouds,
+    'db2/cassandra.yaml': ec2Yaml,
   }
-  expect(drawn(await treeOf(files)).filter(line => !line.includes('file '))).toEqual([
+  expect(renderTree(await requestTree(files)).filter(line => !line.includes('file '))).toEqual([
     'cluster prod · Cassandra 5.0 (taken from its keys) · 2 nodes',
     '  datacenter dc1 · 1 node, 0 racks',
     '    node db1 · dc1 · 10.20.1.1',
@@ -91,12 +91,12 @@ test('nodes without a rack stand in their datacenter, nodes without a datacenter
 })
 test('a keyspace of which nothing is known says nothing, and those of Cassandra itself are left out', async () => {
   const files = {
-    ...twoDatacenters(),
+    ...createTwoDcFiles(),
     'schema.cql':
       "CREATE KEYSPACE own WITH replication = {'class': 'com.example.Own'};\nALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   }
-  expect(drawn(await treeOf(files)).filter(line => line.includes('keyspace'))).toEqual(['  keyspace own · '])
+  expect(renderTree(await requestTree(files)).filter(line => line.includes('keyspace'))).toEqual(['  keyspace own · '])
 })
 test('where nothing is described there is no cluster', async () => {
-  expect(await treeOf({ 'schema.cql': 'USE shop;\n' })).toEqual([])
+  expect(await requestTree({ 'schema.cql': 'USE shop;\n' })).toEqual([])
 })

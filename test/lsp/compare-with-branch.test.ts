@@ -4,42 +4,42 @@ import { afterEach, expect, test } from 'vitest'
 import { err, ok } from '../../server/src/core/control-flow/result.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
 import {
-  type CompareAnswer,
+  type CompareResponse,
   compareRequest,
-  type SimulateAnswer,
+  type SimulateResponse,
   simulateRequest,
 } from '../../server/src/lsp/custom-requests.ts'
-import { type Conversation, converse } from './conversation.ts'
-import { twoDatacenters } from './two-datacenters.ts'
+import { type LspSession, startLspSession } from './conversation.ts'
+import { createTwoDcFiles } from './two-datacenters.ts'
 
-let it: Conversation
+let lsp: LspSession
 afterEach(async () => {
-  expect(it.errors).toEqual([])
-  await it.end()
+  expect(lsp.errors).toEqual([])
+  await lsp.end()
 })
 
-const rackdc = 'dc1/db13/cassandra-rackdc.properties'
-const before = twoDatacenters()
+const rackdcPath = 'dc1/db13/cassandra-rackdc.properties'
+const baseFiles = createTwoDcFiles()
 const filesAt = async (folder: string, revision: string) =>
   revision === 'main'
-    ? ok(Object.entries(before).map(([path, text]) => ({ uri: `${folder}/${path}`, text })))
+    ? ok(Object.entries(baseFiles).map(([path, text]) => ({ uri: `${folder}/${path}`, text })))
     : err('no such folder or revision')
 
 test('an edit that is still being typed is compared, too', async () => {
-  it = await converse(before, { host: { filesAt } })
-  const untouched = await it.request<CompareAnswer>(compareRequest, { base: 'main' })
-  expect(untouched).toEqual({
+  lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
+  const unchanged = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
+  expect(unchanged).toEqual({
     markdown: '### Foretell: No cluster notices this edit.\n',
     verdict: 'No cluster notices this edit.',
     files: [],
     groups: [],
     lenses: [],
   })
-  await it.open(rackdc)
-  await it.edit(rackdc, 'dc=dc1\nrack=r9\n')
-  const { markdown, files } = await it.request<CompareAnswer>(compareRequest, { base: 'main' })
+  await lsp.open(rackdcPath)
+  await lsp.edit(rackdcPath, 'dc=dc1\nrack=r9\n')
+  const { markdown, files } = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
   expect(markdown).toContain('db13 refuses to start with this edit.')
-  expect(files.map(({ uri }) => uri)).toEqual([it.uri(rackdc)])
+  expect(files.map(({ uri }) => uri)).toEqual([lsp.uri(rackdcPath)])
   expect(files[0]!.diagnostics).toMatchObject([
     {
       code: 'change/immutable-setting',
@@ -47,27 +47,27 @@ test('an edit that is still being typed is compared, too', async () => {
       range: { start: { line: 1, character: 5 }, end: { line: 1, character: 7 } },
     },
   ])
-  expect(it.published.get(rackdc) ?? []).not.toContainEqual(
+  expect(lsp.published.get(rackdcPath) ?? []).not.toContainEqual(
     expect.objectContaining({ code: 'change/immutable-setting' }),
   )
 })
 
 test('why there is nothing to compare with is said', async () => {
-  it = await converse(before, { host: { filesAt } })
-  const { problem } = await it.request<CompareAnswer>(compareRequest, { base: 'nowhere' })
+  lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
+  const { problem } = await lsp.request<CompareResponse>(compareRequest, { base: 'nowhere' })
   expect(problem).toBe('nowhere: no such folder or revision')
 })
 
 test('without a disk there are no revisions', async () => {
-  it = await converse(before)
-  expect((await it.request<CompareAnswer>(compareRequest, { base: 'main' })).problem).toContain('not in the browser')
+  lsp = await startLspSession(baseFiles)
+  expect((await lsp.request<CompareResponse>(compareRequest, { base: 'main' })).problem).toContain('not in the browser')
 })
 
 test('a refused edit is in the tree, and has a lens that restores it', async () => {
-  it = await converse({ ...before, [rackdc]: 'dc=dc1\nrack=r9\n' }, { host: { filesAt } })
-  const { groups, lenses } = await it.request<CompareAnswer>(compareRequest, { base: 'main' })
+  lsp = await startLspSession({ ...baseFiles, [rackdcPath]: 'dc=dc1\nrack=r9\n' }, { host: { readRevision: filesAt } })
+  const { groups, lenses } = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
   const range = { start: { line: 1, character: 5 }, end: { line: 1, character: 7 } }
-  const [uri, newText] = [it.uri(rackdc), /rack=(.*)/.exec(before[rackdc]!)![1]]
+  const [uri, newText] = [lsp.uri(rackdcPath), /rack=(.*)/.exec(baseFiles[rackdcPath]!)![1]]
   expect(groups[0]).toMatchObject({ kind: 'refused', rows: [{ at: { uri, range } }] })
   expect(lenses).toMatchObject([
     {
@@ -80,29 +80,34 @@ test('a refused edit is in the tree, and has a lens that restores it', async () 
 })
 
 test('the matrix tells what the same loss does on the base, until the comparison ends', async () => {
-  const schema = Object.keys(before).find(path => path.endsWith('.cql'))!
-  it = await converse({ ...before, [schema]: before[schema]!.replace("'dc1': 3", "'dc1': 1") }, { host: { filesAt } })
-  const simulated = async (cluster?: string) =>
-    ((await it.request<SimulateAnswer>(simulateRequest, { lose: ['node:db13'], cluster })).report as FailureReport)
+  const schemaPath = Object.keys(baseFiles).find(path => path.endsWith('.cql'))!
+  lsp = await startLspSession(
+    { ...baseFiles, [schemaPath]: baseFiles[schemaPath]!.replace("'dc1': 3", "'dc1': 1") },
+    { host: { readRevision: filesAt } },
+  )
+  const simulate = async (cluster?: string) =>
+    ((await lsp.request<SimulateResponse>(simulateRequest, { lose: ['node:db13'], cluster })).report as FailureReport)
       .clusters[0]!
-  const { cluster } = await simulated()
-  const changed = async () =>
-    (await simulated(cluster)).outcomes.filter(
+  const { cluster } = await simulate()
+  const getChangedOutcomes = async () =>
+    (await simulate(cluster)).outcomes.filter(
       ({ onBase, operation, level }) => onBase && operation === 'read' && level === 'LOCAL_QUORUM',
     )
-  await it.request(compareRequest, { base: 'main' })
-  expect(await changed()).toMatchObject([{ clientDatacenter: 'dc1', onBase: 'survives', verdict: 'partial' }])
-  await it.request(compareRequest, {})
-  expect(await changed()).toEqual([])
+  await lsp.request(compareRequest, { base: 'main' })
+  expect(await getChangedOutcomes()).toMatchObject([
+    { clientDatacenter: 'dc1', onBase: 'survives', verdict: 'partial' },
+  ])
+  await lsp.request(compareRequest, {})
+  expect(await getChangedOutcomes()).toEqual([])
 })
 
 test('typing does not read the base again', async () => {
-  let reads = 0
-  const counted: typeof filesAt = (...asked) => {
-    reads++
-    return filesAt(...asked)
+  let readCount = 0
+  const countingReader: typeof filesAt = (...args) => {
+    readCount++
+    return filesAt(...args)
   }
-  it = await converse(before, { host: { filesAt: counted } })
-  for (const again of [false, true, true]) await it.request(compareRequest, { base: 'main', again })
-  expect(reads).toBe(1)
+  lsp = await startLspSession(baseFiles, { host: { readRevision: countingReader } })
+  for (const again of [false, true, true]) await lsp.request(compareRequest, { base: 'main', again })
+  expect(readCount).toBe(1)
 })

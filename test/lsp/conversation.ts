@@ -14,19 +14,19 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-languageserver/node'
-import { whyNotThere } from '../../server/src/core/source/source-file.ts'
-import { isRead } from '../../server/src/core/syntax/file-kind.ts'
+import { fileNotFoundError } from '../../server/src/core/source/source-file.ts'
+import { shouldReadFile } from '../../server/src/core/syntax/file-kind.ts'
 import {
   listFilesRequest,
   readFileRequest,
-  type Status,
   statusNotification,
+  type WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
-import type { Host } from '../../server/src/lsp/host.ts'
+import type { ServerHost } from '../../server/src/lsp/host.ts'
 import { serve } from '../../server/src/lsp/serve.ts'
-import { dropCancelled } from '../../server/src/lsp/undispatched.ts'
+import { dropCancelledRequests } from '../../server/src/lsp/undispatched.ts'
 
-export interface Conversation {
+export interface LspSession {
   readonly client: ProtocolConnection
   readonly initialized: InitializeResult
   /** What was published last, by path; a path that was never spoken of is missing. */
@@ -35,22 +35,22 @@ export interface Conversation {
   readonly log: string[]
   readonly errors: string[]
   /** Every request of the server in order: its method, and what it asks for. */
-  readonly asked: { readonly method: string; readonly params: unknown }[]
+  readonly serverRequests: { readonly method: string; readonly params: unknown }[]
   /** Changes the disk without telling anybody. */
   readonly disk: Map<string, string>
   uri(path: string): string
   /** Runs `act`, then waits until the server has judged the result. */
-  after(act: () => unknown): Promise<Status>
-  open(path: string, text?: string, languageId?: string): Promise<Status>
+  runAndWait(action: () => unknown): Promise<WorkspaceStatus>
+  open(path: string, text?: string, languageId?: string): Promise<WorkspaceStatus>
   /** Replaces the whole text. */
-  edit(path: string, text: string): Promise<Status>
-  close(path: string): Promise<Status>
+  edit(path: string, text: string): Promise<WorkspaceStatus>
+  close(path: string): Promise<WorkspaceStatus>
   /** Position of `$0` in a text given with it, or of a word in the open text. */
   request<A>(method: string, params: object): Promise<A>
   end(): Promise<void>
 }
 
-export interface ConversationOptions {
+export interface LspSessionOptions {
   readonly folders?: readonly string[]
   readonly capabilities?: ClientCapabilities
   readonly initializationOptions?: object
@@ -60,104 +60,108 @@ export interface ConversationOptions {
   /** As clients before workspace folders say where they are; then there are no folders. */
   readonly rootUri?: string
   /** Parts of the machine that behave otherwise. */
-  readonly host?: Partial<Host>
+  readonly host?: Partial<ServerHost>
   /** The client says that it can register, and then does not. */
-  readonly refusesRegistrations?: boolean
+  readonly rejectsRegistrations?: boolean
   /** The client says that it tells its folders when it is asked, and then does not. */
-  readonly refusesFolders?: boolean
+  readonly rejectsFolderRequests?: boolean
   /** Whether the client applies edits of the server; it does when this is left out. */
-  readonly applies?: boolean
+  readonly appliesEdits?: boolean
 }
 
-const root = 'file:///workspace'
+const rootUri = 'file:///workspace'
 
-export async function converse(
+export async function startLspSession(
   files: Readonly<Record<string, string>>,
-  options: ConversationOptions = {},
-): Promise<Conversation> {
+  options: LspSessionOptions = {},
+): Promise<LspSession> {
   const disk = new Map(Object.entries(files))
   const uri = (path: string) =>
     path.includes('://') || /^(?:untitled|git):/.test(path)
       ? path
-      : `${root}/${path.split('/').map(encodeURIComponent).join('/')}`
-  const pathOf = (address: string) => decodeURIComponent(address.replace(`${root}/`, ''))
-  const host: Host = {
-    mayMatter: isRead,
-    listFiles: async (folder, at = folder) =>
-      [...disk.keys()].map(uri).filter(one => one === at || one.startsWith(`${at}/`)),
-    readFile: async address => {
-      const text = disk.get(pathOf(address))
+      : `${rootUri}/${path.split('/').map(encodeURIComponent).join('/')}`
+  const toPath = (fileUri: string) => decodeURIComponent(fileUri.replace(`${rootUri}/`, ''))
+  const host: ServerHost = {
+    isRelevantPath: shouldReadFile,
+    listFiles: async (folder, scopeUri = folder) =>
+      [...disk.keys()].map(uri).filter(fileUri => fileUri === scopeUri || fileUri.startsWith(`${scopeUri}/`)),
+    readFile: async fileUri => {
+      const text = disk.get(toPath(fileUri))
       return text === undefined ? undefined : { text }
     },
-    readNamed: async address => {
-      const text = disk.get(pathOf(address))
-      return text === undefined ? { text: '', unread: whyNotThere } : { text }
+    readReferencedFile: async fileUri => {
+      const text = disk.get(toPath(fileUri))
+      return text === undefined ? { text: '', readError: fileNotFoundError } : { text }
     },
-    after: (_, run) => {
-      const soon = setImmediate(run)
-      return () => clearImmediate(soon)
+    schedule: (_, run) => {
+      const immediate = setImmediate(run)
+      return () => clearImmediate(immediate)
     },
     today: () => options.today ?? '2026-06-01',
     ...options.host,
   }
-  const up = new PassThrough()
-  const down = new PassThrough()
-  const connection = createConnection(new StreamMessageReader(up), new StreamMessageWriter(down), dropCancelled)
+  const toServer = new PassThrough()
+  const toClient = new PassThrough()
+  const connection = createConnection(
+    new StreamMessageReader(toServer),
+    new StreamMessageWriter(toClient),
+    dropCancelledRequests,
+  )
   serve(connection, () => host, { debounce: 0 })
-  const client = createProtocolConnection(new StreamMessageReader(down), new StreamMessageWriter(up))
+  const client = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer))
   const published = new Map<string, readonly Diagnostic[]>()
   const log: string[] = []
   const errors: string[] = []
-  const waiting: ((status: Status) => void)[] = []
+  const statusWaiters: ((status: WorkspaceStatus) => void)[] = []
   const versions = new Map<string, number>()
   client.onNotification(
     'textDocument/publishDiagnostics',
-    ({ uri: address, diagnostics }: { uri: string; diagnostics: Diagnostic[] }) => {
-      published.set(pathOf(address), diagnostics)
-      log.push(`${pathOf(address)}: ${diagnostics.map(diagnostic => diagnostic.code).join(' ')}`)
+    ({ uri: fileUri, diagnostics }: { uri: string; diagnostics: Diagnostic[] }) => {
+      published.set(toPath(fileUri), diagnostics)
+      log.push(`${toPath(fileUri)}: ${diagnostics.map(diagnostic => diagnostic.code).join(' ')}`)
     },
   )
-  client.onNotification(statusNotification, (status: Status) => {
-    for (const resolve of waiting.splice(0)) resolve(status)
+  client.onNotification(statusNotification, (status: WorkspaceStatus) => {
+    for (const resolve of statusWaiters.splice(0)) resolve(status)
   })
   client.onNotification('window/logMessage', ({ type, message }: { type: number; message: string }) => {
     if (type === 1) errors.push(message)
   })
-  const asked: { method: string; params: unknown }[] = []
-  const answer = (method: string, result: (params: unknown) => unknown) =>
+  const serverRequests: { method: string; params: unknown }[] = []
+  const handleRequest = (method: string, handler: (params: unknown) => unknown) =>
     client.onRequest(method, (params: unknown) => {
-      asked.push({ method, params })
-      return result(params)
+      serverRequests.push({ method, params })
+      return handler(params)
     })
-  answer('client/registerCapability', () => {
-    if (options.refusesRegistrations) throw new Error('no')
+  handleRequest('client/registerCapability', () => {
+    if (options.rejectsRegistrations) throw new Error('no')
     return null
   })
-  answer('client/unregisterCapability', () => null)
-  answer('workspace/codeLens/refresh', () => null)
-  answer('workspace/inlayHint/refresh', () => null)
-  answer('workspace/diagnostic/refresh', () => null)
-  answer('window/workDoneProgress/create', () => null)
-  answer('workspace/configuration', params =>
+  handleRequest('client/unregisterCapability', () => null)
+  handleRequest('workspace/codeLens/refresh', () => null)
+  handleRequest('workspace/inlayHint/refresh', () => null)
+  handleRequest('workspace/diagnostic/refresh', () => null)
+  handleRequest('window/workDoneProgress/create', () => null)
+  handleRequest('workspace/configuration', params =>
     (params as ConfigurationParams).items.map(({ scopeUri }) => options.settings?.(scopeUri) ?? null),
   )
-  answer('workspace/workspaceFolders', () => {
-    if (options.refusesFolders) throw new Error('no')
+  handleRequest('workspace/workspaceFolders', () => {
+    if (options.rejectsFolderRequests) throw new Error('no')
     return folders
   })
-  answer('window/showDocument', () => ({ success: true }))
-  answer('workspace/applyEdit', () => ({ applied: options.applies ?? true }))
+  handleRequest('window/showDocument', () => ({ success: true }))
+  handleRequest('workspace/applyEdit', () => ({ applied: options.appliesEdits ?? true }))
   client.onRequest(listFilesRequest, () => [])
   client.onRequest(readFileRequest, () => null)
   client.listen()
 
-  const after = (act: () => unknown) =>
-    new Promise<Status>((resolve, reject) => {
-      waiting.push(resolve)
-      Promise.resolve(act()).catch(reject)
+  const runAndWait = (action: () => unknown) =>
+    new Promise<WorkspaceStatus>((resolve, reject) => {
+      statusWaiters.push(resolve)
+      Promise.resolve(action()).catch(reject)
     })
   const folders = (options.folders ?? ['']).map(folder => ({
-    uri: folder === '' ? root : `${root}/${folder}`,
+    uri: folder === '' ? rootUri : `${rootUri}/${folder}`,
     name: folder || 'workspace',
   }))
   const initialized = await client.sendRequest<InitializeResult>('initialize', {
@@ -167,19 +171,19 @@ export async function converse(
     capabilities: options.capabilities ?? {},
     initializationOptions: options.initializationOptions ?? { clientCommands: true },
   })
-  await after(() => client.sendNotification('initialized', {}))
+  await runAndWait(() => client.sendNotification('initialized', {}))
 
-  const notify = (method: string, params: object) => after(() => client.sendNotification(method, params))
+  const notify = (method: string, params: object) => runAndWait(() => client.sendNotification(method, params))
   return {
     client,
     initialized,
     published,
     log,
     errors,
-    asked,
+    serverRequests,
     disk,
     uri,
-    after,
+    runAndWait,
     open: (path, text, languageId = 'plaintext') => {
       versions.set(path, 1)
       return notify('textDocument/didOpen', {
@@ -201,13 +205,13 @@ export async function converse(
 }
 
 /** The position of a word in a text: its first letter, or so many letters on. */
-export function positionOf(
+export function getPosition(
   text: string,
   word: string,
-  further = 0,
+  offset = 0,
 ): { readonly line: number; readonly character: number } {
-  const at = text.indexOf(word)
-  if (at < 0) throw new Error(`"${word}" is not in the text`)
-  const before = text.slice(0, at + further).split('\n')
-  return { line: before.length - 1, character: before.at(-1)!.length }
+  const index = text.indexOf(word)
+  if (index < 0) throw new Error(`"${word}" is not in the text`)
+  const linesBefore = text.slice(0, index + offset).split('\n')
+  return { line: linesBefore.length - 1, character: linesBefore.at(-1)!.length }
 }

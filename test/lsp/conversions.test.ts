@@ -1,8 +1,8 @@
 /** Addresses and paths, snippets for clients without snippets, and what is sent of what changed. */
 import { describe, expect, test } from 'vitest'
-import { createPublished } from '../../server/src/lsp/published.ts'
-import { withoutTabStops } from '../../server/src/lsp/to-lsp.ts'
-import { keyOfUri, pathOutsideRoots, pathUnderRoots, rootsOf, uriUnderRoots } from '../../server/src/lsp/uri-paths.ts'
+import { createDiagnosticsPublisher } from '../../server/src/lsp/published.ts'
+import { stripTabStops } from '../../server/src/lsp/to-lsp.ts'
+import { canonicalizeUri, createRoots, pathToUri, toStandalonePath, uriToPath } from '../../server/src/lsp/uri-paths.ts'
 
 describe('addresses', () => {
   test.each([
@@ -13,7 +13,7 @@ describe('addresses', () => {
     ['file:////server/share/a%20b', 'file:////server/share/a b'],
     ['file:///c#/what?/x', 'file:///c#/what?/x'],
   ])('%s is %s', (uri, key) => {
-    expect(keyOfUri(uri)).toBe(key)
+    expect(canonicalizeUri(uri)).toBe(key)
   })
 
   test.each([
@@ -28,69 +28,71 @@ describe('addresses', () => {
       'file://server/share/conf/dc1/cassandra.yaml',
     ],
   ])('on Windows a file has one path, whatever its capitals: %s', (folder, first, second) => {
-    const roots = rootsOf([{ uri: folder, name: 'conf' }])
-    expect(pathUnderRoots(roots, first)).toBe('DC1/Cassandra.yaml')
-    expect(pathUnderRoots(roots, second)).toBe('DC1/Cassandra.yaml')
-    expect(pathUnderRoots(rootsOf([{ uri: 'file:///w', name: 'w' }]), 'file:///W/x')).toBeUndefined()
+    const roots = createRoots([{ uri: folder, name: 'conf' }])
+    expect(uriToPath(roots, first)).toBe('DC1/Cassandra.yaml')
+    expect(uriToPath(roots, second)).toBe('DC1/Cassandra.yaml')
+    expect(uriToPath(createRoots([{ uri: 'file:///w', name: 'w' }]), 'file:///W/x')).toBeUndefined()
   })
 
   test('one folder gives the paths of the command line, several are told apart', () => {
-    const one = rootsOf([{ uri: 'file:///w/a', name: 'a' }])
-    expect(pathUnderRoots(one, 'file:///w/a/dc%201/x.cql')).toBe('dc 1/x.cql')
-    expect(pathUnderRoots(one, 'file:///w/ab/x.cql')).toBeUndefined()
-    const two = rootsOf([
+    const singleRoot = createRoots([{ uri: 'file:///w/a', name: 'a' }])
+    expect(uriToPath(singleRoot, 'file:///w/a/dc%201/x.cql')).toBe('dc 1/x.cql')
+    expect(uriToPath(singleRoot, 'file:///w/ab/x.cql')).toBeUndefined()
+    const twoRoots = createRoots([
       { uri: 'file:///w/a', name: 'conf' },
       { uri: 'file:///w/b', name: 'conf' },
     ])
-    expect(pathUnderRoots(two, 'file:///w/a/x.cql')).toBe('conf/x.cql')
-    expect(pathUnderRoots(two, 'file:///w/b/x.cql')).toBe('conf-2/x.cql')
+    expect(uriToPath(twoRoots, 'file:///w/a/x.cql')).toBe('conf/x.cql')
+    expect(uriToPath(twoRoots, 'file:///w/b/x.cql')).toBe('conf-2/x.cql')
   })
 
   test('of folders within folders the inner one counts', () => {
-    const roots = rootsOf([
+    const roots = createRoots([
       { uri: 'file:///w', name: 'w' },
       { uri: 'file:///w/in', name: 'in' },
     ])
-    expect(pathUnderRoots(roots, 'file:///w/in/x.cql')).toBe('in/x.cql')
+    expect(uriToPath(roots, 'file:///w/in/x.cql')).toBe('in/x.cql')
   })
 
   test('a document that was never saved is named by its language', () => {
-    expect(pathOutsideRoots('untitled:Untitled-1', 'cql')).toBe('Untitled-1.cql')
-    expect(pathOutsideRoots('file:///etc/cassandra/cassandra.yaml')).toBe('etc/cassandra/cassandra.yaml')
+    expect(toStandalonePath('untitled:Untitled-1', 'cql')).toBe('Untitled-1.cql')
+    expect(toStandalonePath('file:///etc/cassandra/cassandra.yaml')).toBe('etc/cassandra/cassandra.yaml')
   })
 })
 
 test('a name that no address can hold is answered all the same', () => {
-  const [root] = rootsOf([{ uri: 'file:///work', name: 'work' }])
-  expect(uriUnderRoots([root!], 'tokens/\ud800.txt')).toBe('file:///work/tokens/%EF%BF%BD.txt')
+  const [root] = createRoots([{ uri: 'file:///work', name: 'work' }])
+  expect(pathToUri([root!], 'tokens/\ud800.txt')).toBe('file:///work/tokens/%EF%BF%BD.txt')
 })
 
 test('tab stops vanish for clients without snippets, escapes are undone', () => {
-  expect(withoutTabStops("{'class': '$1', '${2:dc1}': ${3|3,5|}}$0")).toBe("{'class': '', 'dc1': 3}")
-  expect(withoutTabStops('a \\$ b \\} c \\\\')).toBe('a $ b } c \\')
+  expect(stripTabStops("{'class': '$1', '${2:dc1}': ${3|3,5|}}$0")).toBe("{'class': '', 'dc1': 3}")
+  expect(stripTabStops('a \\$ b \\} c \\\\')).toBe('a $ b } c \\')
 })
 
 test('only what changed is sent, and nothing stays where nothing is wrong', () => {
   const sent: string[] = []
-  const published = createPublished((uri, list) => sent.push(`${uri} ${list.map(({ message }) => message)}`))
+  const published = createDiagnosticsPublisher((uri, diagnostics) =>
+    sent.push(`${uri} ${diagnostics.map(({ message }) => message)}`),
+  )
   const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } }
-  const say = (message: string) => [{ range, message }]
+  const createDiagnostics = (message: string) => [{ range, message }]
   published.update(
     new Map([
-      ['a', say('1')],
-      ['b', say('2')],
+      ['a', createDiagnostics('1')],
+      ['b', createDiagnostics('2')],
     ]),
   )
   published.update(
     new Map([
-      ['a', say('1')],
-      ['b', say('3')],
+      ['a', createDiagnostics('1')],
+      ['b', createDiagnostics('3')],
     ]),
   )
-  published.update(new Map([['b', say('3')]]))
+  published.update(new Map([['b', createDiagnostics('3')]]))
   published.update(
     new Map([
-      ['b', say('3')],
+      ['b', createDiagnostics('3')],
       ['c', []],
     ]),
   )

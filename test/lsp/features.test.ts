@@ -1,12 +1,12 @@
 /** Checks every feature listed in docs/features.md against a running language server. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Conversation, converse } from './conversation.ts'
-import { ableClient, everyFormat } from './protocol/every-format.ts'
-import { probes, unsupported } from './protocol/features-page.ts'
+import { type LspSession, startLspSession } from './conversation.ts'
+import { createFilesOfEveryFormat, fullCapabilities } from './protocol/every-format.ts'
+import { probes, unsupportedFeatures } from './protocol/features-page.ts'
 
-let server: Conversation
+let server: LspSession
 beforeAll(async () => {
-  server = await converse(everyFormat(), { capabilities: ableClient, settings: () => ({}) })
+  server = await startLspSession(createFilesOfEveryFormat(), { capabilities: fullCapabilities, settings: () => ({}) })
 })
 afterAll(async () => {
   expect(server.errors).toEqual([])
@@ -37,5 +37,5 @@ test('every capability that the server announces has a probe', () => {
 })
 
 test('no feature with a probe is listed as unsupported', () => {
-  expect(Object.keys(unsupported).filter(name => name in probes)).toEqual([])
+  expect(Object.keys(unsupportedFeatures).filter(name => name in probes)).toEqual([])
 })

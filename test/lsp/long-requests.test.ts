@@ -2,13 +2,13 @@
 
 import { afterEach, describe, expect, test } from 'vitest'
 import { CancellationTokenSource } from 'vscode-languageserver'
-import { type Conversation, converse } from './conversation.ts'
-import { twoDatacenters } from './two-datacenters.ts'
+import { type LspSession, startLspSession } from './conversation.ts'
+import { createTwoDcFiles } from './two-datacenters.ts'
 
-let it: Conversation | undefined
+let lsp: LspSession | undefined
 afterEach(async () => {
-  await it?.end()
-  it = undefined
+  await lsp?.end()
+  lsp = undefined
 })
 
 /** Keyspaces that are placed differently: a slice each. */
@@ -17,38 +17,38 @@ const schema = Array.from(
   (_, i) =>
     `CREATE KEYSPACE k${i} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${(i % 3) + 1}, 'dc2': ${i < 3 ? 1 : 2}};\n`,
 ).join('')
-const files = { ...twoDatacenters(), 'schema.cql': schema }
-const loss = { lose: ['node:db11'] }
+const files = { ...createTwoDcFiles(), 'schema.cql': schema }
+const failure = { lose: ['node:db11'] }
 
 describe('foretell/simulate', () => {
   test('ends with the code of a cancellation, and the next one is answered', async () => {
-    it = await converse(files)
+    lsp = await startLspSession(files)
     const source = new CancellationTokenSource()
-    const answer = it.client.sendRequest('foretell/simulate', loss, source.token)
+    const response = lsp.client.sendRequest('foretell/simulate', failure, source.token)
     source.cancel()
-    await expect(answer).rejects.toMatchObject({ code: -32800 })
-    expect(it.errors).toEqual([])
-    expect(await it.request('foretell/simulate', loss)).toMatchObject({ report: { version: 1 } })
+    await expect(response).rejects.toMatchObject({ code: -32800 })
+    expect(lsp.errors).toEqual([])
+    expect(await lsp.request('foretell/simulate', failure)).toMatchObject({ report: { version: 1 } })
   })
   test('tells its progress to a client that asks for it', async () => {
-    it = await converse(files)
-    const told: { token: string; value: { kind: string; message?: string; cancellable?: boolean } }[] = []
-    it.client.onNotification('$/progress', message => void told.push(message as (typeof told)[number]))
-    await it.request('foretell/simulate', { ...loss, workDoneToken: 'mine' })
-    expect(new Set(told.map(({ token }) => token))).toEqual(new Set(['mine']))
-    const kinds = told.map(({ value }) => value.kind)
+    lsp = await startLspSession(files)
+    const progress: { token: string; value: { kind: string; message?: string; cancellable?: boolean } }[] = []
+    lsp.client.onNotification('$/progress', message => void progress.push(message as (typeof progress)[number]))
+    await lsp.request('foretell/simulate', { ...failure, workDoneToken: 'mine' })
+    expect(new Set(progress.map(({ token }) => token))).toEqual(new Set(['mine']))
+    const kinds = progress.map(({ value }) => value.kind)
     expect([kinds[0], kinds.at(-1)]).toEqual(['begin', 'end'])
-    expect(told[0]!.value.cancellable).toBe(true)
-    expect(told.filter(({ value }) => value.kind === 'report').map(({ value }) => value.message)).toContain(
+    expect(progress[0]!.value.cancellable).toBe(true)
+    expect(progress.filter(({ value }) => value.kind === 'report').map(({ value }) => value.message)).toContain(
       'k0 from dc1',
     )
   })
   test('others are answered before it ends', async () => {
-    it = await converse(files)
+    lsp = await startLspSession(files)
     const order: string[] = []
-    const long = it.request('foretell/simulate', loss).then(() => order.push('simulation'))
-    const short = it.request('foretell/explainRule', { rule: 'seeds/too-few' }).then(() => order.push('rule'))
-    await Promise.all([long, short])
+    const slowRequest = lsp.request('foretell/simulate', failure).then(() => order.push('simulation'))
+    const fastRequest = lsp.request('foretell/explainRule', { rule: 'seeds/too-few' }).then(() => order.push('rule'))
+    await Promise.all([slowRequest, fastRequest])
     expect(order).toEqual(['rule', 'simulation'])
   })
 })

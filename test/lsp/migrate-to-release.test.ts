@@ -5,88 +5,88 @@
 import { afterEach, expect, test } from 'vitest'
 import type { WorkspaceEdit } from 'vscode-languageserver'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { type MigrateAnswer, migrateRequest } from '../../server/src/lsp/custom-requests.ts'
+import { type MigrateResponse, migrateRequest } from '../../server/src/lsp/custom-requests.ts'
 import { fromRange } from '../../server/src/lsp/from-lsp.ts'
-import { type Conversation, converse } from './conversation.ts'
-import { twoDatacenters, yamlOf } from './two-datacenters.ts'
+import { type LspSession, startLspSession } from './conversation.ts'
+import { createNodeYaml, createTwoDcFiles } from './two-datacenters.ts'
 
-let it: Conversation
+let lsp: LspSession
 afterEach(async () => {
-  expect(it.errors).toEqual([])
-  await it.end()
+  expect(lsp.errors).toEqual([])
+  await lsp.end()
 })
 
 /** As 4.0 has it: 5.0 renames two settings and knows one no more. */
-const old = (datacenter: number, rack: number) =>
-  `${yamlOf(datacenter, rack).replace('commitlog_sync_period: 10s', 'commitlog_sync_period_in_ms: 10000')}read_request_timeout_in_ms: 5000\n`
+const createOldYaml = (datacenter: number, rack: number) =>
+  `${createNodeYaml(datacenter, rack).replace('commitlog_sync_period: 10s', 'commitlog_sync_period_in_ms: 10000')}read_request_timeout_in_ms: 5000\n`
 const files = {
-  ...twoDatacenters(),
-  'dc1/db11/cassandra.yaml': old(1, 1),
-  'dc2/db21/cassandra.yaml': `# foretell: cassandra 4.0\n${old(2, 1)}enable_dropped_thing: maybe\n`,
+  ...createTwoDcFiles(),
+  'dc1/db11/cassandra.yaml': createOldYaml(1, 1),
+  'dc2/db21/cassandra.yaml': `# foretell: cassandra 4.0\n${createOldYaml(2, 1)}enable_dropped_thing: maybe\n`,
 }
 
 /** Texts after a WorkspaceEdit, by path. */
-function edited(edit: WorkspaceEdit): Record<string, string> {
+function applyWorkspaceEdit(edit: WorkspaceEdit): Record<string, string> {
   const texts: Record<string, string> = {}
-  for (const [path, text] of it.disk) {
+  for (const [path, text] of lsp.disk) {
     const file = { path, text }
-    const edits = edit.changes?.[it.uri(path)] ?? []
+    const edits = edit.changes?.[lsp.uri(path)] ?? []
     if (edits.length > 0)
       texts[path] = applyEdits(
         file,
-        edits.map(({ range, newText }) => ({ at: fromRange(file, range), newText })),
+        edits.map(({ range, newText }) => ({ span: fromRange(file, range), newText })),
       )
   }
   return texts
 }
 
 test('everything that is safe goes in one edit; asking changes nothing; what stays is named', async () => {
-  it = await converse(files)
-  const answer = await it.request<MigrateAnswer>(migrateRequest, { release: '5.0' })
-  expect(answer.problem).toBeUndefined()
-  const texts = edited(answer.edit!)
+  lsp = await startLspSession(files)
+  const result = await lsp.request<MigrateResponse>(migrateRequest, { release: '5.0' })
+  expect(result.problem).toBeUndefined()
+  const texts = applyWorkspaceEdit(result.edit!)
   expect(Object.keys(texts).sort()).toEqual(['dc1/db11/cassandra.yaml', 'dc2/db21/cassandra.yaml'])
   for (const text of Object.values(texts)) {
     expect(text).toContain('read_request_timeout: 5000ms')
     expect(text).not.toContain('_in_ms')
     expect(text).toContain('cluster_name: prod')
   }
-  expect(answer).toMatchObject({ release: '5.0', files: 2 })
-  expect(answer.settled + answer.left.count).toBe(answer.findings)
-  expect(answer.left.first.join('\n')).toContain('enable_dropped_thing')
-  expect(answer.markdown).toContain('These files state another release; say 5.0 there, too: dc2/db21/cassandra.yaml')
+  expect(result).toMatchObject({ release: '5.0', files: 2 })
+  expect(result.settled + result.left.count).toBe(result.findings)
+  expect(result.left.first.join('\n')).toContain('enable_dropped_thing')
+  expect(result.markdown).toContain('These files state another release; say 5.0 there, too: dc2/db21/cassandra.yaml')
   for (const [path, text] of Object.entries(texts)) {
-    await it.open(path)
-    await it.edit(path, text)
+    await lsp.open(path)
+    await lsp.edit(path, text)
   }
-  const again = await it.request<MigrateAnswer>(migrateRequest, { release: '5.0' })
-  expect(again.edit).toBeUndefined()
-  expect(again).toMatchObject({ settled: 0, files: 0, left: { count: answer.left.count } })
+  const secondResult = await lsp.request<MigrateResponse>(migrateRequest, { release: '5.0' })
+  expect(secondResult.edit).toBeUndefined()
+  expect(secondResult).toMatchObject({ settled: 0, files: 0, left: { count: result.left.count } })
 })
 
 test('back to an older release, the older names are said; a release that is none is a problem', async () => {
-  it = await converse(twoDatacenters())
-  const answer = await it.request<MigrateAnswer>(migrateRequest, { release: '4.0' })
-  const said = [...Object.values(edited(answer.edit ?? {})), ...answer.left.first]
-  expect(said.length).toBeGreaterThan(0)
-  for (const text of said) expect(text).toContain('commitlog_sync_period_in_ms')
-  expect(answer.findings).toBeGreaterThan(0)
-  expect(await it.request<MigrateAnswer>(migrateRequest, { release: '2.2' })).toMatchObject({
+  lsp = await startLspSession(createTwoDcFiles())
+  const result = await lsp.request<MigrateResponse>(migrateRequest, { release: '4.0' })
+  const texts = [...Object.values(applyWorkspaceEdit(result.edit ?? {})), ...result.left.first]
+  expect(texts.length).toBeGreaterThan(0)
+  for (const text of texts) expect(text).toContain('commitlog_sync_period_in_ms')
+  expect(result.findings).toBeGreaterThan(0)
+  expect(await lsp.request<MigrateResponse>(migrateRequest, { release: '2.2' })).toMatchObject({
     problem: expect.stringContaining('2.2'),
   })
 })
 
 test('an editor without our commands has the server apply it', async () => {
-  it = await converse(files, { initializationOptions: {}, capabilities: { workspace: { applyEdit: true } } })
-  expect(it.initialized.capabilities.executeCommandProvider?.commands).toContain('foretell.migrateToRelease')
+  lsp = await startLspSession(files, { initializationOptions: {}, capabilities: { workspace: { applyEdit: true } } })
+  expect(lsp.initialized.capabilities.executeCommandProvider?.commands).toContain('foretell.migrateToRelease')
   const applied: WorkspaceEdit[] = []
-  it.client.onRequest('workspace/applyEdit', ({ edit }: { edit: WorkspaceEdit }) => {
+  lsp.client.onRequest('workspace/applyEdit', ({ edit }: { edit: WorkspaceEdit }) => {
     applied.push(edit)
     return { applied: true }
   })
-  const answer = await it.request<MigrateAnswer>('workspace/executeCommand', {
+  const result = await lsp.request<MigrateResponse>('workspace/executeCommand', {
     command: 'foretell.migrateToRelease',
     arguments: ['5.0'],
   })
-  expect(applied).toEqual([answer.edit])
+  expect(applied).toEqual([result.edit])
 })

@@ -10,31 +10,34 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-languageserver/node'
-import type { Host } from '../../server/src/lsp/host.ts'
+import type { ServerHost } from '../../server/src/lsp/host.ts'
 import { serve } from '../../server/src/lsp/serve.ts'
-import { converse } from './conversation.ts'
+import { startLspSession } from './conversation.ts'
 
-const hover = { textDocument: { uri: 'file:///workspace/a.cql' }, position: { line: 0, character: 0 } }
+const hoverParams = { textDocument: { uri: 'file:///workspace/a.cql' }, position: { line: 0, character: 0 } }
 
 test('requests before initialize are refused', async () => {
-  const [up, down] = [new PassThrough(), new PassThrough()]
-  serve(createConnection(new StreamMessageReader(up), new StreamMessageWriter(down)), () => ({}) as Host)
-  const client = createProtocolConnection(new StreamMessageReader(down), new StreamMessageWriter(up))
+  const [toServer, toClient] = [new PassThrough(), new PassThrough()]
+  serve(
+    createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toClient)),
+    () => ({}) as ServerHost,
+  )
+  const client = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer))
   client.listen()
-  await expect(client.sendRequest('textDocument/hover', hover)).rejects.toMatchObject({
+  await expect(client.sendRequest('textDocument/hover', hoverParams)).rejects.toMatchObject({
     code: ErrorCodes.ServerNotInitialized,
   })
   client.dispose()
 })
 
 test('a second initialize and requests after shutdown are refused', async () => {
-  const { client } = await converse({ 'a.cql': 'USE a;\n' })
-  const again = client.sendRequest('initialize', { processId: null, rootUri: null, capabilities: {} })
-  await expect(again).rejects.toMatchObject({ code: ErrorCodes.InvalidRequest })
+  const { client } = await startLspSession({ 'a.cql': 'USE a;\n' })
+  const secondInitialize = client.sendRequest('initialize', { processId: null, rootUri: null, capabilities: {} })
+  await expect(secondInitialize).rejects.toMatchObject({ code: ErrorCodes.InvalidRequest })
   await client.sendRequest('shutdown')
-  const refused = { code: ErrorCodes.InvalidRequest }
-  await expect(client.sendRequest('textDocument/hover', hover)).rejects.toMatchObject(refused)
-  await expect(client.sendRequest('workspace/symbol', { query: '' })).rejects.toMatchObject(refused)
+  const invalidRequest = { code: ErrorCodes.InvalidRequest }
+  await expect(client.sendRequest('textDocument/hover', hoverParams)).rejects.toMatchObject(invalidRequest)
+  await expect(client.sendRequest('workspace/symbol', { query: '' })).rejects.toMatchObject(invalidRequest)
   client.dispose()
 })
 
@@ -46,11 +49,11 @@ test.each([
   'A: 1\r\n\r\n',
 ])('the built server ends on input that is no message: %j', async input => {
   const child = spawn(process.execPath, [join(import.meta.dirname, '../../dist/server.cjs'), '--stdio'])
-  let complaint = ''
+  let stderr = ''
   child.stderr.on('data', text => {
-    complaint += text
+    stderr += text
   })
   child.stdin.write(input)
   expect(await new Promise(resolve => child.once('exit', resolve))).toBe(1)
-  expect(complaint).toBe('foretell: no message of the language server protocol\n')
+  expect(stderr).toBe('foretell: no message of the language server protocol\n')
 })

@@ -2,39 +2,39 @@
 import { expect, test } from 'vitest'
 import { LSPErrorCodes, type WorkspaceEdit } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { type Conversation, converse, positionOf } from './conversation.ts'
-import { twoDatacenters } from './two-datacenters.ts'
+import { getPosition, type LspSession, startLspSession } from './conversation.ts'
+import { createTwoDcFiles } from './two-datacenters.ts'
 
-const schema = twoDatacenters()['schema.cql']!
+const schema = createTwoDcFiles()['schema.cql']!
 
-function rename({ request, uri }: Conversation, word: string, newName: string): Promise<WorkspaceEdit> {
-  const at = { textDocument: { uri: uri('schema.cql') }, position: positionOf(schema, word, 1) }
-  return request('textDocument/rename', { ...at, newName })
+function rename({ request, uri }: LspSession, word: string, newName: string): Promise<WorkspaceEdit> {
+  const params = { textDocument: { uri: uri('schema.cql') }, position: getPosition(schema, word, 1) }
+  return request('textDocument/rename', { ...params, newName })
 }
 
 test('a datacenter gets its name everywhere', async () => {
-  const talk = await converse(twoDatacenters())
-  const { changes } = await rename(talk, 'dc1', 'east')
-  const files = Object.keys(changes!).map(uri => uri.slice(talk.uri('').length))
+  const lsp = await startLspSession(createTwoDcFiles())
+  const { changes } = await rename(lsp, 'dc1', 'east')
+  const files = Object.keys(changes!).map(uri => uri.slice(lsp.uri('').length))
   expect(files.sort()).toEqual([
     'dc1/db11/cassandra-rackdc.properties',
     'dc1/db12/cassandra-rackdc.properties',
     'dc1/db13/cassandra-rackdc.properties',
     'schema.cql',
   ])
-  await talk.end()
+  await lsp.end()
 })
 
 test('a client with previews shows first what nodes that run would mind', async () => {
   const workspaceEdit = { documentChanges: true, changeAnnotationSupport: {} }
-  const talk = await converse(twoDatacenters(), { capabilities: { workspace: { workspaceEdit } } })
-  const said: string[] = []
-  talk.client.onNotification('window/showMessage', ({ message }: { message: string }) => {
-    said.push(message)
+  const lsp = await startLspSession(createTwoDcFiles(), { capabilities: { workspace: { workspaceEdit } } })
+  const messages: string[] = []
+  lsp.client.onNotification('window/showMessage', ({ message }: { message: string }) => {
+    messages.push(message)
   })
-  const { documentChanges, changeAnnotations } = await rename(talk, 'dc1', 'east')
+  const { documentChanges, changeAnnotations } = await rename(lsp, 'dc1', 'east')
   expect(documentChanges).toHaveLength(4)
-  expect(said).toEqual(['Nodes that have data refuse to start in a datacenter of another name.'])
+  expect(messages).toEqual(['Nodes that have data refuse to start in a datacenter of another name.'])
   expect(changeAnnotations).toEqual({
     rename: {
       label: 'datacenter dc1 → east',
@@ -42,7 +42,7 @@ test('a client with previews shows first what nodes that run would mind', async 
       description: 'Nodes that have data refuse to start in a datacenter of another name.',
     },
   })
-  await talk.end()
+  await lsp.end()
 })
 
 test.each([
@@ -52,44 +52,46 @@ test.each([
   ['shop', 'system_auth', 'system_auth is a keyspace of Cassandra itself.'],
   ['CREATE', 'x', 'Nothing here has a name that can be changed.'],
 ])('%s → %s is refused with the reason', async (word, newName, message) => {
-  const talk = await converse(twoDatacenters())
-  await expect(rename(talk, word, newName)).rejects.toMatchObject({ code: LSPErrorCodes.RequestFailed, message })
-  await talk.end()
+  const lsp = await startLspSession(createTwoDcFiles())
+  await expect(rename(lsp, word, newName)).rejects.toMatchObject({ code: LSPErrorCodes.RequestFailed, message })
+  await lsp.end()
 })
 
 test('what has a fixed name says so before anybody types another', async () => {
   const text = 'USE system_auth;\n'
-  const talk = await converse({ ...twoDatacenters(), 'schema.cql': text })
-  const asked = talk.request('textDocument/prepareRename', {
-    textDocument: { uri: talk.uri('schema.cql') },
-    position: positionOf(text, 'system_auth', 2),
+  const lsp = await startLspSession({ ...createTwoDcFiles(), 'schema.cql': text })
+  const response = lsp.request('textDocument/prepareRename', {
+    textDocument: { uri: lsp.uri('schema.cql') },
+    position: getPosition(text, 'system_auth', 2),
   })
-  await expect(asked).rejects.toMatchObject({ message: "system_auth is Cassandra's own keyspace and keeps its name." })
-  await talk.end()
+  await expect(response).rejects.toMatchObject({
+    message: "system_auth is Cassandra's own keyspace and keeps its name.",
+  })
+  await lsp.end()
 })
 
 test('a host folder that gets another name stays the node that foretell.yaml speaks of', async () => {
-  const declared = `nodes:
+  const config = `nodes:
   db11: { memory: 64GiB, tokens: dc1/db11/ring.txt }
 exclude: [dc1/db11/old/**]
 assertions:
   - shop survives node db11
 `
-  const talk = await converse({ ...twoDatacenters(), 'foretell.yaml': declared })
-  const { disk, uri, request, client } = talk
+  const lsp = await startLspSession({ ...createTwoDcFiles(), 'foretell.yaml': config })
+  const { disk, uri, request, client } = lsp
   const files = [{ oldUri: uri('dc1/db11'), newUri: uri('dc1/ams1') }]
   const { changes } = await request<WorkspaceEdit>('workspace/willRenameFiles', { files })
   expect(Object.keys(changes!)).toEqual([uri('foretell.yaml')])
-  const after = TextDocument.applyEdits(TextDocument.create('', '', 1, declared), changes![uri('foretell.yaml')]!)
-  expect(after).toBe(declared.replaceAll('db11', 'ams1'))
-  const moved = [...disk].filter(([path]) => path.startsWith('dc1/db11/'))
-  for (const [path, text] of moved) {
+  const updatedConfig = TextDocument.applyEdits(TextDocument.create('', '', 1, config), changes![uri('foretell.yaml')]!)
+  expect(updatedConfig).toBe(config.replaceAll('db11', 'ams1'))
+  const movedFiles = [...disk].filter(([path]) => path.startsWith('dc1/db11/'))
+  for (const [path, text] of movedFiles) {
     disk.delete(path)
     disk.set(path.replace('db11', 'ams1'), text)
   }
-  disk.set('foretell.yaml', after)
-  const status = await talk.after(() => client.sendNotification('workspace/didRenameFiles', { files }))
+  disk.set('foretell.yaml', updatedConfig)
+  const status = await lsp.runAndWait(() => client.sendNotification('workspace/didRenameFiles', { files }))
   expect(status.nodes).toBe(6)
   expect(await request('workspace/willRenameFiles', { files: [{ oldUri: uri('notes'), newUri: uri('a') }] })).toBeNull()
-  await talk.end()
+  await lsp.end()
 })

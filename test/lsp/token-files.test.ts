@@ -3,24 +3,24 @@
  * names them.
  */
 import { afterEach, expect, test } from 'vitest'
-import { type SimulateAnswer, simulateRequest } from '../../server/src/lsp/custom-requests.ts'
-import { type Conversation, converse } from './conversation.ts'
-import { twoDatacenters } from './two-datacenters.ts'
+import { type SimulateResponse, simulateRequest } from '../../server/src/lsp/custom-requests.ts'
+import { type LspSession, startLspSession } from './conversation.ts'
+import { createTwoDcFiles } from './two-datacenters.ts'
 
-let it: Conversation
+let lsp: LspSession
 afterEach(async () => {
-  expect(it.errors).toEqual([])
-  await it.end()
+  expect(lsp.errors).toEqual([])
+  await lsp.end()
 })
 
-const names = [1, 2].flatMap(datacenter => [1, 2, 3].map(rack => `db${datacenter}${rack}`))
-const declared = `version: 1\nnodes:\n${names.map(name => `  ${name}: { tokens: "ring of prod.log" }\n`).join('')}`
-const ring = names
+const nodeNames = [1, 2].flatMap(datacenter => [1, 2, 3].map(rack => `db${datacenter}${rack}`))
+const config = `version: 1\nnodes:\n${nodeNames.map(name => `  ${name}: { tokens: "ring of prod.log" }\n`).join('')}`
+const ringOutput = nodeNames
   .map((name, i) => `10.20.${name[2]}.${name[3]}  r${name[3]}  Up  Normal  1 GiB  ?  ${i * 77}\n`)
   .join('')
 
-async function namesOfReplicas(): Promise<string> {
-  const { report } = await it.request<SimulateAnswer>(simulateRequest, {
+async function getSimulationBasis(): Promise<string> {
+  const { report } = await lsp.request<SimulateResponse>(simulateRequest, {
     lose: ['node:db11', 'node:db12'],
     keyspace: 'half',
   })
@@ -30,38 +30,38 @@ async function namesOfReplicas(): Promise<string> {
 
 test('are read with the folders, and follow the disk', async () => {
   const schema = "CREATE KEYSPACE half WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 2};\n"
-  it = await converse({
-    ...twoDatacenters(),
+  lsp = await startLspSession({
+    ...createTwoDcFiles(),
     'schema.cql': schema,
-    'foretell.yaml': declared,
-    'ring of prod.log': ring,
+    'foretell.yaml': config,
+    'ring of prod.log': ringOutput,
   })
-  expect(await namesOfReplicas()).toBe('exact')
-  const change = (path: string, type: number) =>
-    it.after(() =>
-      it.client.sendNotification('workspace/didChangeWatchedFiles', { changes: [{ uri: it.uri(path), type }] }),
+  expect(await getSimulationBasis()).toBe('exact')
+  const notifyChange = (path: string, type: number) =>
+    lsp.runAndWait(() =>
+      lsp.client.sendNotification('workspace/didChangeWatchedFiles', { changes: [{ uri: lsp.uri(path), type }] }),
     )
-  it.disk.set('ring of prod.log', 'to be asked for\n')
-  await change('ring of prod.log', 2)
-  expect(await namesOfReplicas()).not.toBe('exact')
-  it.disk.set('ring of prod.log', ring)
-  await change('ring of prod.log', 2)
-  expect(await namesOfReplicas()).toBe('exact')
-  it.disk.delete('ring of prod.log')
-  await change('ring of prod.log', 3)
-  expect(await namesOfReplicas()).not.toBe('exact')
+  lsp.disk.set('ring of prod.log', 'to be asked for\n')
+  await notifyChange('ring of prod.log', 2)
+  expect(await getSimulationBasis()).not.toBe('exact')
+  lsp.disk.set('ring of prod.log', ringOutput)
+  await notifyChange('ring of prod.log', 2)
+  expect(await getSimulationBasis()).toBe('exact')
+  lsp.disk.delete('ring of prod.log')
+  await notifyChange('ring of prod.log', 3)
+  expect(await getSimulationBasis()).not.toBe('exact')
 })
 
 test('are read when foretell.yaml comes to name them', async () => {
   const schema = "CREATE KEYSPACE half WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 2};\n"
-  it = await converse({
-    ...twoDatacenters(),
+  lsp = await startLspSession({
+    ...createTwoDcFiles(),
     'schema.cql': schema,
     'foretell.yaml': 'version: 1\n',
-    'ring of prod.log': ring,
+    'ring of prod.log': ringOutput,
   })
-  expect(await namesOfReplicas()).not.toBe('exact')
-  await it.open('foretell.yaml')
-  await it.edit('foretell.yaml', declared)
-  expect(await namesOfReplicas()).toBe('exact')
+  expect(await getSimulationBasis()).not.toBe('exact')
+  await lsp.open('foretell.yaml')
+  await lsp.edit('foretell.yaml', config)
+  expect(await getSimulationBasis()).toBe('exact')
 })

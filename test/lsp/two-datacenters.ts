@@ -3,21 +3,21 @@
  * wrong.
  */
 
-export function twoDatacenters(): Record<string, string> {
+export function createTwoDcFiles(): Record<string, string> {
   const files: Record<string, string> = {
     'schema.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   }
   for (const datacenter of [1, 2]) {
     for (const rack of [1, 2, 3]) {
       const folder = `dc${datacenter}/db${datacenter}${rack}`
-      files[`${folder}/cassandra.yaml`] = yamlOf(datacenter, rack)
+      files[`${folder}/cassandra.yaml`] = createNodeYaml(datacenter, rack)
       files[`${folder}/cassandra-rackdc.properties`] = `dc=dc${datacenter}\nrack=r${rack}\n`
     }
   }
   return files
 }
 
-export function yamlOf(datacenter: number, rack: number): string {
+export function createNodeYaml(datacenter: number, rack: number): string {
   return `cluster_name: prod
 num_tokens: 16
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner

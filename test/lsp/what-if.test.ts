@@ -1,17 +1,21 @@
 /** What the what-if page asks for: the map, the fewest nodes that break a request, and advice by the length of a loss. */
 import { afterEach, expect, test } from 'vitest'
-import type { ClusterMapsAnswer, SimulateAnswer, SmallestLossAnswer } from '../../server/src/lsp/custom-requests.ts'
-import { type Conversation, converse } from './conversation.ts'
-import { twoDatacenters } from './two-datacenters.ts'
+import type {
+  ClusterMapsResponse,
+  SimulateResponse,
+  SmallestFailureResponse,
+} from '../../server/src/lsp/custom-requests.ts'
+import { type LspSession, startLspSession } from './conversation.ts'
+import { createTwoDcFiles } from './two-datacenters.ts'
 
-let it: Conversation
-afterEach(() => it.end())
+let lsp: LspSession
+afterEach(() => lsp.end())
 
 test('the map has racks in the order of their numbers, and no tunnels where there are none', async () => {
-  it = await converse(twoDatacenters())
-  const { clusters } = await it.request<ClusterMapsAnswer>('foretell/clusterMaps', {})
+  lsp = await startLspSession(createTwoDcFiles())
+  const { clusters } = await lsp.request<ClusterMapsResponse>('foretell/clusterMaps', {})
   expect(clusters).toHaveLength(1)
-  const [{ sites, links, keyspaces }] = clusters as [ClusterMapsAnswer['clusters'][0]]
+  const [{ sites, links, keyspaces }] = clusters as [ClusterMapsResponse['clusters'][0]]
   expect(
     sites.map(({ name, racks }) => [name, ...racks.map(rack => rack.nodes.map(node => node.name).join())]),
   ).toEqual([
@@ -23,26 +27,26 @@ test('the map has racks in the order of their numbers, and no tunnels where ther
 })
 
 test('the smallest loss is one that breaks the request, or says why there is none', async () => {
-  it = await converse(twoDatacenters())
-  const ask = (level: string) =>
-    it.request<SmallestLossAnswer>('foretell/smallestLoss', {
+  lsp = await startLspSession(createTwoDcFiles())
+  const requestCutSets = (level: string) =>
+    lsp.request<SmallestFailureResponse>('foretell/smallestLoss', {
       cluster: 'prod',
       keyspace: 'shop',
       operation: 'read',
       level,
       clientDatacenter: 'dc1',
     })
-  const { sets, says } = await ask('LOCAL_QUORUM')
+  const { sets, says } = await requestCutSets('LOCAL_QUORUM')
   expect(says).toMatch(/^It takes 2 nodes/)
   const lose = sets[0]!.map(name => `node:${name}`)
-  const answer = await it.request<SimulateAnswer>('foretell/simulate', { lose, cluster: 'prod' })
-  expect(answer.markdown).toMatch(/FAIL.*clients in dc1: .*LOCAL_QUORUM reads and writes/)
-  expect((await ask('SIX')).sets).toEqual([])
+  const result = await lsp.request<SimulateResponse>('foretell/simulate', { lose, cluster: 'prod' })
+  expect(result.markdown).toMatch(/FAIL.*clients in dc1: .*LOCAL_QUORUM reads and writes/)
+  expect((await requestCutSets('SIX')).sets).toEqual([])
 })
 
 test('advice changes with the length of a loss', async () => {
-  it = await converse(twoDatacenters())
-  const { advice } = await it.request<SimulateAnswer>('foretell/simulate', { lose: ['node:db11'], cluster: 'prod' })
+  lsp = await startLspSession(createTwoDcFiles())
+  const { advice } = await lsp.request<SimulateResponse>('foretell/simulate', { lose: ['node:db11'], cluster: 'prod' })
   expect(advice!.map(({ after, says }) => [after, says[0]])).toEqual([
     [0, expect.stringContaining('no repair is needed')],
     [10800, expect.stringContaining('Run `nodetool repair --full` on db11')],

@@ -8,29 +8,29 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 const root = join(import.meta.dirname, '../..')
 
-async function connected(folder: string): Promise<Client> {
+async function connect(folder: string): Promise<Client> {
   const client = new Client({ name: 'test', version: '1' })
   const args = [join(root, 'dist/cli.cjs'), 'mcp', folder]
   await client.connect(new StdioClientTransport({ command: process.execPath, args, stderr: 'pipe' }))
   return client
 }
 
-async function ask(client: Client, name: string, given: Record<string, unknown> = {}) {
-  const { content, isError } = await client.callTool({ name, arguments: given })
-  const [answer] = content as { type: string; text: string }[]
-  return { text: answer!.text, isError: isError === true }
+async function callTool(client: Client, name: string, args: Record<string, unknown> = {}) {
+  const { content, isError } = await client.callTool({ name, arguments: args })
+  const [firstContent] = content as { type: string; text: string }[]
+  return { text: firstContent!.text, isError: isError === true }
 }
 
 describe('on a sample', () => {
   let client: Client
   beforeAll(async () => {
-    client = await connected(join(root, 'samples/failover'))
+    client = await connect(join(root, 'samples/failover'))
   })
   afterAll(() => client.close())
 
   test('every tool says what it is for, and that it only reads', async () => {
     const { tools } = await client.listTools()
-    expect(tools.map(({ name }) => name).sort()).toEqual(Object.keys(questions).sort())
+    expect(tools.map(({ name }) => name).sort()).toEqual(Object.keys(toolCases).sort())
     for (const { description, annotations, inputSchema } of tools) {
       expect(description).toMatch(/\.$/)
       expect(annotations).toMatchObject({ readOnlyHint: true, openWorldHint: false })
@@ -38,29 +38,29 @@ describe('on a sample', () => {
     }
   })
 
-  const questions: Readonly<Record<string, readonly [given: Record<string, unknown>, answer: RegExp]>> = {
+  const toolCases: Readonly<Record<string, readonly [args: Record<string, unknown>, expected: RegExp]>> = {
     check: [{ select: ['consistency'] }, /\d+ files, .*6 nodes, 1 cluster/],
     nodes: [{ settings: ['num_tokens'] }, /Setting num_tokens/],
     simulate: [{ lose: ['dc:us-east'], for: '6h' }, /us-east/],
     resilience: [{ level: 'LOCAL_QUORUM' }, /failures tolerated/],
     explain: [{ rule: 'seeds/too-few' }, /seeds\/too-few/],
   }
-  test.each(Object.entries(questions))('%s answers as the command line does', async (name, [given, answer]) => {
-    expect(await ask(client, name, given)).toEqual({ isError: false, text: expect.stringMatching(answer) })
+  test.each(Object.entries(toolCases))('%s answers as the command line does', async (name, [args, expected]) => {
+    expect(await callTool(client, name, args)).toEqual({ isError: false, text: expect.stringMatching(expected) })
   })
 
   test('json is that of the command line', async () => {
-    const { text } = await ask(client, 'nodes', { format: 'json' })
+    const { text } = await callTool(client, 'nodes', { format: 'json' })
     expect(JSON.parse(text)).toMatchObject({ version: 1, clusters: [{ nodes: { length: 6 } }] })
   })
 
   test('an unknown name is an error with a suggestion', async () => {
-    const { text, isError } = await ask(client, 'simulate', { lose: ['dc:us-eats'] })
+    const { text, isError } = await callTool(client, 'simulate', { lose: ['dc:us-eats'] })
     expect({ text, isError }).toEqual({ isError: true, text: expect.stringContaining('us-east') })
   })
 
   test('words that look like options are names', async () => {
-    const { text, isError } = await ask(client, 'check', { paths: ['--fix'] })
+    const { text, isError } = await callTool(client, 'check', { paths: ['--fix'] })
     expect({ text, isError }).toEqual({ isError: true, text: expect.stringContaining('--fix') })
   })
 })
@@ -68,12 +68,12 @@ describe('on a sample', () => {
 test('the page for agents names every tool, and its setups start the server', async () => {
   const page = readFileSync(join(root, 'docs/agents.md'), 'utf8')
   const folder = join(root, 'samples/single-seed')
-  const setups = [...page.matchAll(/"command": ("\w+"), "args": (\[.*?\])/g)].map(([, ...words]) => words.join())
+  const setups = [...page.matchAll(/"command": ("\w+"), "args": (\[.*?\])/g)].map(([, ...groups]) => groups.join())
   expect(setups).toHaveLength(2)
   for (const setup of setups) {
     const [command, args] = JSON.parse(`[${setup}]`) as [string, string[]]
     expect([command, args[0]]).toEqual(['foretell', 'mcp'])
-    const client = await connected(args[1]!.replace(/^\.$|^\$\{workspaceFolder\}$/, folder))
+    const client = await connect(args[1]!.replace(/^\.$|^\$\{workspaceFolder\}$/, folder))
     const { tools } = await client.listTools()
     for (const { name } of tools) expect(page).toContain(`| \`${name}\` |`)
     await client.close()
@@ -88,14 +88,14 @@ test('nothing outside of its folder is read', async () => {
   writeFileSync(join(folder, 'cassandra.yaml'), 'cluster_name: outside\nnum_tokens: 16\nlisten_address: 10.0.0.9\n')
   writeFileSync(join(inside, 'cassandra.yaml'), 'cluster_name: inside\nnum_tokens: 16\nlisten_address: 10.0.0.1\n')
   symlinkSync('../cassandra.yaml', join(inside, 'cassandra-link.yaml'))
-  const client = await connected(inside)
+  const client = await connect(inside)
   try {
     for (const path of ['..', '../cassandra.yaml', join(folder, 'cassandra.yaml'), 'cassandra-link.yaml']) {
-      const { text } = await ask(client, 'check', { paths: [path] })
+      const { text } = await callTool(client, 'check', { paths: [path] })
       expect(text).toMatch(/outside of the workspace|symbolic link/)
       expect(text).not.toContain('outside"')
     }
-    const { text } = await ask(client, 'nodes', { format: 'json' })
+    const { text } = await callTool(client, 'nodes', { format: 'json' })
     expect(JSON.parse(text).clusters.map(({ cluster }: { cluster: string }) => cluster)).toEqual(['inside'])
     // The foretell.yaml above does not speak here.
     expect(JSON.parse(text).clusters[0].release).toMatchObject({ stated: false })

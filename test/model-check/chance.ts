@@ -1,10 +1,10 @@
 /** Chance from a seed: the same seed gives the same workspace on every machine. */
 
-export interface Chance {
+export interface SeededRandom {
   /** From 0 up to, but not including, 1. */
   fraction(): number
   /** Both ends included. */
-  between(least: number, most: number): number
+  between(min: number, max: number): number
   isTrue(probability: number): boolean
   oneOf<T>(choices: readonly T[]): T
   /** Any 64 bits. */
@@ -12,7 +12,7 @@ export interface Chance {
 }
 
 /** SplitMix64, as published by Steele, Lea and Flood. */
-export function chanceFrom(seed: number): Chance {
+export function createSeededRandom(seed: number): SeededRandom {
   let state = BigInt.asUintN(64, BigInt(seed) * 0x9e3779b97f4a7c15n + 0x1234567n)
   const bits = () => {
     state = BigInt.asUintN(64, state + 0x9e3779b97f4a7c15n)
@@ -22,7 +22,7 @@ export function chanceFrom(seed: number): Chance {
     return mixed ^ (mixed >> 31n)
   }
   const fraction = () => Number(bits() >> 11n) / 2 ** 53
-  const between = (least: number, most: number) => least + Math.floor(fraction() * (most - least + 1))
+  const between = (min: number, max: number) => min + Math.floor(fraction() * (max - min + 1))
   return {
     bits,
     fraction,

@@ -1,36 +1,36 @@
 /** A described cluster on a few lines, for a person who looks for a mistake in it. */
-import type { DescribedCluster, DescribedTunnelEnd } from './described-cluster.ts'
-import { promiseText } from './written-files.ts'
+import type { ClusterSpec, InterfaceSpec } from './described-cluster.ts'
+import { formatAssertion } from './written-files.ts'
 
-export function inWords(cluster: DescribedCluster): readonly string[] {
-  const { release, partitioner, paxos, tokensWritten, joiningDatacenter } = cluster
-  const marks = [
-    release,
+export function describeCluster(cluster: ClusterSpec): readonly string[] {
+  const { version, partitioner, paxos, tokensKnown, joiningDatacenter } = cluster
+  const traits = [
+    version,
     ...(paxos === 'v2' ? ['paxos v2'] : []),
     ...(partitioner === 'Murmur3Partitioner' ? [] : [partitioner]),
-    tokensWritten ? 'tokens known' : 'tokens unknown',
+    tokensKnown ? 'tokens known' : 'tokens unknown',
     ...(joiningDatacenter ? [`${joiningDatacenter} is joining`] : []),
-    cluster.tunnelEnds.length === 0 ? 'no WireGuard files' : 'WireGuard files',
+    cluster.interfaces.length === 0 ? 'no WireGuard files' : 'WireGuard files',
   ]
   return [
-    marks.join(', '),
+    traits.join(', '),
     ...cluster.keyspaces.map(({ name, strategy, options }) => `${name} ${strategy} ${JSON.stringify(options)}`),
     ...cluster.nodes.map(({ name, datacenter, rack, address, state, tokens }) => {
-      const shown = tokensWritten ? ` tokens ${tokens.join(' ')}` : ` ${tokens.length} tokens`
-      return `${name} in ${datacenter}/${rack} at ${address}${state ? ` (${state})` : ''}${shown}`
+      const tokenText = tokensKnown ? ` tokens ${tokens.join(' ')}` : ` ${tokens.length} tokens`
+      return `${name} in ${datacenter}/${rack} at ${address}${state ? ` (${state})` : ''}${tokenText}`
     }),
-    ...cluster.tunnelEnds.map(endInWords),
+    ...cluster.interfaces.map(describeInterface),
     ...cluster.workloads.map(
       ({ keyspace, level, clients, failover }) =>
         `workload: ${keyspace} ${level} from ${clients.join(' and ')}, failover ${failover.join(' ') || 'nowhere'}`,
     ),
-    ...cluster.promises.map(promise => `promise: ${promiseText(promise)}`),
+    ...cluster.assertions.map(assertion => `promise: ${formatAssertion(assertion)}`),
   ]
 }
 
-function endInWords({ host, address, prefixLength, tableOff, peers }: DescribedTunnelEnd): string {
-  const known = peers.map(
+function describeInterface({ host, address, prefixLength, tableOff, peers }: InterfaceSpec): string {
+  const peerTexts = peers.map(
     peer => `${peer.host} ${peer.allowedIps.join(' ')}${peer.hasEndpoint ? '' : ' without endpoint'}`,
   )
-  return `wg0 of ${host}: ${address}/${prefixLength}${tableOff ? ', Table = off' : ''}; ${known.join('; ') || 'no peer'}`
+  return `wg0 of ${host}: ${address}/${prefixLength}${tableOff ? ', Table = off' : ''}; ${peerTexts.join('; ') || 'no peer'}`
 }

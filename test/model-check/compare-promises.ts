@@ -1,92 +1,114 @@
 /** Promises of foretell.yaml against every loss that they speak of. */
-import type { PromiseVerdict } from './ask-product.ts'
-import { hasEmptyCopies, type Question } from './compare-simulation.ts'
-import type { DescribedCluster, DescribedPromise, Request } from './described-cluster.ts'
+import type { AssertionStatus } from './ask-product.ts'
+import { type ComparisonContext, hasEmptyReplicas } from './compare-simulation.ts'
+import type { AssertionSpec, ClusterSpec, Request } from './described-cluster.ts'
 import type { Difference } from './difference.ts'
-import { goneWith, type Lost, type ModelledCluster, outcomeOf } from './model-failure.ts'
-import { subsets } from './model-resilience.ts'
-import { promiseText } from './written-files.ts'
+import { computeOutcome, type FailedUnit, type ReferenceModel, resolveFailure } from './model-failure.ts'
+import { generateSubsets } from './model-resilience.ts'
+import { formatAssertion } from './written-files.ts'
 
 /** Who asks what, and where they go when their datacenter is lost. */
-interface Use {
+interface ClientUsage {
   readonly requests: readonly Request[]
   readonly failover: readonly string[]
 }
 
-function usesOf(cluster: DescribedCluster, { keyspace, operation, asked }: DescribedPromise): readonly Use[] {
-  const plain = ['read', 'write'] as const
-  if (!asked)
+function listClientUsages(
+  cluster: ClusterSpec,
+  { keyspace, operation, client }: AssertionSpec,
+): readonly ClientUsage[] {
+  const plainOperations = ['read', 'write'] as const
+  if (!client)
     return cluster.workloads
       .filter(workload => workload.keyspace === keyspace)
       .flatMap(({ clients, failover, level }) =>
         clients.map(clientDatacenter => ({
-          requests: plain.map(each => ({ operation: each, level, clientDatacenter })),
+          requests: plainOperations.map(operation => ({ operation, level, clientDatacenter })),
           failover,
         })),
       )
   if (operation !== 'lwt')
-    return [{ requests: (operation ? [operation] : plain).map(each => ({ operation: each, ...asked })), failover: [] }]
-  const commitLevel = asked.level === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'
-  return [{ requests: [{ operation, commitLevel, ...asked }], failover: [] }]
+    return [
+      {
+        requests: (operation ? [operation] : plainOperations).map(operation => ({ operation, ...client })),
+        failover: [],
+      },
+    ]
+  const commitLevel = client.level === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'
+  return [{ requests: [{ operation, commitLevel, ...client }], failover: [] }]
 }
 
 /**
  * Clients whose datacenter is lost go on from their failover; without one the promise is broken. `lucky`: where chance
  * decides who answers, it is one that holds the data.
  */
-function isKept(model: ModelledCluster, promise: DescribedPromise, lucky: boolean): boolean {
+function holdsInModel(model: ReferenceModel, assertion: AssertionSpec, isOptimistic: boolean): boolean {
   const { cluster } = model
-  const keyspace = cluster.keyspaces.find(each => each.name === promise.keyspace)!
-  const uses = usesOf(cluster, promise)
-  for (const lost of togetherLost(model, promise)) {
-    const gone = goneWith(model, lost)
-    const lives = (datacenter: string) =>
-      cluster.nodes.some(node => node.datacenter === datacenter && node.state !== 'new' && !gone.hosts.has(node.name))
-    for (const { requests, failover } of uses)
+  const keyspace = cluster.keyspaces.find(candidate => candidate.name === assertion.keyspace)!
+  const usages = listClientUsages(cluster, assertion)
+  for (const failedUnits of listCoveredFailures(model, assertion)) {
+    const failure = resolveFailure(model, failedUnits)
+    const hasLiveCoordinator = (datacenter: string) =>
+      cluster.nodes.some(
+        node => node.datacenter === datacenter && node.state !== 'new' && !failure.hosts.has(node.name),
+      )
+    for (const { requests, failover } of usages)
       for (const request of requests) {
-        const from = [request.clientDatacenter, ...failover].find(lives)
-        if (from === undefined) return false
-        const { verdict, isLeftToChance } = outcomeOf(model, keyspace, { ...request, clientDatacenter: from }, gone)
-        if (verdict !== 'survives' || (isLeftToChance && !lucky)) return false
+        const activeDatacenter = [request.clientDatacenter, ...failover].find(hasLiveCoordinator)
+        if (activeDatacenter === undefined) return false
+        const { verdict, isNondeterministic } = computeOutcome(
+          model,
+          keyspace,
+          { ...request, clientDatacenter: activeDatacenter },
+          failure,
+        )
+        if (verdict !== 'survives' || (isNondeterministic && !isOptimistic)) return false
       }
   }
   return true
 }
 
 /** Nothing, and every choice of so many things of each kind. */
-function togetherLost({ units }: ModelledCluster, { losses }: DescribedPromise): readonly (readonly Lost[])[] {
-  const all = losses.reduce<readonly (readonly Lost[])[]>(
-    (before, { number, unit }) =>
-      before.flatMap(lost =>
-        [...subsets(units[unit], number)].map(names => [...lost, ...names.map(name => ({ unit, name }))]),
+function listCoveredFailures(
+  { units }: ReferenceModel,
+  { unitCounts }: AssertionSpec,
+): readonly (readonly FailedUnit[])[] {
+  const combinations = unitCounts.reduce<readonly (readonly FailedUnit[])[]>(
+    (partials, { count, unit }) =>
+      partials.flatMap(failedUnits =>
+        [...generateSubsets(units[unit], count)].map(names => [...failedUnits, ...names.map(name => ({ unit, name }))]),
       ),
     [[]],
   )
-  return [[], ...all]
+  return [[], ...combinations]
 }
 
-export function comparePromises(
-  { cluster, models }: Question,
-  told: PromiseVerdict,
-  promise: DescribedPromise,
+export function compareAssertion(
+  { cluster, models }: ComparisonContext,
+  reported: AssertionStatus,
+  assertion: AssertionSpec,
 ): readonly Difference[] {
-  const keyspace = cluster.keyspaces.find(({ name }) => name === promise.keyspace)!
+  const keyspace = cluster.keyspaces.find(({ name }) => name === assertion.keyspace)!
   // Neither batches nor transactions are taken for transient replicas.
-  if (promise.operation && Object.values(keyspace.options).some(text => text.includes('/'))) return []
-  if (told === 'undecidable') {
+  if (assertion.operation && Object.values(keyspace.options).some(text => text.includes('/'))) return []
+  if (reported === 'undecidable') {
     // Only missing tokens and chance may leave it open.
-    const isChance = models.some(model => isKept(model, promise, true) && !isKept(model, promise, false))
-    return cluster.tokensWritten && !hasEmptyCopies(cluster, keyspace) && !isChance
-      ? [{ kind: 'promise: undecidable with known tokens', detail: promiseText(promise) }]
+    const dependsOnChoice = models.some(
+      model => holdsInModel(model, assertion, true) && !holdsInModel(model, assertion, false),
+    )
+    return cluster.tokensKnown && !hasEmptyReplicas(cluster, keyspace) && !dependsOnChoice
+      ? [{ kind: 'promise: undecidable with known tokens', detail: formatAssertion(assertion) }]
       : []
   }
-  const against = models.some(model => isKept(model, promise, told === 'failed') !== (told === 'kept'))
-  if (!against) return []
-  const tokens = cluster.tokensWritten ? '' : ' (unknown tokens)'
+  const isContradicted = models.some(
+    model => holdsInModel(model, assertion, reported === 'failed') !== (reported === 'kept'),
+  )
+  if (!isContradicted) return []
+  const tokensNote = cluster.tokensKnown ? '' : ' (unknown tokens)'
   return [
     {
-      kind: `promise about ${promise.losses.map(({ unit }) => `${unit}s`).join(' and ')}: told ${told}, is not${tokens}`,
-      detail: promiseText(promise),
+      kind: `promise about ${assertion.unitCounts.map(({ unit }) => `${unit}s`).join(' and ')}: told ${reported}, is not${tokensNote}`,
+      detail: formatAssertion(assertion),
     },
   ]
 }

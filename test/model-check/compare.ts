@@ -1,56 +1,58 @@
 /** Asks the product and the model the same questions about one described cluster. */
-import { hovered, promised, readWorkspace, resilient, simulated } from './ask-product.ts'
-import { chanceFrom } from './chance.ts'
-import { comparePromises } from './compare-promises.ts'
-import { compareBatches, compareHover, compareResilience } from './compare-resilience.ts'
-import { compareSimulation, type Question } from './compare-simulation.ts'
-import type { DescribedCluster, Operation } from './described-cluster.ts'
+import { createSnapshot, queryAssertion, queryHoverTable, queryResilience, querySimulation } from './ask-product.ts'
+import { createSeededRandom } from './chance.ts'
+import { compareAssertion } from './compare-promises.ts'
+import { compareHover, compareResilience, compareRestartBatches } from './compare-resilience.ts'
+import { type ComparisonContext, compareSimulation } from './compare-simulation.ts'
+import type { ClusterSpec, Operation } from './described-cluster.ts'
 import type { Difference } from './difference.ts'
-import { type Lost, modelOf } from './model-failure.ts'
-import { randomTokens } from './random-cluster.ts'
-import { filesOf, promiseText } from './written-files.ts'
+import { buildReferenceModel, type FailedUnit } from './model-failure.ts'
+import { generateTokens } from './random-cluster.ts'
+import { formatAssertion, renderClusterFiles } from './written-files.ts'
 
 /** What is asked of a workspace; each part costs its time. */
-export interface Questions {
-  readonly losses: readonly (readonly Lost[])[]
+export interface Queries {
+  readonly failures: readonly (readonly FailedUnit[])[]
   readonly operations: readonly Operation[]
-  readonly resilienceOf: readonly Operation[]
-  readonly promises: boolean
+  readonly resilienceOperations: readonly Operation[]
+  readonly checksAssertions: boolean
 }
 
 /** Rings against which every claim about unknown tokens is held. */
-const drawnRings = 12
+const sampledRingCount = 12
 
-function questionOf(cluster: DescribedCluster): Question {
-  if (cluster.tokensWritten) return { cluster, models: [modelOf(cluster)] }
-  const chance = chanceFrom(4)
-  const withOtherTokens = () => ({
+function createComparisonContext(cluster: ClusterSpec): ComparisonContext {
+  if (cluster.tokensKnown) return { cluster, models: [buildReferenceModel(cluster)] }
+  const random = createSeededRandom(4)
+  const resampleTokens = () => ({
     ...cluster,
     nodes: cluster.nodes.map(node => ({
       ...node,
-      tokens: randomTokens(chance, node.tokens.length, cluster.partitioner),
+      tokens: generateTokens(random, node.tokens.length, cluster.partitioner),
     })),
   })
-  return { cluster, models: Array.from({ length: drawnRings }, () => modelOf(withOtherTokens())) }
+  return { cluster, models: Array.from({ length: sampledRingCount }, () => buildReferenceModel(resampleTokens())) }
 }
 
-export function differencesOf(cluster: DescribedCluster, questions: Questions): readonly Difference[] {
-  const snapshot = readWorkspace(filesOf(cluster))
-  const question = questionOf(cluster)
-  const found: Difference[] = []
-  for (const losses of questions.losses)
-    for (const operation of questions.operations)
-      found.push(...compareSimulation(question, simulated(snapshot, losses, operation), operation, losses))
-  for (const operation of questions.resilienceOf) {
-    const told = resilient(snapshot, operation)
-    found.push(...compareResilience(question, told, operation))
-    if (operation === 'read') found.push(...compareBatches(question, told))
+export function findDifferences(cluster: ClusterSpec, queries: Queries): readonly Difference[] {
+  const snapshot = createSnapshot(renderClusterFiles(cluster))
+  const context = createComparisonContext(cluster)
+  const differences: Difference[] = []
+  for (const failedUnits of queries.failures)
+    for (const operation of queries.operations)
+      differences.push(
+        ...compareSimulation(context, querySimulation(snapshot, failedUnits, operation), operation, failedUnits),
+      )
+  for (const operation of queries.resilienceOperations) {
+    const resilience = queryResilience(snapshot, operation)
+    differences.push(...compareResilience(context, resilience, operation))
+    if (operation === 'read') differences.push(...compareRestartBatches(context, resilience))
   }
-  if (questions.resilienceOf.includes('read'))
+  if (queries.resilienceOperations.includes('read'))
     for (const keyspace of cluster.keyspaces)
-      found.push(...compareHover(question, hovered(snapshot, keyspace.name), keyspace))
-  if (questions.promises)
-    for (const promise of cluster.promises)
-      found.push(...comparePromises(question, promised(snapshot, promiseText(promise)), promise))
-  return found
+      differences.push(...compareHover(context, queryHoverTable(snapshot, keyspace.name), keyspace))
+  if (queries.checksAssertions)
+    for (const assertion of cluster.assertions)
+      differences.push(...compareAssertion(context, queryAssertion(snapshot, formatAssertion(assertion)), assertion))
+  return differences
 }

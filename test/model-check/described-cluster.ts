@@ -3,9 +3,9 @@
  * model computes from. Plain data, so that a difference can be made smaller by leaving things out.
  */
 
-export type Release = '3.11' | '4.0' | '4.1' | '5.0' | '6.0'
+export type VersionSeries = '3.11' | '4.0' | '4.1' | '5.0' | '6.0'
 
-export interface DescribedNode {
+export interface NodeSpec {
   readonly name: string
   readonly datacenter: string
   readonly rack: string
@@ -15,64 +15,64 @@ export interface DescribedNode {
 }
 
 /** A keyspace as its statement has it: `{ dc1: '3', replication_factor: '2' }`. */
-export interface DescribedKeyspace {
+export interface KeyspaceSpec {
   readonly name: string
   readonly strategy: 'NetworkTopologyStrategy' | 'SimpleStrategy'
   readonly options: Readonly<Record<string, string>>
 }
 
 /** What a WireGuard file says of one peer. */
-export interface DescribedPeer {
+export interface PeerSpec {
   readonly host: string
   readonly allowedIps: readonly string[]
   readonly hasEndpoint: boolean
 }
 
 /** One WireGuard file: of a node, by its name, or of a gateway that runs no Cassandra. */
-export interface DescribedTunnelEnd {
+export interface InterfaceSpec {
   readonly host: string
   readonly address: string
   readonly prefixLength: number
   /** `Table = off`: wg-quick adds no route for AllowedIPs. */
   readonly tableOff: boolean
-  readonly peers: readonly DescribedPeer[]
+  readonly peers: readonly PeerSpec[]
 }
 
 /** Tokens of the last are bytes, and nobody knows how much lies between two of them. */
 export type Partitioner = 'Murmur3Partitioner' | 'RandomPartitioner' | 'ByteOrderedPartitioner'
 
-export interface DescribedCluster {
-  readonly release: Release
+export interface ClusterSpec {
+  readonly version: VersionSeries
   readonly partitioner: Partitioner
   readonly paxos: 'v1' | 'v2'
   /** Whether the files say which tokens the nodes have; else only how many. */
-  readonly tokensWritten: boolean
+  readonly tokensKnown: boolean
   readonly joiningDatacenter?: string
-  readonly nodes: readonly DescribedNode[]
-  readonly keyspaces: readonly DescribedKeyspace[]
+  readonly nodes: readonly NodeSpec[]
+  readonly keyspaces: readonly KeyspaceSpec[]
   /** Empty: no WireGuard file anywhere. */
-  readonly tunnelEnds: readonly DescribedTunnelEnd[]
-  readonly workloads: readonly DescribedWorkload[]
-  readonly promises: readonly DescribedPromise[]
+  readonly interfaces: readonly InterfaceSpec[]
+  readonly workloads: readonly WorkloadSpec[]
+  readonly assertions: readonly AssertionSpec[]
 }
 
 /** Reads and writes at one level, and where clients go when their datacenter is lost. */
-export interface DescribedWorkload {
+export interface WorkloadSpec {
   readonly keyspace: string
   readonly level: Level
   readonly clients: readonly string[]
   readonly failover: readonly string[]
 }
 
-export type LossUnit = 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
+export type FailureUnit = 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
 
 /** `shop QUORUM from dc1 survives any 2 racks and any 1 gateway`; `shop survives any 1 node`: as declared. */
-export interface DescribedPromise {
+export interface AssertionSpec {
   readonly keyspace: string
   readonly operation?: 'lwt' | 'batch'
-  readonly asked?: { readonly level: Level; readonly clientDatacenter: string }
+  readonly client?: { readonly level: Level; readonly clientDatacenter: string }
   /** All of them together. */
-  readonly losses: readonly { readonly number: number; readonly unit: LossUnit }[]
+  readonly unitCounts: readonly { readonly count: number; readonly unit: FailureUnit }[]
 }
 
 export const levels = [
@@ -99,5 +99,5 @@ export interface Request {
   readonly clientDatacenter: string
 }
 
-export const datacentersOf = (cluster: Pick<DescribedCluster, 'nodes'>): readonly string[] =>
+export const listDatacenters = (cluster: Pick<ClusterSpec, 'nodes'>): readonly string[] =>
   [...new Set(cluster.nodes.map(node => node.datacenter))].sort()

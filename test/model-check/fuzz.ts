@@ -3,11 +3,11 @@
  * --count N`. Prints each kind of difference once, with the smallest workspace that still shows it.
  */
 import { parseArgs } from 'node:util'
-import { inWords } from './clusters-in-words.ts'
-import { differencesOf } from './compare.ts'
-import { drawnQuestion } from './drawn-question.ts'
-import { smallestWith } from './shrink.ts'
-import { filesOf } from './written-files.ts'
+import { describeCluster } from './clusters-in-words.ts'
+import { findDifferences } from './compare.ts'
+import { generateTestCase } from './drawn-question.ts'
+import { shrinkTestCase } from './shrink.ts'
+import { renderClusterFiles } from './written-files.ts'
 
 const { values } = parseArgs({
   options: {
@@ -23,43 +23,45 @@ const { values } = parseArgs({
 })
 
 const start = performance.now()
-const first = Number(values.seed)
+const firstSeed = Number(values.seed)
 const count = Number(values.count)
-const known = new Map<string, { number: number; readonly seeds: number[] }>()
+const statsByKind = new Map<string, { occurrences: number; readonly seeds: number[] }>()
 
-function tell(kind: string, detail: string, seed: number): void {
-  const { cluster, questions } = drawnQuestion(seed)
-  const small = smallestWith(kind, cluster, questions)
-  const told = small.differences[0]?.detail ?? detail
-  console.log(`\n${kind}\n  seed ${seed}: ${told}`)
-  for (const line of inWords(small.cluster)) console.log(`    ${line}`)
-  if (values.files) for (const { path, text } of filesOf(small.cluster)) console.log(`#- ${path}\n${text}`)
+function reportDifference(kind: string, detail: string, seed: number): void {
+  const { cluster, queries } = generateTestCase(seed)
+  const shrunk = shrinkTestCase(kind, cluster, queries)
+  const shrunkDetail = shrunk.differences[0]?.detail ?? detail
+  console.log(`\n${kind}\n  seed ${seed}: ${shrunkDetail}`)
+  for (const line of describeCluster(shrunk.cluster)) console.log(`    ${line}`)
+  if (values.files) for (const { path, text } of renderClusterFiles(shrunk.cluster)) console.log(`#- ${path}\n${text}`)
 }
 
-const leftOut = values.without === undefined ? undefined : new RegExp(values.without)
-let asked = 0
-let different = 0
-for (let seed = first; seed < first + count; seed++) {
-  const { cluster, questions } = drawnQuestion(seed)
-  if (leftOut?.test(inWords(cluster).join('\n'))) continue
-  asked++
-  const differences = differencesOf(cluster, questions).filter(({ kind }) => kind.includes(values.kind))
-  if (differences.length > 0) different++
+const skipPattern = values.without === undefined ? undefined : new RegExp(values.without)
+let checkedCount = 0
+let differingCount = 0
+for (let seed = firstSeed; seed < firstSeed + count; seed++) {
+  const { cluster, queries } = generateTestCase(seed)
+  if (skipPattern?.test(describeCluster(cluster).join('\n'))) continue
+  checkedCount++
+  const differences = findDifferences(cluster, queries).filter(({ kind }) => kind.includes(values.kind))
+  if (differences.length > 0) differingCount++
   for (const { kind, detail } of differences) {
-    const seen = known.get(kind)
-    if (seen) {
-      seen.number++
-      if (seen.seeds.at(-1) !== seed) seen.seeds.push(seed)
+    const stats = statsByKind.get(kind)
+    if (stats) {
+      stats.occurrences++
+      if (stats.seeds.at(-1) !== seed) stats.seeds.push(seed)
     } else {
-      known.set(kind, { number: 1, seeds: [seed] })
-      tell(kind, detail, seed)
+      statsByKind.set(kind, { occurrences: 1, seeds: [seed] })
+      reportDifference(kind, detail, seed)
     }
   }
 }
 const seconds = ((performance.now() - start) / 1000).toFixed(0)
 console.log(
-  `\nSeeds ${first} to ${first + count - 1}: ${asked} workspaces in ${seconds} s, ${different} with a difference.`,
+  `\nSeeds ${firstSeed} to ${firstSeed + count - 1}: ${checkedCount} workspaces in ${seconds} s, ${differingCount} with a difference.`,
 )
-for (const [kind, { number, seeds }] of known)
-  console.log(`  ${String(number).padStart(6)}  ${kind} (${seeds.length} workspaces: ${seeds.slice(0, 6).join(' ')})`)
-process.exitCode = different === 0 ? 0 : 1
+for (const [kind, { occurrences, seeds }] of statsByKind)
+  console.log(
+    `  ${String(occurrences).padStart(6)}  ${kind} (${seeds.length} workspaces: ${seeds.slice(0, 6).join(' ')})`,
+  )
+process.exitCode = differingCount === 0 ? 0 : 1

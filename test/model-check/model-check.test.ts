@@ -3,14 +3,14 @@
  * fuzz:simulation`.
  */
 import { expect, test } from 'vitest'
-import { inWords } from './clusters-in-words.ts'
-import { differencesOf } from './compare.ts'
-import { drawnQuestion } from './drawn-question.ts'
+import { describeCluster } from './clusters-in-words.ts'
+import { findDifferences } from './compare.ts'
+import { generateTestCase } from './drawn-question.ts'
 
 const seeds = Array.from({ length: 8 }, (_, i) => i + 1)
 
 test.each(seeds)('seed %i', seed => {
-  const { cluster, questions } = drawnQuestion(seed)
-  const differences = differencesOf(cluster, questions).map(({ kind, detail }) => `${kind}: ${detail}`)
-  expect(differences, inWords(cluster).join('\n')).toEqual([])
+  const { cluster, queries } = generateTestCase(seed)
+  const differences = findDifferences(cluster, queries).map(({ kind, detail }) => `${kind}: ${detail}`)
+  expect(differences, describeCluster(cluster).join('\n')).toEqual([])
 })

@@ -1,21 +1,21 @@
 /** What a loss leaves of a request: every range asked of every coordinator that lives. */
-import type { DescribedCluster, DescribedKeyspace, LossUnit, Request } from './described-cluster.ts'
-import { forwardingHosts, tunnelName, usedTunnels, type Ways, waysOf } from './model-mesh.ts'
-import { type Replica, rangesOf } from './model-replicas.ts'
+import type { ClusterSpec, FailureUnit, KeyspaceSpec, Request } from './described-cluster.ts'
+import { computeRoutes, formatTunnelName, listGateways, listUsedTunnels, type RouteLookup } from './model-mesh.ts'
+import { computeRanges, type Replica } from './model-replicas.ts'
 import {
-  type Asked,
-  asked,
-  canAnswer,
-  canKeepBatchlog,
-  conditionsOf,
-  isLocal,
+  canSatisfyRequest,
+  canWriteBatchlog,
+  createRequestContext,
+  isLocalLevel,
   isRead,
-  mayFindNothing,
+  listRequirements,
+  mayReadEmpty,
+  type RequestContext,
 } from './model-requests.ts'
 
 /** `node` and a node's name, `rack` and `dc1/r1`, `tunnel` and `a/b` … */
-export interface Lost {
-  readonly unit: LossUnit
+export interface FailedUnit {
+  readonly unit: FailureUnit
   readonly name: string
 }
 
@@ -26,55 +26,55 @@ interface ReplicaSet {
 }
 
 /** All that does not depend on a loss. */
-export interface ModelledCluster {
-  readonly cluster: DescribedCluster
-  readonly ways: Ways
-  readonly units: { readonly [U in LossUnit]: readonly string[] }
+export interface ReferenceModel {
+  readonly cluster: ClusterSpec
+  readonly getRoute: RouteLookup
+  readonly units: { readonly [U in FailureUnit]: readonly string[] }
   readonly replicaSets: ReadonlyMap<string, readonly ReplicaSet[]>
 }
 
-export function modelOf(cluster: DescribedCluster): ModelledCluster {
-  const ways = waysOf(cluster)
+export function buildReferenceModel(cluster: ClusterSpec): ReferenceModel {
+  const getRoute = computeRoutes(cluster)
   const distinct = (names: readonly string[]) => [...new Set(names)].sort()
   return {
     cluster,
-    ways,
+    getRoute,
     units: {
       node: distinct(cluster.nodes.map(({ name }) => name)),
       rack: distinct(cluster.nodes.map(({ datacenter, rack }) => `${datacenter}/${rack}`)),
       datacenter: distinct(cluster.nodes.map(({ datacenter }) => datacenter)),
-      tunnel: usedTunnels(cluster, ways),
-      gateway: forwardingHosts(cluster),
+      tunnel: listUsedTunnels(cluster, getRoute),
+      gateway: listGateways(cluster),
     },
-    replicaSets: new Map(cluster.keyspaces.map(keyspace => [keyspace.name, replicaSetsOf(cluster, keyspace)])),
+    replicaSets: new Map(cluster.keyspaces.map(keyspace => [keyspace.name, listReplicaSets(cluster, keyspace)])),
   }
 }
 
-function replicaSetsOf(cluster: DescribedCluster, keyspace: DescribedKeyspace): readonly ReplicaSet[] {
+function listReplicaSets(cluster: ClusterSpec, keyspace: KeyspaceSpec): readonly ReplicaSet[] {
   const sets = new Map<string, ReplicaSet>()
-  for (const { replicas, share } of rangesOf(cluster, keyspace)) {
+  for (const { replicas, share } of computeRanges(cluster, keyspace)) {
     const name = replicas
       .map(({ node, full }) => `${node.name}${full ? '' : '*'}`)
       .sort()
       .join()
-    const known = sets.get(name)
-    if (known) known.share += share
+    const existing = sets.get(name)
+    if (existing) existing.share += share
     else sets.set(name, { replicas, share })
   }
   return [...sets.values()]
 }
 
 /** What is gone: hosts, whatever took them, and tunnels. */
-export interface Gone {
+export interface ModelFailure {
   readonly hosts: ReadonlySet<string>
   readonly tunnels: ReadonlySet<string>
 }
 
-export function goneWith({ cluster }: ModelledCluster, losses: readonly Lost[]): Gone {
+export function resolveFailure({ cluster }: ReferenceModel, failedUnits: readonly FailedUnit[]): ModelFailure {
   const hosts = new Set<string>()
   const tunnels = new Set<string>()
-  for (const { unit, name } of losses) {
-    if (unit === 'tunnel') tunnels.add(tunnelName(...(name.split('/') as [string, string])))
+  for (const { unit, name } of failedUnits) {
+    if (unit === 'tunnel') tunnels.add(formatTunnelName(...(name.split('/') as [string, string])))
     else if (unit === 'node' || unit === 'gateway') hosts.add(name)
     else
       for (const node of cluster.nodes)
@@ -83,33 +83,37 @@ export function goneWith({ cluster }: ModelledCluster, losses: readonly Lost[]):
   return { hosts, tunnels }
 }
 
-const knownReach = new WeakMap<Gone, Map<string, readonly ReadonlySet<string>[]>>()
+const viewCache = new WeakMap<ModelFailure, Map<string, readonly ReadonlySet<string>[]>>()
 
 /**
  * For each living coordinator of a datacenter the nodes that it still reaches, itself among them. Those that reach the
  * same nodes answer alike and stand once.
  */
-function viewsOf(model: ModelledCluster, gone: Gone, datacenter: string): readonly ReadonlySet<string>[] {
-  const known = knownReach.get(gone) ?? new Map<string, readonly ReadonlySet<string>[]>()
-  knownReach.set(gone, known)
-  const there = known.get(datacenter)
-  if (there) return there
+function listCoordinatorViews(
+  model: ReferenceModel,
+  failure: ModelFailure,
+  datacenter: string,
+): readonly ReadonlySet<string>[] {
+  const viewsByDatacenter = viewCache.get(failure) ?? new Map<string, readonly ReadonlySet<string>[]>()
+  viewCache.set(failure, viewsByDatacenter)
+  const cached = viewsByDatacenter.get(datacenter)
+  if (cached) return cached
   const views = new Map<string, ReadonlySet<string>>()
   for (const coordinator of model.cluster.nodes) {
-    if (coordinator.datacenter !== datacenter || coordinator.state === 'new' || gone.hosts.has(coordinator.name))
+    if (coordinator.datacenter !== datacenter || coordinator.state === 'new' || failure.hosts.has(coordinator.name))
       continue
-    const reached = model.units.node.filter(to => reaches(model, gone, coordinator.name, to))
+    const reached = model.units.node.filter(to => canReach(model, failure, coordinator.name, to))
     views.set(reached.join(), new Set(reached))
   }
-  known.set(datacenter, [...views.values()])
+  viewsByDatacenter.set(datacenter, [...views.values()])
   return [...views.values()]
 }
 
-function reaches({ ways }: ModelledCluster, gone: Gone, from: string, to: string): boolean {
-  const way = ways(from, to)
-  if (!way) return false
-  for (const host of way.hosts) if (gone.hosts.has(host)) return false
-  for (const tunnel of way.tunnels) if (gone.tunnels.has(tunnel)) return false
+function canReach({ getRoute }: ReferenceModel, failure: ModelFailure, from: string, to: string): boolean {
+  const route = getRoute(from, to)
+  if (!route) return false
+  for (const host of route.hosts) if (failure.hosts.has(host)) return false
+  for (const tunnel of route.tunnels) if (failure.tunnels.has(tunnel)) return false
   return true
 }
 
@@ -118,8 +122,8 @@ function reaches({ ways }: ModelledCluster, gone: Gone, from: string, to: string
  * to the others there (StorageProxy.sendToHintedReplicas); whom that one does not reach gets nothing. The server takes
  * any; the model takes the one that serves most.
  */
-function receiversOf(
-  { model, gone, request }: { model: ModelledCluster; gone: Gone; request: Request },
+function getReceivers(
+  { model, failure, request }: { model: ReferenceModel; failure: ModelFailure; request: Request },
   replicas: readonly Replica[],
   reached: ReadonlySet<string>,
 ): ReadonlySet<string> {
@@ -127,22 +131,24 @@ function receiversOf(
   const receivers = new Set(reached)
   for (const datacenter of model.units.datacenter) {
     if (datacenter === request.clientDatacenter) continue
-    const there = replicas
+    const remoteReplicas = replicas
       .map(({ node }) => node)
       .filter(node => node.datacenter === datacenter && reached.has(node.name))
       .map(({ name }) => name)
-    const handed = there.map(first => there.filter(name => reaches(model, gone, first, name)))
-    const most = handed.reduce((best, each) => (each.length > best.length ? each : best), [])
-    for (const name of there) if (!most.includes(name)) receivers.delete(name)
+    const deliveries = remoteReplicas.map(forwarder =>
+      remoteReplicas.filter(name => canReach(model, failure, forwarder, name)),
+    )
+    const bestDelivery = deliveries.reduce((best, delivery) => (delivery.length > best.length ? delivery : best), [])
+    for (const name of remoteReplicas) if (!bestDelivery.includes(name)) receivers.delete(name)
   }
   return receivers
 }
 
-interface Asking {
-  readonly model: ModelledCluster
-  readonly keyspace: DescribedKeyspace
+interface Evaluation {
+  readonly model: ReferenceModel
+  readonly keyspace: KeyspaceSpec
   readonly request: Request
-  readonly gone: Gone
+  readonly failure: ModelFailure
 }
 
 /**
@@ -150,15 +156,20 @@ interface Asking {
  * datacenter first, and what that one reaches decides (StorageProxy.findSuitableReplica): the model takes the best.
  * Where none lives there, some other leads, which is taken to reach what the coordinator does.
  */
-function isServedFrom(asking: Asking, replicas: readonly Replica[], reached: ReadonlySet<string>): boolean {
-  const { model, keyspace, request, gone } = asking
-  const about = asked(model.cluster, keyspace, request)
-  const serves = (from: ReadonlySet<string>) => isServed(about, replicas, receiversOf(asking, replicas, from))
+function succeedsFromCoordinator(
+  evaluation: Evaluation,
+  replicas: readonly Replica[],
+  reached: ReadonlySet<string>,
+): boolean {
+  const { model, keyspace, request, failure } = evaluation
+  const context = createRequestContext(model.cluster, keyspace, request)
+  const succeeds = (from: ReadonlySet<string>) =>
+    isRangeAvailable(context, replicas, getReceivers(evaluation, replicas, from))
   const leaders = replicas
     .map(({ node }) => node)
-    .filter(({ name, datacenter }) => datacenter === request.clientDatacenter && !gone.hosts.has(name))
-  if (request.operation !== 'counter' || leaders.length === 0) return serves(reached)
-  return leaders.some(({ name }) => reached.has(name) && serves(reachedFrom(model, gone, name)))
+    .filter(({ name, datacenter }) => datacenter === request.clientDatacenter && !failure.hosts.has(name))
+  if (request.operation !== 'counter' || leaders.length === 0) return succeeds(reached)
+  return leaders.some(({ name }) => reached.has(name) && succeeds(getReachableNodes(model, failure, name)))
 }
 
 export interface ModelOutcome {
@@ -167,33 +178,33 @@ export interface ModelOutcome {
   readonly fraction: number
   readonly dependsOnCoordinator: boolean
   /** Who answers is chance, and some of those hold nothing: the verdict is that of the others. */
-  readonly isLeftToChance: boolean
+  readonly isNondeterministic: boolean
 }
 
-export function outcomeOf(
-  model: ModelledCluster,
-  keyspace: DescribedKeyspace,
+export function computeOutcome(
+  model: ReferenceModel,
+  keyspace: KeyspaceSpec,
   request: Request,
-  gone: Gone,
+  failure: ModelFailure,
 ): ModelOutcome {
-  const about = asked(model.cluster, keyspace, request)
+  const context = createRequestContext(model.cluster, keyspace, request)
   const sets = model.replicaSets.get(keyspace.name)!
-  const asking = { model, keyspace, request, gone }
-  const served = viewsOf(model, gone, request.clientDatacenter).map(reached =>
-    sets.map(({ replicas }) => isServedFrom(asking, replicas, reached)),
+  const evaluation = { model, keyspace, request, failure }
+  const availability = listCoordinatorViews(model, failure, request.clientDatacenter).map(reached =>
+    sets.map(({ replicas }) => succeedsFromCoordinator(evaluation, replicas, reached)),
   )
   // A scan goes through the whole ring from one coordinator.
-  const rows = request.operation === 'scan' ? served.map(row => row.map(() => row.every(Boolean))) : served
-  const isServedBySome = sets.map((_, i) => rows.some(row => row[i]))
+  const rows = request.operation === 'scan' ? availability.map(row => row.map(() => row.every(Boolean))) : availability
+  const isAvailable = sets.map((_, i) => rows.some(row => row[i]))
   const outcome = {
-    dependsOnCoordinator: sets.some((_, i) => isServedBySome[i] && !rows.every(row => row[i])),
-    isLeftToChance: viewsOf(model, gone, request.clientDatacenter).some(reached =>
-      sets.some(({ replicas }) => mayFindNothing(about, aliveOf(replicas, reached))),
+    dependsOnCoordinator: sets.some((_, i) => isAvailable[i] && !rows.every(row => row[i])),
+    isNondeterministic: listCoordinatorViews(model, failure, request.clientDatacenter).some(reached =>
+      sets.some(({ replicas }) => mayReadEmpty(context, filterReachable(replicas, reached))),
     ),
   }
-  if (isServedBySome.every(Boolean)) return { ...outcome, verdict: 'survives', fraction: 1 }
-  if (!isServedBySome.some(Boolean)) return { ...outcome, isLeftToChance: false, verdict: 'fails', fraction: 0 }
-  const fraction = sets.reduce((sum, { share }, i) => sum + (isServedBySome[i] ? share : 0), 0)
+  if (isAvailable.every(Boolean)) return { ...outcome, verdict: 'survives', fraction: 1 }
+  if (!isAvailable.some(Boolean)) return { ...outcome, isNondeterministic: false, verdict: 'fails', fraction: 0 }
+  const fraction = sets.reduce((sum, { share }, i) => sum + (isAvailable[i] ? share : 0), 0)
   return { ...outcome, verdict: 'partial', fraction }
 }
 
@@ -201,79 +212,85 @@ export function outcomeOf(
  * What a datacenter's clients would have left where every coordinator of theirs is gone: the copies that live, by the
  * ways that the lost coordinators had.
  */
-export function isServedWithoutCoordinator(
-  model: ModelledCluster,
-  { keyspace, request, gone }: { keyspace: DescribedKeyspace; request: Request; gone: Gone },
+export function isAvailableWithoutCoordinator(
+  model: ReferenceModel,
+  { keyspace, request, failure }: { keyspace: KeyspaceSpec; request: Request; failure: ModelFailure },
 ): boolean {
   const views = model.cluster.nodes
     .filter(({ datacenter, state }) => datacenter === request.clientDatacenter && state !== 'new')
     .map(({ name }) => {
-      const others = { ...gone, hosts: new Set([...gone.hosts].filter(host => host !== name)) }
-      return new Set(model.units.node.filter(to => !gone.hosts.has(to) && reaches(model, others, name, to)))
+      const otherFailures = { ...failure, hosts: new Set([...failure.hosts].filter(host => host !== name)) }
+      return new Set(model.units.node.filter(to => !failure.hosts.has(to) && canReach(model, otherFailures, name, to)))
     })
   return model.replicaSets
     .get(keyspace.name)!
-    .every(({ replicas }) => views.some(reached => isServedFrom({ model, keyspace, request, gone }, replicas, reached)))
+    .every(({ replicas }) =>
+      views.some(reached => succeedsFromCoordinator({ model, keyspace, request, failure }, replicas, reached)),
+    )
 }
 
 /** Names of the nodes that one node reaches, its own among them. */
-export const reachedFrom = (model: ModelledCluster, gone: Gone, from: string): ReadonlySet<string> =>
-  new Set(model.units.node.filter(to => reaches(model, gone, from, to)))
+export const getReachableNodes = (model: ReferenceModel, failure: ModelFailure, from: string): ReadonlySet<string> =>
+  new Set(model.units.node.filter(to => canReach(model, failure, from, to)))
 
 /** Whether a coordinator that reaches these nodes can answer for a range with these replicas. */
-export const isServedReaching = (
-  { model, keyspace, request }: { model: ModelledCluster; keyspace: DescribedKeyspace; request: Request },
+export const succeedsWithReachable = (
+  { model, keyspace, request }: { model: ReferenceModel; keyspace: KeyspaceSpec; request: Request },
   replicas: readonly Replica[],
   reached: ReadonlySet<string>,
-): boolean => isServed(asked(model.cluster, keyspace, request), replicas, reached)
+): boolean => isRangeAvailable(createRequestContext(model.cluster, keyspace, request), replicas, reached)
 
 /** Whether the copies that answer such a coordinator may all be empty. */
-export const mayFindNothingReaching = (
-  { model, keyspace, request }: { model: ModelledCluster; keyspace: DescribedKeyspace; request: Request },
+export const mayReadEmptyWithReachable = (
+  { model, keyspace, request }: { model: ReferenceModel; keyspace: KeyspaceSpec; request: Request },
   replicas: readonly Replica[],
   reached: ReadonlySet<string>,
-): boolean => mayFindNothing(asked(model.cluster, keyspace, request), aliveOf(replicas, reached))
+): boolean => mayReadEmpty(createRequestContext(model.cluster, keyspace, request), filterReachable(replicas, reached))
 
-const aliveOf = (replicas: readonly Replica[], reached: ReadonlySet<string>) =>
+const filterReachable = (replicas: readonly Replica[], reached: ReadonlySet<string>) =>
   replicas.filter(({ node }) => reached.has(node.name))
 
-function isServed(about: Asked, replicas: readonly Replica[], reached: ReadonlySet<string>): boolean {
-  const { cluster, request } = about
+function isRangeAvailable(
+  context: RequestContext,
+  replicas: readonly Replica[],
+  reached: ReadonlySet<string>,
+): boolean {
+  const { cluster, request } = context
   if (request.operation === 'batch') {
-    const near = cluster.nodes.filter(
+    const localNodes = cluster.nodes.filter(
       ({ name, datacenter, state }) => datacenter === request.clientDatacenter && state !== 'new' && reached.has(name),
     )
-    if (!canKeepBatchlog(about, near.length)) return false
+    if (!canWriteBatchlog(context, localNodes.length)) return false
   }
-  return canAnswer(about, replicas, aliveOf(replicas, reached))
+  return canSatisfyRequest(context, replicas, filterReachable(replicas, reached))
 }
 
 /**
  * How many more replicas answer than a read or write needs, in the worst range; negative: so many are missing.
  * Undefined: nobody is there to ask.
  */
-export function spareOf(
-  model: ModelledCluster,
-  keyspace: DescribedKeyspace,
+export function countSpareReplicas(
+  model: ReferenceModel,
+  keyspace: KeyspaceSpec,
   request: Request,
-  gone: Gone,
+  failure: ModelFailure,
 ): number | undefined {
-  const about = asked(model.cluster, keyspace, request)
-  const views = viewsOf(model, gone, request.clientDatacenter)
+  const context = createRequestContext(model.cluster, keyspace, request)
+  const views = listCoordinatorViews(model, failure, request.clientDatacenter)
   if (views.length === 0) return undefined
-  const conditions = conditionsOf(about, request.level)
-  const spareIn = (replicas: readonly Replica[], reached: ReadonlySet<string>) => {
-    const alive = aliveOf(replicas, receiversOf({ model, gone, request }, replicas, reached)).filter(
+  const requirements = listRequirements(context, request.level)
+  const countSpare = (replicas: readonly Replica[], reached: ReadonlySet<string>) => {
+    const alive = filterReachable(replicas, getReceivers({ model, failure, request }, replicas, reached)).filter(
       ({ node }) => !isRead(request.operation) || node.datacenter !== model.cluster.joiningDatacenter,
     )
-    const counted = (name: string | null) =>
+    const countAlive = (name: string | null) =>
       alive.filter(({ node }) => name === null || node.datacenter === name).length
-    const spare = Math.min(...conditions.map(({ datacenter, needed }) => counted(datacenter) - needed))
+    const spare = Math.min(...requirements.map(({ datacenter, needed }) => countAlive(datacenter) - needed))
     // Without a full replica a read finds nothing, however many answer.
-    const scope = isLocal(request.level) ? request.clientDatacenter : null
-    const isFound = alive.some(({ node, full }) => full && (scope === null || node.datacenter === scope))
-    return isRead(request.operation) && !isFound ? Math.min(spare, -1) : spare
+    const scope = isLocalLevel(request.level) ? request.clientDatacenter : null
+    const hasFullReplica = alive.some(({ node, full }) => full && (scope === null || node.datacenter === scope))
+    return isRead(request.operation) && !hasFullReplica ? Math.min(spare, -1) : spare
   }
   const sets = model.replicaSets.get(keyspace.name)!
-  return Math.min(...sets.map(({ replicas }) => Math.max(...views.map(reached => spareIn(replicas, reached)))))
+  return Math.min(...sets.map(({ replicas }) => Math.max(...views.map(reached => countSpare(replicas, reached)))))
 }

@@ -2,21 +2,16 @@
  * Where each range of the ring has its replicas: the walk around the ring as Cassandra describes it, done again for
  * every range.
  */
-import {
-  type DescribedCluster,
-  type DescribedKeyspace,
-  type DescribedNode,
-  datacentersOf,
-} from './described-cluster.ts'
+import { type ClusterSpec, type KeyspaceSpec, listDatacenters, type NodeSpec } from './described-cluster.ts'
 
 /** `3` or, with transient replicas, `3/1`. */
-export interface Factor {
+export interface ReplicationFactor {
   readonly all: number
   readonly transient: number
 }
 
 export interface Replica {
-  readonly node: DescribedNode
+  readonly node: NodeSpec
   /** A transient replica is none: reads need at least one full one. */
   readonly full: boolean
 }
@@ -29,88 +24,93 @@ export interface ModelRange {
   readonly upTo: bigint
 }
 
-const factorOf = (text: string): Factor => {
+const parseFactor = (text: string): ReplicationFactor => {
   const [all, transient] = text.split('/')
   return { all: Number(all), transient: Number(transient ?? 0) }
 }
 
 /** The factor of SimpleStrategy. */
-export const simpleFactor = (keyspace: DescribedKeyspace): Factor => factorOf(keyspace.options.replication_factor!)
+export const getSimpleStrategyFactor = (keyspace: KeyspaceSpec): ReplicationFactor =>
+  parseFactor(keyspace.options.replication_factor!)
 
-const knownFactors = new WeakMap<DescribedCluster, Map<string, ReadonlyMap<string, Factor>>>()
+const factorCache = new WeakMap<ClusterSpec, Map<string, ReadonlyMap<string, ReplicationFactor>>>()
 
 /** Since 4.0 `replication_factor` stands for every datacenter that is not named, and a factor of 0 is dropped. */
-export function factorsByDatacenter(
-  cluster: DescribedCluster,
-  keyspace: DescribedKeyspace,
-): ReadonlyMap<string, Factor> {
-  const known = knownFactors.get(cluster) ?? new Map<string, ReadonlyMap<string, Factor>>()
-  knownFactors.set(cluster, known)
-  const factors = known.get(keyspace.name) ?? readFactors(cluster, keyspace)
-  known.set(keyspace.name, factors)
+export function getFactorsByDatacenter(
+  cluster: ClusterSpec,
+  keyspace: KeyspaceSpec,
+): ReadonlyMap<string, ReplicationFactor> {
+  const byKeyspace = factorCache.get(cluster) ?? new Map<string, ReadonlyMap<string, ReplicationFactor>>()
+  factorCache.set(cluster, byKeyspace)
+  const factors = byKeyspace.get(keyspace.name) ?? readFactors(cluster, keyspace)
+  byKeyspace.set(keyspace.name, factors)
   return factors
 }
 
-function readFactors(cluster: DescribedCluster, keyspace: DescribedKeyspace): ReadonlyMap<string, Factor> {
-  const factors = new Map<string, Factor>()
-  const { replication_factor: everywhere, ...named } = keyspace.options
-  if (everywhere !== undefined) for (const name of datacentersOf(cluster)) factors.set(name, factorOf(everywhere))
-  for (const [name, text] of Object.entries(named)) factors.set(name, factorOf(text))
-  if (cluster.release !== '3.11') for (const [name, { all }] of factors) if (all === 0) factors.delete(name)
+function readFactors(cluster: ClusterSpec, keyspace: KeyspaceSpec): ReadonlyMap<string, ReplicationFactor> {
+  const factors = new Map<string, ReplicationFactor>()
+  const { replication_factor: defaultFactor, ...named } = keyspace.options
+  if (defaultFactor !== undefined)
+    for (const name of listDatacenters(cluster)) factors.set(name, parseFactor(defaultFactor))
+  for (const [name, text] of Object.entries(named)) factors.set(name, parseFactor(text))
+  if (cluster.version !== '3.11') for (const [name, { all }] of factors) if (all === 0) factors.delete(name)
   return factors
 }
 
-interface RingPlace {
+interface RingEntry {
   readonly token: bigint
-  readonly node: DescribedNode
+  readonly node: NodeSpec
 }
 
 /** The ring is as wide as the partitioner's tokens. */
 const ringWidth = { Murmur3Partitioner: 2n ** 64n, RandomPartitioner: 2n ** 127n, ByteOrderedPartitioner: 2n ** 64n }
 
-export function rangesOf(cluster: DescribedCluster, keyspace: DescribedKeyspace): readonly ModelRange[] {
+export function computeRanges(cluster: ClusterSpec, keyspace: KeyspaceSpec): readonly ModelRange[] {
   // A new node has no place in the ring yet.
-  const ring: RingPlace[] = cluster.nodes
+  const ring: RingEntry[] = cluster.nodes
     .filter(node => node.state !== 'new')
     .flatMap(node => node.tokens.map(token => ({ token, node })))
     .sort((a, b) => (a.token < b.token ? -1 : 1))
   const width = ringWidth[cluster.partitioner]
   return ring.map(({ token }, i) => {
-    const before = ring[(i + ring.length - 1) % ring.length]!.token
-    const size = (((token - before) % width) + width) % width
+    const previousToken = ring[(i + ring.length - 1) % ring.length]!.token
+    const size = (((token - previousToken) % width) + width) % width
     const walk = [...ring.slice(i), ...ring.slice(0, i)].map(({ node }) => node)
     const replicas =
       keyspace.strategy === 'SimpleStrategy'
-        ? firstNodes(walk, simpleFactor(keyspace))
-        : firstOfEachRack(walk, factorsByDatacenter(cluster, keyspace))
+        ? placeSimple(walk, getSimpleStrategyFactor(keyspace))
+        : placeNetworkTopology(walk, getFactorsByDatacenter(cluster, keyspace))
     return { replicas, share: ring.length === 1 ? 1 : Number(size) / Number(width), upTo: token }
   })
 }
 
-function firstNodes(walk: readonly DescribedNode[], { all, transient }: Factor): readonly Replica[] {
+function placeSimple(walk: readonly NodeSpec[], { all, transient }: ReplicationFactor): readonly Replica[] {
   const distinct = [...new Set(walk)].slice(0, all)
   return distinct.map((node, i) => ({ node, full: i < all - transient }))
 }
 
-function firstOfEachRack(walk: readonly DescribedNode[], factors: ReadonlyMap<string, Factor>): readonly Replica[] {
+function placeNetworkTopology(
+  walk: readonly NodeSpec[],
+  factors: ReadonlyMap<string, ReplicationFactor>,
+): readonly Replica[] {
   return [...factors].flatMap(([datacenter, { all, transient }]) => {
     const nodes = [...new Set(walk.filter(node => node.datacenter === datacenter))]
     const racks = new Set(nodes.map(node => node.rack))
-    const wanted = Math.min(all, nodes.length)
-    let repeats = all - racks.size
-    const met = new Set<string>()
-    const taken: DescribedNode[] = []
+    const replicaCount = Math.min(all, nodes.length)
+    let rackRepeats = all - racks.size
+    const seenRacks = new Set<string>()
+    const chosen: NodeSpec[] = []
     for (const node of nodes) {
-      if (taken.length === wanted) break
-      if (met.has(node.rack)) {
-        if (repeats <= 0) continue
-        repeats--
+      if (chosen.length === replicaCount) break
+      if (seenRacks.has(node.rack)) {
+        if (rackRepeats <= 0) continue
+        rackRepeats--
       }
-      met.add(node.rack)
-      taken.push(node)
+      seenRacks.add(node.rack)
+      chosen.push(node)
     }
     // With fewer nodes than copies there are fewer transient ones.
-    const reduced = Math.max(0, transient - (all - wanted))
-    return taken.map((node, i) => ({ node, full: i < wanted - reduced }))
+    const transientCount = Math.max(0, transient - (all - replicaCount))
+    return chosen.map((node, i) => ({ node, full: i < replicaCount - transientCount }))
   })
 }

@@ -1,67 +1,78 @@
 /** The smallest losses that break a request, found by trying every set of things, the small ones first. */
-import type { DescribedKeyspace, LossUnit, Request } from './described-cluster.ts'
-import { type Gone, goneWith, isServedWithoutCoordinator, type ModelledCluster, outcomeOf } from './model-failure.ts'
+import type { FailureUnit, KeyspaceSpec, Request } from './described-cluster.ts'
+import {
+  computeOutcome,
+  isAvailableWithoutCoordinator,
+  type ModelFailure,
+  type ReferenceModel,
+  resolveFailure,
+} from './model-failure.ts'
 
-export interface ModelFatal {
+export interface ModelCutSets {
   /** Undefined: none was found. */
   readonly size: number | undefined
   /** Sets of that size. */
   readonly sets: readonly (readonly string[])[]
   /** No smaller set than this breaks it; Infinity: every set was tried. */
-  readonly triedBelow: number
+  readonly lowerBound: number
 }
 
 /** Sets that are tried before the model gives up. */
-const mostSets = 700
+const maxSetsToTry = 700
 
-export function* subsets<T>(things: readonly T[], size: number): Generator<readonly T[]> {
+export function* generateSubsets<T>(items: readonly T[], size: number): Generator<readonly T[]> {
   if (size === 0) yield []
   else
-    for (let i = 0; i <= things.length - size; i++)
-      for (const rest of subsets(things.slice(i + 1), size - 1)) yield [things[i]!, ...rest]
+    for (let i = 0; i <= items.length - size; i++)
+      for (const rest of generateSubsets(items.slice(i + 1), size - 1)) yield [items[i]!, ...rest]
 }
 
-export function numberOfSubsets(things: number, size: number): number {
-  let number = 1
-  for (let i = 0; i < size; i++) number = (number * (things - i)) / (i + 1)
-  return Math.round(number)
+export function countSubsets(itemCount: number, size: number): number {
+  let result = 1
+  for (let i = 0; i < size; i++) result = (result * (itemCount - i)) / (i + 1)
+  return Math.round(result)
 }
 
 /**
  * Whether some range is unserved. Where every coordinator of the clients is gone, the copies that are left decide: that
  * nobody is there to ask is another matter.
  */
-export function isBroken(model: ModelledCluster, keyspace: DescribedKeyspace, request: Request, gone: Gone): boolean {
+export function hasUnavailableRange(
+  model: ReferenceModel,
+  keyspace: KeyspaceSpec,
+  request: Request,
+  failure: ModelFailure,
+): boolean {
   const hasCoordinator = model.cluster.nodes.some(
-    node => node.datacenter === request.clientDatacenter && node.state !== 'new' && !gone.hosts.has(node.name),
+    node => node.datacenter === request.clientDatacenter && node.state !== 'new' && !failure.hosts.has(node.name),
   )
-  if (hasCoordinator) return outcomeOf(model, keyspace, request, gone).verdict !== 'survives'
-  return !isServedWithoutCoordinator(model, { keyspace, request, gone })
+  if (hasCoordinator) return computeOutcome(model, keyspace, request, failure).verdict !== 'survives'
+  return !isAvailableWithoutCoordinator(model, { keyspace, request, failure })
 }
 
-export function smallestFatal(
-  model: ModelledCluster,
-  keyspace: DescribedKeyspace,
+export function searchMinimalCutSets(
+  model: ReferenceModel,
+  keyspace: KeyspaceSpec,
   request: Request,
-  unit: LossUnit,
-): ModelFatal {
-  const things = model.units[unit].filter(name => unit !== 'datacenter' || name !== request.clientDatacenter)
+  unit: FailureUnit,
+): ModelCutSets {
+  const candidates = model.units[unit].filter(name => unit !== 'datacenter' || name !== request.clientDatacenter)
   let tried = 0
-  for (let size = 0; size <= things.length; size++) {
-    tried += numberOfSubsets(things.length, size)
-    if (tried > mostSets) return { size: undefined, sets: [], triedBelow: size }
-    const sets = [...subsets(things, size)].filter(names =>
-      isBroken(
+  for (let size = 0; size <= candidates.length; size++) {
+    tried += countSubsets(candidates.length, size)
+    if (tried > maxSetsToTry) return { size: undefined, sets: [], lowerBound: size }
+    const sets = [...generateSubsets(candidates, size)].filter(names =>
+      hasUnavailableRange(
         model,
         keyspace,
         request,
-        goneWith(
+        resolveFailure(
           model,
           names.map(name => ({ unit, name })),
         ),
       ),
     )
-    if (sets.length > 0) return { size, sets, triedBelow: size }
+    if (sets.length > 0) return { size, sets, lowerBound: size }
   }
-  return { size: undefined, sets: [], triedBelow: Number.POSITIVE_INFINITY }
+  return { size: undefined, sets: [], lowerBound: Number.POSITIVE_INFINITY }
 }

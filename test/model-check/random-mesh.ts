@@ -1,111 +1,120 @@
 /** Draws WireGuard files for the nodes of a cluster: whole meshes, hubs and gateways, and the mistakes people make. */
-import type { Chance } from './chance.ts'
-import type { DescribedNode, DescribedPeer, DescribedTunnelEnd } from './described-cluster.ts'
+import type { SeededRandom } from './chance.ts'
+import type { InterfaceSpec, NodeSpec, PeerSpec } from './described-cluster.ts'
 
 type Layout = 'none' | 'full' | 'hub' | 'gateways'
 
-export function randomMesh(chance: Chance, nodes: readonly DescribedNode[]): readonly DescribedTunnelEnd[] {
-  const layout = chance.oneOf<Layout>(['none', 'full', 'full', 'hub', 'gateways'])
+export function generateMesh(random: SeededRandom, nodes: readonly NodeSpec[]): readonly InterfaceSpec[] {
+  const layout = random.oneOf<Layout>(['none', 'full', 'full', 'hub', 'gateways'])
   if (layout === 'none') return []
-  const prefixLength = chance.isTrue(0.5) ? 'host' : 'network'
-  const ends = { full: fullMesh, hub, gateways }[layout](nodes)
-  const sized = ends.map(end => ({ ...end, prefixLength: lengthOf(end.address, prefixLength) }))
-  return chance.isTrue(0.6) ? sized : withMistakes(chance, sized, nodes)
+  const prefixKind = random.isTrue(0.5) ? 'host' : 'network'
+  const interfaces = { full: createFullMesh, hub: createHubMesh, gateways: createGatewayMesh }[layout](nodes)
+  const sized = interfaces.map(iface => ({ ...iface, prefixLength: getPrefixLength(iface.address, prefixKind) }))
+  return random.isTrue(0.6) ? sized : addMistakes(random, sized, nodes)
 }
 
 const isIpv6 = (address: string) => address.includes(':')
-const lengthOf = (address: string, kind: 'host' | 'network') =>
+const getPrefixLength = (address: string, kind: 'host' | 'network') =>
   kind === 'host' ? (isIpv6(address) ? 128 : 32) : isIpv6(address) ? 64 : 24
-const only = (address: string) => `${address}/${lengthOf(address, 'host')}`
-const everything = (address: string) => (isIpv6(address) ? 'fd00::/16' : '10.0.0.0/8')
-const isOneAddress = (prefix: string) => /\/(?:32|128)$/.test(prefix)
-const networkOf = (address: string) =>
+const toHostPrefix = (address: string) => `${address}/${getPrefixLength(address, 'host')}`
+const getClusterPrefix = (address: string) => (isIpv6(address) ? 'fd00::/16' : '10.0.0.0/8')
+const isHostPrefix = (prefix: string) => /\/(?:32|128)$/.test(prefix)
+const getDatacenterPrefix = (address: string) =>
   isIpv6(address) ? `${address.split('::')[0]}::/64` : `${address.split('.').slice(0, 2).join('.')}.0.0/16`
 
-const endOf = (host: string, address: string, peers: readonly DescribedPeer[]): DescribedTunnelEnd => ({
+const createInterface = (host: string, address: string, peers: readonly PeerSpec[]): InterfaceSpec => ({
   host,
   address,
   prefixLength: 32,
   tableOff: false,
   peers,
 })
-const direct = (node: DescribedNode): DescribedPeer => ({
+const createDirectPeer = (node: NodeSpec): PeerSpec => ({
   host: node.name,
-  allowedIps: [only(node.address)],
+  allowedIps: [toHostPrefix(node.address)],
   hasEndpoint: true,
 })
 
-const fullMesh = (nodes: readonly DescribedNode[]) =>
-  nodes.map(node => endOf(node.name, node.address, nodes.filter(other => other !== node).map(direct)))
+const createFullMesh = (nodes: readonly NodeSpec[]) =>
+  nodes.map(node =>
+    createInterface(node.name, node.address, nodes.filter(other => other !== node).map(createDirectPeer)),
+  )
 
 /** Everybody knows the first node alone. */
-function hub(nodes: readonly DescribedNode[]) {
-  const [centre, ...others] = nodes
-  const toCentre = { host: centre!.name, allowedIps: [everything(centre!.address)], hasEndpoint: true }
+function createHubMesh(nodes: readonly NodeSpec[]) {
+  const [center, ...spokes] = nodes
+  const centerPeer = { host: center!.name, allowedIps: [getClusterPrefix(center!.address)], hasEndpoint: true }
   return [
-    endOf(centre!.name, centre!.address, others.map(direct)),
-    ...others.map(node => endOf(node.name, node.address, [toCentre])),
+    createInterface(center!.name, center!.address, spokes.map(createDirectPeer)),
+    ...spokes.map(node => createInterface(node.name, node.address, [centerPeer])),
   ]
 }
 
 /** Each datacenter has a host that runs no Cassandra and knows the way to the others. */
-export function gateways(nodes: readonly DescribedNode[]) {
+export function createGatewayMesh(nodes: readonly NodeSpec[]) {
   const datacenters = [...new Set(nodes.map(node => node.datacenter))]
-  const near = (datacenter: string) => nodes.filter(node => node.datacenter === datacenter)
-  const addressOf = (datacenter: string) => {
-    const { address } = near(datacenter)[0]!
+  const listNodes = (datacenter: string) => nodes.filter(node => node.datacenter === datacenter)
+  const getGatewayAddress = (datacenter: string) => {
+    const { address } = listNodes(datacenter)[0]!
     return isIpv6(address) ? `${address.split('::')[0]}::fe` : `${address.split('.').slice(0, 3).join('.')}.254`
   }
   return [
     ...nodes.map(node =>
-      endOf(node.name, node.address, [
-        ...near(node.datacenter)
+      createInterface(node.name, node.address, [
+        ...listNodes(node.datacenter)
           .filter(other => other !== node)
-          .map(direct),
-        { host: `gw-${node.datacenter}`, allowedIps: [everything(node.address)], hasEndpoint: true },
+          .map(createDirectPeer),
+        { host: `gw-${node.datacenter}`, allowedIps: [getClusterPrefix(node.address)], hasEndpoint: true },
       ]),
     ),
     ...datacenters.map(datacenter =>
-      endOf(`gw-${datacenter}`, addressOf(datacenter), [
-        ...near(datacenter).map(direct),
+      createInterface(`gw-${datacenter}`, getGatewayAddress(datacenter), [
+        ...listNodes(datacenter).map(createDirectPeer),
         ...datacenters
           .filter(other => other !== datacenter)
-          .map(other => ({ host: `gw-${other}`, allowedIps: [networkOf(addressOf(other))], hasEndpoint: true })),
+          .map(other => ({
+            host: `gw-${other}`,
+            allowedIps: [getDatacenterPrefix(getGatewayAddress(other))],
+            hasEndpoint: true,
+          })),
       ]),
     ),
   ]
 }
 
 /** One to three of: a peer forgotten on one side, no endpoint on either, Table = off, a wrong address, no file at all. */
-function withMistakes(
-  chance: Chance,
-  ends: readonly DescribedTunnelEnd[],
-  nodes: readonly DescribedNode[],
-): readonly DescribedTunnelEnd[] {
-  let changed = ends
-  for (let i = chance.between(1, 3); i > 0; i--) {
-    const end = chance.oneOf(changed)
-    if (end.peers.length === 0) continue
-    const peer = chance.oneOf(end.peers)
-    const change = (host: string, make: (end: DescribedTunnelEnd) => DescribedTunnelEnd) => {
-      changed = changed.map(each => (each.host === host ? make(each) : each))
+function addMistakes(
+  random: SeededRandom,
+  interfaces: readonly InterfaceSpec[],
+  nodes: readonly NodeSpec[],
+): readonly InterfaceSpec[] {
+  let changed = interfaces
+  for (let i = random.between(1, 3); i > 0; i--) {
+    const iface = random.oneOf(changed)
+    if (iface.peers.length === 0) continue
+    const peer = random.oneOf(iface.peers)
+    const updateInterface = (host: string, update: (iface: InterfaceSpec) => InterfaceSpec) => {
+      changed = changed.map(current => (current.host === host ? update(current) : current))
     }
-    const changePeer = (host: string, of: string, made: Partial<DescribedPeer>) =>
-      change(host, each => ({
-        ...each,
-        peers: each.peers.map(other => (other.host === of ? { ...other, ...made } : other)),
+    const updatePeer = (host: string, peerHost: string, changes: Partial<PeerSpec>) =>
+      updateInterface(host, current => ({
+        ...current,
+        peers: current.peers.map(other => (other.host === peerHost ? { ...other, ...changes } : other)),
       }))
-    const mistake = chance.between(1, 5)
-    if (mistake === 1) change(end.host, each => ({ ...each, peers: each.peers.filter(other => other !== peer) }))
+    const mistake = random.between(1, 5)
+    if (mistake === 1)
+      updateInterface(iface.host, current => ({ ...current, peers: current.peers.filter(other => other !== peer) }))
     if (mistake === 2) {
-      changePeer(end.host, peer.host, { hasEndpoint: false })
-      changePeer(peer.host, end.host, { hasEndpoint: false })
+      updatePeer(iface.host, peer.host, { hasEndpoint: false })
+      updatePeer(peer.host, iface.host, { hasEndpoint: false })
     }
-    if (mistake === 3) change(end.host, each => ({ ...each, tableOff: true }))
-    if (mistake === 4) changePeer(end.host, peer.host, { allowedIps: [only(chance.oneOf(nodes).address)] })
+    if (mistake === 3) updateInterface(iface.host, current => ({ ...current, tableOff: true }))
+    if (mistake === 4) updatePeer(iface.host, peer.host, { allowedIps: [toHostPrefix(random.oneOf(nodes).address)] })
     // Where a gateway announces its network, a node without a file stands behind it: only plain meshes lose files.
-    const isLeaf = changed.every(each => each.peers.every(({ allowedIps }) => allowedIps.every(isOneAddress)))
-    if (mistake === 5 && isLeaf) changed = changed.filter(each => each !== end)
+    const isPlainMesh = changed.every(current =>
+      current.peers.every(({ allowedIps }) => allowedIps.every(isHostPrefix)),
+    )
+    if (mistake === 5 && isPlainMesh) changed = changed.filter(current => current !== iface)
   }
   return changed
 }

@@ -1,66 +1,70 @@
 /** Makes a workspace smaller while it still shows a difference of the same kind. */
-import { differencesOf, type Questions } from './compare.ts'
-import type { DescribedCluster, DescribedNode } from './described-cluster.ts'
+import { findDifferences, type Queries } from './compare.ts'
+import type { ClusterSpec, NodeSpec } from './described-cluster.ts'
 import type { Difference } from './difference.ts'
-import { modelOf } from './model-failure.ts'
+import { buildReferenceModel } from './model-failure.ts'
 
-export interface Smallest {
-  readonly cluster: DescribedCluster
+export interface ShrunkCase {
+  readonly cluster: ClusterSpec
   readonly differences: readonly Difference[]
 }
 
-export function smallestWith(kind: string, cluster: DescribedCluster, questions: Questions): Smallest {
-  const showing = (candidate: DescribedCluster, asked: Questions): readonly Difference[] => {
+export function shrinkTestCase(kind: string, cluster: ClusterSpec, queries: Queries): ShrunkCase {
+  const reproduce = (candidate: ClusterSpec, candidateQueries: Queries): readonly Difference[] => {
     try {
-      return differencesOf(candidate, asked).filter(difference => difference.kind === kind)
+      return findDifferences(candidate, candidateQueries).filter(difference => difference.kind === kind)
     } catch {
       // The generator never makes it: no answer about it counts.
       return []
     }
   }
-  let asked = questionsFor(kind, questions)
-  const onlyLoss = asked.losses.find(losses => showing(cluster, { ...asked, losses: [losses] }).length > 0)
-  if (onlyLoss) asked = { ...asked, losses: [onlyLoss] }
-  let found: Smallest = { cluster, differences: showing(cluster, asked) }
+  let narrowed = narrowQueries(kind, queries)
+  const singleFailure = narrowed.failures.find(
+    failedUnits => reproduce(cluster, { ...narrowed, failures: [failedUnits] }).length > 0,
+  )
+  if (singleFailure) narrowed = { ...narrowed, failures: [singleFailure] }
+  let smallest: ShrunkCase = { cluster, differences: reproduce(cluster, narrowed) }
   for (let isSmaller = true; isSmaller; ) {
     isSmaller = false
-    for (const candidate of smallerThan(found.cluster)) {
-      if (!isAskable(candidate, asked)) continue
-      const differences = showing(candidate, asked)
+    for (const candidate of generateSmallerClusters(smallest.cluster)) {
+      if (!isValidTestCase(candidate, narrowed)) continue
+      const differences = reproduce(candidate, narrowed)
       if (differences.length === 0) continue
-      found = { cluster: candidate, differences }
+      smallest = { cluster: candidate, differences }
       isSmaller = true
       break
     }
   }
-  return found
+  return smallest
 }
 
 /** Only what can show the kind is asked again. */
-function questionsFor(kind: string, questions: Questions): Questions {
-  const none: Questions = { losses: [], operations: [], resilienceOf: [], promises: false }
-  const operation = questions.operations.find(each => kind.startsWith(`simulate ${each}:`))
-  if (operation) return { ...none, losses: questions.losses, operations: [operation] }
-  if (kind.startsWith('simulate')) return { ...none, losses: questions.losses, operations: ['read'] }
-  if (kind.startsWith('promise')) return { ...none, promises: true }
-  const told = questions.resilienceOf.find(each => kind.startsWith(`resilience ${each} `))
-  return { ...none, resilienceOf: [told ?? 'read'] }
+function narrowQueries(kind: string, queries: Queries): Queries {
+  const none: Queries = { failures: [], operations: [], resilienceOperations: [], checksAssertions: false }
+  const operation = queries.operations.find(candidate => kind.startsWith(`simulate ${candidate}:`))
+  if (operation) return { ...none, failures: queries.failures, operations: [operation] }
+  if (kind.startsWith('simulate')) return { ...none, failures: queries.failures, operations: ['read'] }
+  if (kind.startsWith('promise')) return { ...none, checksAssertions: true }
+  const resilienceOperation = queries.resilienceOperations.find(candidate =>
+    kind.startsWith(`resilience ${candidate} `),
+  )
+  return { ...none, resilienceOperations: [resilienceOperation ?? 'read'] }
 }
 
 /** What was lost must still be there, and a new node or a joining datacenter is so beside others. */
-function isAskable(cluster: DescribedCluster, { losses }: Questions): boolean {
-  const { units } = modelOf(cluster)
+function isValidTestCase(cluster: ClusterSpec, { failures }: Queries): boolean {
+  const { units } = buildReferenceModel(cluster)
   if (cluster.joiningDatacenter && units.datacenter.length < 2) return false
   if (cluster.workloads.some(({ clients }) => clients.length === 0)) return false
   for (const { datacenter, state } of cluster.nodes)
     if (state === 'new' && !cluster.nodes.some(other => other.datacenter === datacenter && other.state !== 'new'))
       return false
-  return losses.every(all => all.every(({ unit, name }) => units[unit].includes(name)))
+  return failures.every(failedUnits => failedUnits.every(({ unit, name }) => units[unit].includes(name)))
 }
 
-function* smallerThan(cluster: DescribedCluster): Generator<DescribedCluster> {
-  const { nodes, keyspaces, tunnelEnds, promises } = cluster
-  if (tunnelEnds.length > 0) yield { ...cluster, tunnelEnds: [] }
+function* generateSmallerClusters(cluster: ClusterSpec): Generator<ClusterSpec> {
+  const { nodes, keyspaces, interfaces, assertions } = cluster
+  if (interfaces.length > 0) yield { ...cluster, interfaces: [] }
   if (cluster.joiningDatacenter) {
     const { joiningDatacenter: _, ...settled } = cluster
     yield settled
@@ -71,28 +75,28 @@ function* smallerThan(cluster: DescribedCluster): Generator<DescribedCluster> {
     if (keyspaces.length > 1)
       yield {
         ...cluster,
-        keyspaces: keyspaces.filter(each => each !== keyspace),
-        promises: promises.filter(each => each.keyspace !== keyspace.name),
-        workloads: cluster.workloads.filter(each => each.keyspace !== keyspace.name),
+        keyspaces: keyspaces.filter(other => other !== keyspace),
+        assertions: assertions.filter(other => other.keyspace !== keyspace.name),
+        workloads: cluster.workloads.filter(other => other.keyspace !== keyspace.name),
       }
-  for (const promise of promises) yield { ...cluster, promises: promises.filter(each => each !== promise) }
-  if (cluster.workloads.length > 0 && promises.every(({ asked }) => asked)) yield { ...cluster, workloads: [] }
-  for (const node of nodes) if (nodes.length > 1) yield withoutNode(cluster, node)
-  for (const end of tunnelEnds)
-    for (const peer of end.peers)
+  for (const assertion of assertions) yield { ...cluster, assertions: assertions.filter(other => other !== assertion) }
+  if (cluster.workloads.length > 0 && assertions.every(({ client }) => client)) yield { ...cluster, workloads: [] }
+  for (const node of nodes) if (nodes.length > 1) yield removeNode(cluster, node)
+  for (const iface of interfaces)
+    for (const peer of iface.peers)
       yield {
         ...cluster,
-        tunnelEnds: tunnelEnds.map(each =>
-          each === end ? { ...end, peers: end.peers.filter(other => other !== peer) } : each,
+        interfaces: interfaces.map(current =>
+          current === iface ? { ...iface, peers: iface.peers.filter(otherPeer => otherPeer !== peer) } : current,
         ),
       }
   if (nodes.some(({ tokens }) => tokens.length > 1))
     yield { ...cluster, nodes: nodes.map(node => ({ ...node, tokens: node.tokens.slice(0, 1) })) }
-  if (cluster.release !== '5.0') yield { ...cluster, release: '5.0' }
+  if (cluster.version !== '5.0') yield { ...cluster, version: '5.0' }
 }
 
-function withoutNode(cluster: DescribedCluster, node: DescribedNode): DescribedCluster {
-  const nodes = cluster.nodes.filter(each => each !== node)
+function removeNode(cluster: ClusterSpec, node: NodeSpec): ClusterSpec {
+  const nodes = cluster.nodes.filter(other => other !== node)
   const isLast = nodes.every(({ datacenter }) => datacenter !== node.datacenter)
   return {
     ...cluster,
@@ -103,14 +107,14 @@ function withoutNode(cluster: DescribedCluster, node: DescribedNode): DescribedC
         ? Object.fromEntries(Object.entries(keyspace.options).filter(([name]) => name !== node.datacenter))
         : keyspace.options,
     })),
-    promises: cluster.promises.filter(({ asked }) => !isLast || asked?.clientDatacenter !== node.datacenter),
+    assertions: cluster.assertions.filter(({ client }) => !isLast || client?.clientDatacenter !== node.datacenter),
     workloads: cluster.workloads.map(workload => ({
       ...workload,
       clients: workload.clients.filter(name => !isLast || name !== node.datacenter),
       failover: workload.failover.filter(name => !isLast || name !== node.datacenter),
     })),
-    tunnelEnds: cluster.tunnelEnds
+    interfaces: cluster.interfaces
       .filter(({ host }) => host !== node.name)
-      .map(end => ({ ...end, peers: end.peers.filter(({ host }) => host !== node.name) })),
+      .map(iface => ({ ...iface, peers: iface.peers.filter(({ host }) => host !== node.name) })),
   }
 }

@@ -4,17 +4,17 @@
  */
 import { describe, expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { corpusFolders, readCorpus } from '../read-corpus.ts'
+import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
 
-interface Reading {
+interface RepositorySummary {
   readonly nodes: readonly string[]
   readonly datacenters: readonly string[]
   readonly keyspaces: readonly string[]
 }
 
-const nothing: Reading = { nodes: [], datacenters: [], keyspaces: [] }
+const empty: RepositorySummary = { nodes: [], datacenters: [], keyspaces: [] }
 
-const readings: Readonly<Record<string, Reading>> = {
+const expectedSummaries: Readonly<Record<string, RepositorySummary>> = {
   // Five hosts under GossipingPropertyFileSnitch, but no rackdc file: their datacenters are not in the tree.
   DoNguyenDung93__TransactionSystem: {
     nodes: ['node1', 'node2', 'node3', 'node4', 'node5'],
@@ -36,7 +36,7 @@ const readings: Readonly<Record<string, Reading>> = {
     datacenters: ['dc1', 'dc2'],
     keyspaces: ['social_network'],
   },
-  'adambubenicek__arch-config': nothing,
+  'adambubenicek__arch-config': empty,
   ajayreddyyeruva__cassandra: { nodes: ['node', 'seed'], datacenters: ['datacenter1'], keyspaces: [] },
   // Two compose files with services of the same names; a cassandra.yaml beside one of them is mounted nowhere.
   'codewithz__apache-cassandra-cisco-july-2025': {
@@ -68,21 +68,21 @@ const readings: Readonly<Record<string, Reading>> = {
       'integrationtests_multidc_rf3',
     ],
   },
-  'erebe__personal-server': nothing,
-  'hcartiaux__dn42-as4242420263': nothing,
-  hyangrunning__wg: nothing,
-  iuxt__nebula: nothing,
+  'erebe__personal-server': empty,
+  'hcartiaux__dn42-as4242420263': empty,
+  hyangrunning__wg: empty,
+  iuxt__nebula: empty,
   // An Ansible template: nodes of unknown number.
-  'joeljacobson__cassandra-multi-dc': nothing,
+  'joeljacobson__cassandra-multi-dc': empty,
   'phanletrunghieu__cassandra-cluster': { nodes: ['node1', 'node2'], datacenters: ['dc1', 'dc2'], keyspaces: [] },
   // `<PRIVATE_IP>` in the address: a template.
-  'swapnilbansod__cassandra-multi-dc-project': nothing,
-  'tzach__scylladb-multi-dc-docker-compose': nothing,
+  'swapnilbansod__cassandra-multi-dc-project': empty,
+  'tzach__scylladb-multi-dc-docker-compose': empty,
 }
 
-function read(tree: string): Reading {
+function summarizeRepository(repository: string): RepositorySummary {
   const workspace = createWorkspace()
-  workspace.apply({ set: readCorpus(`multi-node/${tree}`) })
+  workspace.apply({ set: readCorpus(`multi-node/${repository}`) })
   const { nodes, clusters, keyspaces } = workspace.snapshot()
   return {
     nodes: nodes.map(node => node.name).sort(),
@@ -94,12 +94,12 @@ function read(tree: string): Reading {
 }
 
 describe('real trees', () => {
-  test.each(Object.entries(readings))('%s', (tree, expected) => {
-    expect(read(tree)).toEqual(expected)
+  test.each(Object.entries(expectedSummaries))('%s', (repository, expected) => {
+    expect(summarizeRepository(repository)).toEqual(expected)
   })
 
   test('every tree of the corpus has its reading', () => {
-    expect(corpusFolders('multi-node').filter(tree => !(tree in readings))).toEqual([])
+    expect(listCorpusFolders('multi-node').filter(repository => !(repository in expectedSummaries))).toEqual([])
   })
 
   test('the five nodes that name each other as seeds are one cluster', () => {

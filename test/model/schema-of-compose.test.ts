@@ -3,10 +3,10 @@
  * with the same datacenters.
  */
 import { expect, test } from 'vitest'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
-const node = (cluster: string, datacenter: string, address: string) => `#- ${cluster}/${datacenter}/cassandra.yaml
+const createNode = (cluster: string, datacenter: string, address: string) => `#- ${cluster}/${datacenter}/cassandra.yaml
 cluster_name: ${cluster}
 listen_address: ${address}
 endpoint_snitch: GossipingPropertyFileSnitch
@@ -18,23 +18,24 @@ seed_provider:
 dc=${datacenter}
 rack=r1
 `
-const clusters = `${node('one', 'dc1', '10.0.0.1')}${node('two', 'dc2', '10.0.1.1')}`
+const clusters = `${createNode('one', 'dc1', '10.0.0.1')}${createNode('two', 'dc2', '10.0.1.1')}`
 const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 const compose = '#- app/compose.yaml\nservices:\n  db:\n    image: cassandra:5.0\n'
-const homesOf = (text: string) => snapshotOf(parseFixture(text)).keyspaces.map(({ cluster }) => cluster?.name)
+const listKeyspaceClusters = (text: string) =>
+  buildSnapshot(parseFixture(text)).keyspaces.map(({ cluster }) => cluster?.name)
 
 test('beside a compose file that runs Cassandra', () => {
-  expect(homesOf(`${clusters}${compose}#- app/schema.cql\n${schema}`)).toEqual(['Test Cluster'])
+  expect(listKeyspaceClusters(`${clusters}${compose}#- app/schema.cql\n${schema}`)).toEqual(['Test Cluster'])
 })
 
 test('without one, and beside one of another program', () => {
-  expect(homesOf(`${clusters}#- app/schema.cql\n${schema}`)).toEqual(['one'])
-  expect(homesOf(`${clusters}${compose.replace('cassandra:5.0', 'nginx')}#- app/schema.cql\n${schema}`)).toEqual([
-    'one',
-  ])
+  expect(listKeyspaceClusters(`${clusters}#- app/schema.cql\n${schema}`)).toEqual(['one'])
+  expect(
+    listKeyspaceClusters(`${clusters}${compose.replace('cassandra:5.0', 'nginx')}#- app/schema.cql\n${schema}`),
+  ).toEqual(['one'])
 })
 
 test('beside one of an only other cluster', () => {
-  const text = `${node('one', 'dc1', '10.0.0.1')}${compose}#- app/schema.cql\n${schema}`
-  expect(homesOf(text)).toEqual(['Test Cluster'])
+  const text = `${createNode('one', 'dc1', '10.0.0.1')}${compose}#- app/schema.cql\n${schema}`
+  expect(listKeyspaceClusters(text)).toEqual(['Test Cluster'])
 })

@@ -8,12 +8,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 const root = join(import.meta.dirname, '../..')
 let folder = ''
 
-function run(cwd: string, program: string, ...words: readonly string[]) {
-  const { status, stdout, stderr } = spawnSync(program, words, { cwd, encoding: 'utf8', timeout: 240_000 })
+function run(cwd: string, program: string, ...args: readonly string[]) {
+  const { status, stdout, stderr } = spawnSync(program, args, { cwd, encoding: 'utf8', timeout: 240_000 })
   return { status, stdout, stderr }
 }
-const packed = () => join(folder, readdirSync(folder).find(name => name.endsWith('.tgz'))!)
-const installed = () => join(folder, 'node_modules/foretell')
+const getTarballPath = () => join(folder, readdirSync(folder).find(name => name.endsWith('.tgz'))!)
+const getInstallPath = () => join(folder, 'node_modules/foretell')
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'foretell-package-'))
@@ -22,18 +22,27 @@ beforeAll(() => {
   // The bundles are there, and other tests run them.
   const pack = run(root, 'npm', 'pack', '--ignore-scripts', '--pack-destination', folder)
   expect(pack).toMatchObject({ status: 0 })
-  const install = run(folder, 'npm', 'install', '--offline', '--no-audit', '--no-fund', '--ignore-scripts', packed())
+  const install = run(
+    folder,
+    'npm',
+    'install',
+    '--offline',
+    '--no-audit',
+    '--no-fund',
+    '--ignore-scripts',
+    getTarballPath(),
+  )
   expect(install).toMatchObject({ status: 0 })
 }, 300_000)
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('is below 3 MB, and brings no other package', () => {
-  expect(statSync(packed()).size).toBeLessThan(3_000_000)
+  expect(statSync(getTarballPath()).size).toBeLessThan(3_000_000)
   expect(readdirSync(join(folder, 'node_modules')).filter(name => !name.startsWith('.'))).toEqual(['foretell'])
 })
 
 test('its command judges the samples that come with it', () => {
-  const sample = join(installed(), 'samples/single-seed')
+  const sample = join(getInstallPath(), 'samples/single-seed')
   const { status, stdout } = run(folder, 'npx', '--no', 'foretell', 'check', sample)
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('seeds/') })
 })
@@ -53,7 +62,7 @@ test('the library answers as its page shows, and compiles against its types, str
 
 test('every file of the package is wanted: no source, no test', () => {
   const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: readonly string[] }
-  const top = readdirSync(installed()).sort()
-  const named = files.map(file => file.split('/')[0]!)
-  expect(top).toEqual([...new Set([...named, 'LICENSE', 'README.md', 'package.json'])].sort())
+  const topLevelEntries = readdirSync(getInstallPath()).sort()
+  const declaredEntries = files.map(file => file.split('/')[0]!)
+  expect(topLevelEntries).toEqual([...new Set([...declaredEntries, 'LICENSE', 'README.md', 'package.json'])].sort())
 })

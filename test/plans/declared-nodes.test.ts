@@ -1,21 +1,21 @@
 /** Plans for nodes whose files are made from others: written where an operator edits, or not at all. */
 import { expect, test } from 'vitest'
 import type { Plan } from '../../server/src/core/plans/write-plan.ts'
-import { ask, filesOfSample, planFor, situationOf } from './plan-of.ts'
+import { createClusterState, readSampleFiles, requestPlan, requirePlan } from './plan-of.ts'
 
-const ansible = situationOf(filesOfSample('ansible-mesh'))
-const compose = situationOf(filesOfSample('compose-two-datacenters'))
-const written = ({ steps }: Plan) =>
+const ansible = createClusterState(readSampleFiles('ansible-mesh'))
+const compose = createClusterState(readSampleFiles('compose-two-datacenters'))
+const listEdits = ({ steps }: Plan) =>
   steps.map(({ files }) => files.flatMap(({ path, edits }) => edits.map(({ newText }) => `${path}: ${newText.trim()}`)))
 
 test('a value is written at its variable', () => {
-  expect(written(planFor('change-mtu', { to: '1380' }, ansible))).toEqual([
+  expect(listEdits(requirePlan('change-mtu', { to: '1380' }, ansible))).toEqual([
     [expect.stringMatching(/^group_vars.*: wireguard_mtu: 1380$/)],
   ])
 })
 
 test('new settings are written into the template, once', () => {
-  expect(written(planFor('internode-encryption', { to: 'all' }, ansible))).toEqual([
+  expect(listEdits(requirePlan('internode-encryption', { to: 'all' }, ansible))).toEqual([
     [expect.stringContaining('templates/cassandra.yaml.j2: server_encryption_options:')],
     ['templates/cassandra.yaml.j2: internode_encryption: all'],
     ['templates/cassandra.yaml.j2: optional: false'],
@@ -23,13 +23,13 @@ test('new settings are written into the template, once', () => {
 })
 
 test('a factor is written into the command that holds the schema, and the statement to run has it', () => {
-  const plan = planFor('change-factor', { keyspace: 'orders', datacenter: 'amsterdam', to: '2' }, compose)
-  expect(written(plan)).toEqual([[expect.stringMatching(/^compose.yaml: .*'amsterdam': 2, 'frankfurt': 3/)]])
+  const plan = requirePlan('change-factor', { keyspace: 'orders', datacenter: 'amsterdam', to: '2' }, compose)
+  expect(listEdits(plan)).toEqual([[expect.stringMatching(/^compose.yaml: .*'amsterdam': 2, 'frankfurt': 3/)]])
   expect(plan.steps[0]!.actions).toContainEqual({ kind: 'cql', statement: expect.stringContaining("'amsterdam': 2") })
 })
 
 test('what only the image has cannot be written', () => {
-  expect(ask('internode-encryption', { to: 'all' }, compose)).toEqual({
+  expect(requestPlan('internode-encryption', { to: 'all' }, compose)).toEqual({
     ok: false,
     error: expect.stringContaining('cassandra.yaml is made from compose.yaml'),
   })

@@ -3,13 +3,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
-import type { PlanRequest, Situation } from '../../server/src/core/plans/procedure.ts'
-import { type Plan, planOf } from '../../server/src/core/plans/write-plan.ts'
+import type { ClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
+import { generatePlan, type Plan } from '../../server/src/core/plans/write-plan.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { unwrap } from '../unwrap.ts'
 
-export function filesOfSample(sample: string): readonly SourceFile[] {
+export function readSampleFiles(sample: string): readonly SourceFile[] {
   const root = join(import.meta.dirname, '../../samples', sample)
   return readdirSync(root, { withFileTypes: true, recursive: true })
     .filter(entry => entry.isFile() && entry.name !== 'expected.txt')
@@ -17,7 +17,7 @@ export function filesOfSample(sample: string): readonly SourceFile[] {
     .map(path => ({ path: relative(root, path).replaceAll('\\', '/'), text: readFileSync(path, 'utf8') }))
 }
 
-export function situationOf(files: readonly SourceFile[]): Situation {
+export function createClusterState(files: readonly SourceFile[]): ClusterState {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: files })
   const snapshot = workspace.snapshot()
@@ -25,23 +25,27 @@ export function situationOf(files: readonly SourceFile[]): Situation {
 }
 
 /** The sample, with words of its files replaced: of all cassandra.yaml, and the release that foretell.yaml states. */
-export const twoDatacenters = (release = '5.0', replaced: readonly (readonly [string, string])[] = []) =>
-  situationOf(
-    filesOfSample('two-datacenters').map(({ path, text }) => ({
+export const loadTwoDatacenters = (version = '5.0', replacements: readonly (readonly [string, string])[] = []) =>
+  createClusterState(
+    readSampleFiles('two-datacenters').map(({ path, text }) => ({
       path,
       text: path.endsWith('cassandra.yaml')
-        ? replaced.reduce((so, [from, to]) => so.replace(from, to), text)
-        : text.replace('cassandra: "5.0"', `cassandra: "${release}"`),
+        ? replacements.reduce((result, [from, to]) => result.replace(from, to), text)
+        : text.replace('cassandra: "5.0"', `cassandra: "${version}"`),
     })),
   )
 
-export function ask(name: string, request: Partial<PlanRequest>, start: Situation): ReturnType<typeof planOf> {
-  const kind = allProcedures.find(each => each.name === name)
-  if (!kind) throw new Error(`no procedure ${name}`)
-  return planOf(kind, { hosts: [], ...request }, start)
+export function requestPlan(
+  name: string,
+  request: Partial<PlanRequest>,
+  start: ClusterState,
+): ReturnType<typeof generatePlan> {
+  const procedure = allProcedures.find(candidate => candidate.name === name)
+  if (!procedure) throw new Error(`no procedure ${name}`)
+  return generatePlan(procedure, { hosts: [], ...request }, start)
 }
 
 /** A plan, or an error with the reason why there is none. */
-export function planFor(name: string, request: Partial<PlanRequest>, start: Situation): Plan {
-  return unwrap(ask(name, request, start))
+export function requirePlan(name: string, request: Partial<PlanRequest>, start: ClusterState): Plan {
+  return unwrap(requestPlan(name, request, start))
 }

@@ -7,53 +7,57 @@ import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { PlanRequest } from '../../server/src/core/plans/procedure.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { filesOfSample, planFor, situationOf } from './plan-of.ts'
+import { createClusterState, readSampleFiles, requirePlan } from './plan-of.ts'
 
-interface SampleOfPlan {
+interface PlanSample {
   readonly sample: string
-  readonly first: string
+  readonly initialFolder: string
   readonly name: string
   readonly request: Partial<PlanRequest>
   /** The number of the step whose files a folder has, from 1. */
-  readonly folders: Readonly<Record<string, number>>
+  readonly stepByFolder: Readonly<Record<string, number>>
 }
 
-const porto = [1, 2, 3].map(at => ({ name: `db${at + 3}`, address: `10.30.2.1${at}`, rack: `r${at}` }))
+const portoHosts = [1, 2, 3].map(n => ({ name: `db${n + 3}`, address: `10.30.2.1${n}`, rack: `r${n}` }))
 
-const samples: readonly SampleOfPlan[] = [
+const samples: readonly PlanSample[] = [
   {
     sample: 'adding-a-datacenter',
-    first: '1-one-datacenter',
+    initialFolder: '1-one-datacenter',
     name: 'add-datacenter',
-    request: { datacenter: 'porto', hosts: porto },
-    folders: { '2-nodes-started': 1, '3-copies-kept': 2, '4-filled': 3, '5-with-seeds': 4 },
+    request: { datacenter: 'porto', hosts: portoHosts },
+    stepByFolder: { '2-nodes-started': 1, '3-copies-kept': 2, '4-filled': 3, '5-with-seeds': 4 },
   },
   {
     sample: 'rolling-upgrade',
-    first: '1-before',
+    initialFolder: '1-before',
     name: 'upgrade',
     request: { to: '5.0' },
-    folders: { '2-one-upgraded': 2, '3-all-upgraded': 5, '4-upgrading': 6, '5-finished': 7 },
+    stepByFolder: { '2-one-upgraded': 2, '3-all-upgraded': 5, '4-upgrading': 6, '5-finished': 7 },
   },
 ]
 
-const byPath = (files: readonly SourceFile[]) => Object.fromEntries(files.map(({ path, text }) => [path, text]))
+const indexByPath = (files: readonly SourceFile[]) => Object.fromEntries(files.map(({ path, text }) => [path, text]))
 
-test.each(samples)('samples/$sample is what its plan writes', ({ sample, first, name, request, folders }) => {
-  const files = filesOfSample(sample)
-  const below = (folder: string) =>
-    files.flatMap(({ path, text }) =>
-      path.startsWith(`${folder}/`) ? [{ path: path.slice(folder.length + 1), text }] : [],
-    )
-  const plan = planFor(name, request, situationOf(below(first)))
-  for (const [folder, step] of Object.entries(folders)) {
-    const written = [...plan.steps[step - 1]!.after.snapshot.parsed.values()].map(({ file }) => file)
-    if (process.env.UPDATE === '1') write(join(import.meta.dirname, '../../samples', sample, folder), written)
-    else expect(byPath(below(folder)), folder).toEqual(byPath(written))
-  }
-})
+test.each(samples)(
+  'samples/$sample is what its plan writes',
+  ({ sample, initialFolder, name, request, stepByFolder }) => {
+    const files = readSampleFiles(sample)
+    const readSubfolder = (folder: string) =>
+      files.flatMap(({ path, text }) =>
+        path.startsWith(`${folder}/`) ? [{ path: path.slice(folder.length + 1), text }] : [],
+      )
+    const plan = requirePlan(name, request, createClusterState(readSubfolder(initialFolder)))
+    for (const [folder, step] of Object.entries(stepByFolder)) {
+      const generated = [...plan.steps[step - 1]!.after.snapshot.parsed.values()].map(({ file }) => file)
+      if (process.env.UPDATE === '1')
+        replaceFolder(join(import.meta.dirname, '../../samples', sample, folder), generated)
+      else expect(indexByPath(readSubfolder(folder)), folder).toEqual(indexByPath(generated))
+    }
+  },
+)
 
-function write(root: string, files: readonly SourceFile[]): void {
+function replaceFolder(root: string, files: readonly SourceFile[]): void {
   rmSync(root, { recursive: true, force: true })
   for (const { path, text } of files) {
     mkdirSync(dirname(join(root, path)), { recursive: true })

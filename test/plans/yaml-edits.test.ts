@@ -1,6 +1,6 @@
 /** Values written into YAML texts, and taken away: what stands around them stays. */
 import { expect, test } from 'vitest'
-import { withoutYamlKey, withYamlValue, yamlScalar } from '../../server/src/core/plans/yaml-edits.ts'
+import { formatYamlScalar, removeYamlKey, setYamlValue } from '../../server/src/core/plans/yaml-edits.ts'
 
 const yaml = `# kept
 cluster_name: shop   # the name
@@ -26,9 +26,9 @@ test.each([
   ['one in braces', ['datacenters', 'fra', 'state'], 'new', 'fra: { role: search, state: new } }'],
   ['several keys that are missing', ['nodes', 'db1', 'state'], 'new', '  - 1\nnodes:\n  db1:\n    state: new\n'],
 ])('writes %s', (_, keys, value, expected) => {
-  const written = withYamlValue(yaml, keys, value)
-  expect(written).toContain(expected)
-  expect(withYamlValue(written, keys, value)).toBe(written)
+  const edited = setYamlValue(yaml, keys, value)
+  expect(edited).toContain(expected)
+  expect(setYamlValue(edited, keys, value)).toBe(edited)
 })
 
 test('takes away what it wrote, with the blocks that hold nothing else', () => {
@@ -37,18 +37,18 @@ test('takes away what it wrote, with the blocks that hold nothing else', () => {
     ['server_encryption_options', 'optional'],
     ['datacenters', 'fra', 'state'],
   ])
-    expect(withoutYamlKey(withYamlValue(yaml, keys, 'new'), keys)).toBe(yaml)
-  expect(withoutYamlKey(yaml, ['datacenters', 'ams', 'state'])).toContain('datacenters: { fra: { role: search } }')
-  expect(withoutYamlKey(yaml, ['nobody'])).toBe(yaml)
+    expect(removeYamlKey(setYamlValue(yaml, keys, 'new'), keys)).toBe(yaml)
+  expect(removeYamlKey(yaml, ['datacenters', 'ams', 'state'])).toContain('datacenters: { fra: { role: search } }')
+  expect(removeYamlKey(yaml, ['nobody'])).toBe(yaml)
 })
 
 test('keeps the line breaks of Windows and begins an empty file', () => {
-  expect(withYamlValue('a: 1\r\nb:\r\n  c: 1\r\n', ['b', 'd'], '2')).toBe('a: 1\r\nb:\r\n  c: 1\r\n  d: 2\r\n')
-  expect(withYamlValue('', ['datacenters', 'ams'], '{ state: joining }')).toBe(
+  expect(setYamlValue('a: 1\r\nb:\r\n  c: 1\r\n', ['b', 'd'], '2')).toBe('a: 1\r\nb:\r\n  c: 1\r\n  d: 2\r\n')
+  expect(setYamlValue('', ['datacenters', 'ams'], '{ state: joining }')).toBe(
     'datacenters:\n  ams: { state: joining }\n',
   )
 })
 
 test('quotes what another reader would take for a number or a truth', () => {
-  expect(['ams', '5.0', 'yes', 'a"b'].map(yamlScalar)).toEqual(['ams', '"5.0"', '"yes"', '"a\\"b"'])
+  expect(['ams', '5.0', 'yes', 'a"b'].map(formatYamlScalar)).toEqual(['ams', '"5.0"', '"yes"', '"a\\"b"'])
 })

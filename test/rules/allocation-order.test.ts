@@ -3,41 +3,46 @@
  * the order that it names is not.
  */
 import { expect, test } from 'vitest'
-import { allocateTokens, type Joining } from '../../server/src/core/analysis/ring/token-allocation.ts'
-import { findingsOf } from '../check.ts'
+import { allocateTokens, type JoiningNode } from '../../server/src/core/analysis/ring/token-allocation.ts'
+import { getFindings } from '../check.ts'
 
 /** A rack: nodes in the ring, and nodes that will join. */
 type Rack = readonly [old: number, fresh: number]
 
-const kinds: readonly Rack[] = [
+const rackKinds: readonly Rack[] = [
   [0, 1],
   [0, 2],
   [1, 0],
   [1, 1],
 ]
 
-function layouts(racks: number, from = 0): readonly (readonly Rack[])[] {
-  if (racks === 0) return [[]]
-  return kinds.slice(from).flatMap((kind, i) => layouts(racks - 1, from + i).map(rest => [kind, ...rest]))
+function enumerateLayouts(rackCount: number, firstKind = 0): readonly (readonly Rack[])[] {
+  if (rackCount === 0) return [[]]
+  return rackKinds
+    .slice(firstKind)
+    .flatMap((kind, i) => enumerateLayouts(rackCount - 1, firstKind + i).map(rest => [kind, ...rest]))
 }
 
-interface Node extends Joining {
+interface Node extends JoiningNode {
   readonly isNew: boolean
 }
 
-function nodesOf(layout: readonly Rack[]): readonly Node[] {
-  const racks = layout.flatMap(([old, fresh], rack) =>
-    Array.from({ length: old + fresh }, (_, i) => ({ rack: `r${rack + 1}`, isNew: i >= old })),
+function createNodes(layout: readonly Rack[]): readonly Node[] {
+  const placements = layout.flatMap(([existingCount, joiningCount], rack) =>
+    Array.from({ length: existingCount + joiningCount }, (_, i) => ({
+      rack: `r${rack + 1}`,
+      isNew: i >= existingCount,
+    })),
   )
-  return racks.map((each, i) => ({ ...each, name: `db${i + 1}`, datacenter: 'dc1' }))
+  return placements.map((placement, i) => ({ ...placement, name: `db${i + 1}`, datacenter: 'dc1' }))
 }
 
-function fixtureOf(nodes: readonly Node[], factor: number): string {
+function createFixture(nodes: readonly Node[], rf: number): string {
   const files = nodes.map(
     ({ name, rack }, i) => `#- dc1/${name}/cassandra.yaml
 cluster_name: prod
 num_tokens: 16
-allocate_tokens_for_local_replication_factor: ${factor}
+allocate_tokens_for_local_replication_factor: ${rf}
 listen_address: 10.20.1.${11 + i}
 endpoint_snitch: GossipingPropertyFileSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
@@ -56,10 +61,10 @@ rack=${rack}
   return `${files.join('')}#- foretell.yaml\n${states.length > 0 ? `nodes:\n${states.join('')}` : 'nodes: {}\n'}`
 }
 
-const isRefused = (ring: readonly Joining[], node: Joining, factor: number) => {
-  const existing = ring.map((each, i) => ({ ...each, tokenCount: 1, tokens: [BigInt(i) * 1_000_000n] }))
+const isRejected = (ring: readonly JoiningNode[], node: JoiningNode, rf: number) => {
+  const existing = ring.map((member, i) => ({ ...member, tokenCount: 1, tokens: [BigInt(i) * 1_000_000n] }))
   const plan = allocateTokens([node], {
-    localReplicationFactor: factor,
+    localReplicationFactor: rf,
     numTokens: 1,
     starts: [7n],
     existing,
@@ -69,15 +74,15 @@ const isRefused = (ring: readonly Joining[], node: Joining, factor: number) => {
 }
 
 /** Whether some order leads to a refusal; nodes of one rack are alike. */
-function someOrderFails(ring: readonly Joining[], waiting: readonly Joining[], factor: number): boolean {
-  const next = waiting.filter((node, i) => waiting.findIndex(({ rack }) => rack === node.rack) === i)
-  return next.some(
+function someOrderFails(ring: readonly JoiningNode[], waiting: readonly JoiningNode[], rf: number): boolean {
+  const candidates = waiting.filter((node, i) => waiting.findIndex(({ rack }) => rack === node.rack) === i)
+  return candidates.some(
     node =>
-      isRefused(ring, node, factor) ||
+      isRejected(ring, node, rf) ||
       someOrderFails(
         [...ring, node],
         waiting.filter(other => other !== node),
-        factor,
+        rf,
       ),
   )
 }
@@ -87,17 +92,19 @@ test.each([
   { racks: 4, factor: 3 },
   { racks: 4, factor: 4 },
 ])('$racks racks, factor $factor', ({ racks, factor }) => {
-  for (const layout of layouts(racks)) {
-    const nodes = nodesOf(layout)
-    const [old, fresh] = [nodes.filter(({ isNew }) => !isNew), nodes.filter(({ isNew }) => isNew)]
-    const found = findingsOf('tokens/allocation-order', fixtureOf(nodes, factor))
-    expect(found.length, JSON.stringify(layout)).toBe(someOrderFails(old, fresh, factor) ? 1 : 0)
-    if (found.length === 0) continue
-    const named = /Start (.*) first/.exec(found[0]!.message)![1]!.match(/db\d+/g)!
-    const firsts = named.map(name => fresh.find(node => node.name === name)!)
-    const order = [...firsts, ...fresh.filter(node => !firsts.includes(node))]
+  for (const layout of enumerateLayouts(racks)) {
+    const nodes = createNodes(layout)
+    const [existing, joining] = [nodes.filter(({ isNew }) => !isNew), nodes.filter(({ isNew }) => isNew)]
+    const findings = getFindings('tokens/allocation-order', createFixture(nodes, factor))
+    expect(findings.length, JSON.stringify(layout)).toBe(someOrderFails(existing, joining, factor) ? 1 : 0)
+    if (findings.length === 0) continue
+    const recommendedNames = /Start (.*) first/.exec(findings[0]!.message)![1]!.match(/db\d+/g)!
+    const firstNodes = recommendedNames.map(name => joining.find(node => node.name === name)!)
+    const order = [...firstNodes, ...joining.filter(node => !firstNodes.includes(node))]
     order.forEach((node, i) => {
-      expect(isRefused([...old, ...order.slice(0, i)], node, factor), `${node.name} of ${layout.join(' ')}`).toBe(false)
+      expect(isRejected([...existing, ...order.slice(0, i)], node, factor), `${node.name} of ${layout.join(' ')}`).toBe(
+        false,
+      )
     })
   }
 })

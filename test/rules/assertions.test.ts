@@ -1,21 +1,21 @@
 /** Promises and names of foretell.yaml as findings; the counterexample or the missing fact is named. */
 import { describe, expect, test } from 'vitest'
-import { checkFix, findingsOf } from '../check.ts'
+import { checkFix, getFindings } from '../check.ts'
 import { exampleInterface, examplePeer } from '../example-mesh.ts'
 
-const schema = (map: string) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${map}};\n`
-const both = `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}`
-const promise = (...texts: readonly string[]) =>
+const schema = (factors: string) =>
+  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
+const twoDatacenters = `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}`
+const assertions = (...texts: readonly string[]) =>
   `#- foretell.yaml\nassertions:\n${texts.map(text => `  - ${text}\n`).join('')}`
-const said = (text: string, group = 'assertions') =>
-  findingsOf(group, text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
+const listMessages = (text: string, group = 'assertions') =>
+  getFindings(group, text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
 
 describe('kept and broken', () => {
   test('kept promises are silent', () => {
     expect(
-      said(
-        `${both}${promise(
+      listMessages(
+        `${twoDatacenters}${assertions(
           'shop survives any 1 node',
           'shop survives any 1 rack',
           'shop survives any 1 datacenter',
@@ -30,7 +30,7 @@ describe('kept and broken', () => {
   })
 
   test('the smallest counterexample is named', () => {
-    expect(said(`${both}${promise('shop survives any 3 racks')}`)).toEqual([
+    expect(listMessages(`${twoDatacenters}${assertions('shop survives any 3 racks')}`)).toEqual([
       'error[assertions/failed] "shop survives any 3 racks" is not kept: without rack dc1/r1 and rack dc1/r2, reads of shop at LOCAL_QUORUM from dc1 fail: 2 copies in dc1 must answer, and only 1 is left.',
     ])
   })
@@ -38,70 +38,78 @@ describe('kept and broken', () => {
   test('declared workloads say what is meant', () => {
     const workload =
       'workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc2], failover: [dc1] }\n'
-    const found = said(`${both}${promise('shop survives any 1 datacenter')}${workload}`)
-    expect(found).toEqual([expect.stringMatching(/without dc1, writes of shop at EACH_QUORUM from dc2 fail/)])
+    const messages = listMessages(`${twoDatacenters}${assertions('shop survives any 1 datacenter')}${workload}`)
+    expect(messages).toEqual([expect.stringMatching(/without dc1, writes of shop at EACH_QUORUM from dc2 fail/)])
   })
 
   test('a level that fails as it is fails every promise', () => {
-    const found = said(
-      `#- cluster: 2x3\n${schema("'dc1': 3")}${promise('shop LOCAL_QUORUM from dc2 survives any 1 node')}`,
+    const messages = listMessages(
+      `#- cluster: 2x3\n${schema("'dc1': 3")}${assertions('shop LOCAL_QUORUM from dc2 survives any 1 node')}`,
     )
-    expect(found).toEqual([expect.stringMatching(/with nothing lost, .* from dc2 fail: no copy in dc2 is left/)])
+    expect(messages).toEqual([expect.stringMatching(/with nothing lost, .* from dc2 fail: no copy in dc2 is left/)])
   })
 
   test('the failure that a promise is about is not said twice', () => {
-    const text = `${both}${promise('shop survives any 1 datacenter')}workloads:\n  - { keyspace: shop, read: QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n`
-    expect(said(text)).toHaveLength(1)
-    expect(said(text, 'failure')).toEqual([])
+    const text = `${twoDatacenters}${assertions('shop survives any 1 datacenter')}workloads:\n  - { keyspace: shop, read: QUORUM, write: LOCAL_QUORUM, clients: [dc1] }\n`
+    expect(listMessages(text)).toHaveLength(1)
+    expect(listMessages(text, 'failure')).toEqual([])
   })
 })
 
 test('a promise about more than one thing leaves the failures of one thing to be told', () => {
-  const text = `#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${promise('shop from dc2 survives any 2 nodes')}workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_ONE, clients: [dc1, dc2] }\n`
-  expect(said(text)).toEqual([
+  const text = `#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${assertions('shop from dc2 survives any 2 nodes')}workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_ONE, clients: [dc1, dc2] }\n`
+  expect(listMessages(text)).toEqual([
     expect.stringMatching(/without 2 nodes that hold copies of the same data, .* from dc2 fail/),
   ])
-  expect(said(text, 'failure')).toEqual([
+  expect(listMessages(text, 'failure')).toEqual([
     expect.stringMatching(/While any one node of dc1 is down, .* from dc1 fail for part of the data/),
   ])
 })
 
 describe("the clients' own datacenter is one of any", () => {
-  const workload = (places: string) => `workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, ${places} }\n`
-  const any = promise('shop survives any 1 datacenter')
+  const workload = (clientFields: string) => `workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, ${clientFields} }\n`
+  const anyDatacenter = assertions('shop survives any 1 datacenter')
 
   test('without a failover they have nowhere to go', () => {
-    expect(said(`${both}${any}${workload('clients: [dc1]')}`)).toEqual([
+    expect(listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1]')}`)).toEqual([
       'error[assertions/failed] "shop survives any 1 datacenter" is not kept: without dc1, reads of shop at LOCAL_QUORUM from dc1 fail: no node of dc1 is left, and no failover is declared for its clients.',
     ])
   })
   test('with one that stays, the promise is kept', () => {
-    expect(said(`${both}${any}${workload('clients: [dc1], failover: [dc2]')}`)).toEqual([])
+    expect(listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1], failover: [dc2]')}`)).toEqual([])
   })
   test('a failover to themselves is none', () => {
-    expect(said(`${both}${any}${workload('clients: [dc1, dc2], failover: [dc2]')}`)).toEqual([
-      expect.stringMatching(/without dc2, .* from dc2 fail: no node of dc2 is left, and no failover/),
-    ])
+    expect(
+      listMessages(`${twoDatacenters}${anyDatacenter}${workload('clients: [dc1, dc2], failover: [dc2]')}`),
+    ).toEqual([expect.stringMatching(/without dc2, .* from dc2 fail: no node of dc2 is left, and no failover/)])
   })
   test('nor does it help when everything is lost', () => {
-    const all = promise('shop survives any 2 datacenters')
-    expect(said(`${both}${all}`)).toEqual([expect.stringMatching(/no node of dc1 is left, nor of dc2/)])
+    const anyTwoDatacenters = assertions('shop survives any 2 datacenters')
+    expect(listMessages(`${twoDatacenters}${anyTwoDatacenters}`)).toEqual([
+      expect.stringMatching(/no node of dc1 is left, nor of dc2/),
+    ])
   })
 })
 
 describe('losses together, and how long they last', () => {
-  const smaller = `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}`
+  const cluster = `#- cluster: 2x3\n${schema("'dc1': 3, 'dc2': 3")}`
   test('each alone is survived, both are not', () => {
-    const found = said(`${smaller}${promise('shop survives any 1 rack', 'shop survives any 1 rack and any 1 node')}`)
-    expect(found).toEqual([expect.stringMatching(/without rack dc1\/r\d and db\d, .*only 1 is left/)])
+    const messages = listMessages(
+      `${cluster}${assertions('shop survives any 1 rack', 'shop survives any 1 rack and any 1 node')}`,
+    )
+    expect(messages).toEqual([expect.stringMatching(/without rack dc1\/r\d and db\d, .*only 1 is left/)])
   })
   test('six hours are longer than hints are stored', () => {
-    const found = said(`${smaller}${promise('shop survives any 1 node for 2h', 'shop survives any 1 node for 6h')}`)
-    expect(found).toEqual([expect.stringMatching(/a repair of shop is owed: hints are stored for 3 h only/)])
+    const messages = listMessages(
+      `${cluster}${assertions('shop survives any 1 node for 2h', 'shop survives any 1 node for 6h')}`,
+    )
+    expect(messages).toEqual([expect.stringMatching(/a repair of shop is owed: hints are stored for 3 h only/)])
   })
   test('operations', () => {
-    const batches = `#- cluster: 2x2\n${schema("'dc1': 2, 'dc2': 2")}${promise('shop batch ONE from dc1 survives any 1 node')}`
-    expect(said(batches)).toEqual([expect.stringMatching(/logged batches of shop at ONE from dc1 fail: .*batchlog/)])
+    const batches = `#- cluster: 2x2\n${schema("'dc1': 2, 'dc2': 2")}${assertions('shop batch ONE from dc1 survives any 1 node')}`
+    expect(listMessages(batches)).toEqual([
+      expect.stringMatching(/logged batches of shop at ONE from dc1 fail: .*batchlog/),
+    ])
   })
 })
 
@@ -111,25 +119,25 @@ ${exampleInterface(1, { Address: '10.99.0.1/24' })}${examplePeer(2, { AllowedIPs
 ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs: '10.99.0.1/32, 10.20.1.0/24' })}`
 
   test('one gateway for a datacenter', () => {
-    const found = said(
-      `${both}${gateways}${promise('every datacenter reaches every other', 'every datacenter reaches every other without any 1 gateway')}`,
+    const messages = listMessages(
+      `${twoDatacenters}${gateways}${assertions('every datacenter reaches every other', 'every datacenter reaches every other without any 1 gateway')}`,
     )
-    expect(found).toEqual([
+    expect(messages).toEqual([
       'error[assertions/failed] "every datacenter reaches every other without any 1 gateway" is not kept: db1 in dc1 does not reach db4 in dc2 without gw1.',
     ])
   })
 
   test('one tunnel between the datacenters', () => {
-    const found = said(
-      `${both}${gateways}${promise('shop EACH_QUORUM from dc1 survives any 1 tunnel', 'shop LOCAL_QUORUM survives any 1 tunnel', 'node db1 reaches datacenter dc2 without tunnel gw1/gw2')}`,
+    const messages = listMessages(
+      `${twoDatacenters}${gateways}${assertions('shop EACH_QUORUM from dc1 survives any 1 tunnel', 'shop LOCAL_QUORUM survives any 1 tunnel', 'node db1 reaches datacenter dc2 without tunnel gw1/gw2')}`,
     )
-    expect(found).toHaveLength(2)
-    expect(found[0]).toMatch(/without tunnel gw1\/gw2, .* at EACH_QUORUM from dc1 fail: .* none can be reached/)
-    expect(found[1]).toMatch(/db1 in dc1 does not reach db4 in dc2/)
+    expect(messages).toHaveLength(2)
+    expect(messages[0]).toMatch(/without tunnel gw1\/gw2, .* at EACH_QUORUM from dc1 fail: .* none can be reached/)
+    expect(messages[1]).toMatch(/db1 in dc1 does not reach db4 in dc2/)
   })
 
   test('without WireGuard files nobody can tell', () => {
-    expect(said(`${both}${promise('shop survives any 1 gateway')}`)).toEqual([
+    expect(listMessages(`${twoDatacenters}${assertions('shop survives any 1 gateway')}`)).toEqual([
       'info[assertions/undecidable] Cannot tell whether "shop survives any 1 gateway" is kept: no WireGuard file of the cluster is here.',
     ])
   })
@@ -140,44 +148,46 @@ describe('undecidable', () => {
     const racks = ['db1', 'db2', 'db3', 'db4']
       .map((node, i) => `#- dc1/${node}/cassandra-rackdc.properties\ndc=dc1\nrack=r${(i % 2) + 1}\n`)
       .join('')
-    const simple =
+    const simpleSchema =
       "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};\n"
-    expect(said(`#- cluster: 1x4\n${racks}${simple}${promise('shop ONE from dc1 survives any 1 rack')}`)).toEqual([
+    expect(
+      listMessages(`#- cluster: 1x4\n${racks}${simpleSchema}${assertions('shop ONE from dc1 survives any 1 rack')}`),
+    ).toEqual([
       'info[assertions/undecidable] Cannot tell whether "shop ONE from dc1 survives any 1 rack" is kept: the tokens of db1, db2, db3 and db4 are not known (initial_token, or a token file in foretell.yaml).',
     ])
   })
 
   test('no schema at all', () => {
-    expect(said(`#- cluster: 1x3\n${promise('shop survives any 1 node')}`)).toEqual([
+    expect(listMessages(`#- cluster: 1x3\n${assertions('shop survives any 1 node')}`)).toEqual([
       'info[assertions/undecidable] Cannot tell whether "shop survives any 1 node" is kept: no keyspace "shop" is in these files.',
     ])
   })
 
   test('a workload that does not say where its clients are, in two datacenters', () => {
     const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM }\n'
-    expect(said(`${both}${workload}`)).toEqual([
+    expect(listMessages(`${twoDatacenters}${workload}`)).toEqual([
       expect.stringContaining('the workload does not say where its clients are'),
     ])
-    expect(said(`#- cluster: 1x3\n${schema("'dc1': 3")}${workload}`)).toEqual([])
+    expect(listMessages(`#- cluster: 1x3\n${schema("'dc1': 3")}${workload}`)).toEqual([])
   })
 })
 
 test('a slip in the language is corrected', () => {
   checkFix(
     'syntax/foretell-unreadable',
-    `${both}${promise('shop form dc1 survives any 1 rack')}`,
-    `${both}${promise('shop from dc1 survives any 1 rack')}`,
+    `${twoDatacenters}${assertions('shop form dc1 survives any 1 rack')}`,
+    `${twoDatacenters}${assertions('shop from dc1 survives any 1 rack')}`,
   )
   checkFix(
     'syntax/foretell-unreadable',
-    `${both}${promise('LOCAL_QUORUM from dc1 survives any 1 rack')}`,
-    `${both}${promise('every keyspace LOCAL_QUORUM from dc1 survives any 1 rack')}`,
+    `${twoDatacenters}${assertions('LOCAL_QUORUM from dc1 survives any 1 rack')}`,
+    `${twoDatacenters}${assertions('every keyspace LOCAL_QUORUM from dc1 survives any 1 rack')}`,
   )
 })
 
 describe('names', () => {
   test('of promises, workloads, links, windows and datacenters', () => {
-    const foretell = `#- foretell.yaml
+    const projectConfig = `#- foretell.yaml
 datacenters: { dc9: { role: analytics }, dc4: { state: new } }
 network: { links: [{ between: [dc1, dc7], roundTrip: 5ms }] }
 repair: { windows: { dc8: "Sat 02:00-06:00" } }
@@ -186,7 +196,9 @@ workloads:
 assertions:
   - shop survives node db77
 `
-    expect(said(`${both}${foretell}`).map(text => /There is no (.*?"[^"]*")/.exec(text)?.[1])).toEqual([
+    expect(
+      listMessages(`${twoDatacenters}${projectConfig}`).map(text => /There is no (.*?"[^"]*")/.exec(text)?.[1]),
+    ).toEqual([
       'datacenter "dc9"',
       'datacenter "dc7"',
       'datacenter "dc8"',
@@ -197,40 +209,43 @@ assertions:
   })
 
   test('system keyspaces are there without a statement', () => {
-    expect(said(`${both}${promise('system_auth survives any 1 node')}`)).toEqual([
+    expect(listMessages(`${twoDatacenters}${assertions('system_auth survives any 1 node')}`)).toEqual([
       expect.stringMatching(/^info.*no keyspace "system_auth" is in these files/),
     ])
   })
 
   test('another number is another name, not a slip', () => {
-    const [found] = findingsOf('assertions/names-nothing', `${both}${promise('shop from dc3 survives any 1 node')}`)
-    expect(found!.message).toContain('(known: dc1 and dc2)')
-    expect(found!.fixes()).toEqual([])
+    const [finding] = getFindings(
+      'assertions/names-nothing',
+      `${twoDatacenters}${assertions('shop from dc3 survives any 1 node')}`,
+    )
+    expect(finding!.message).toContain('(known: dc1 and dc2)')
+    expect(finding!.fixes()).toEqual([])
   })
 
   test('a slip is corrected', () => {
     checkFix(
       'assertions/names-nothing',
-      `${both}${promise('shpo survives any 1 node')}`,
-      `${both}${promise('shop survives any 1 node')}`,
+      `${twoDatacenters}${assertions('shpo survives any 1 node')}`,
+      `${twoDatacenters}${assertions('shop survives any 1 node')}`,
     )
   })
 
   test('with another cluster that may have it, nobody can tell', () => {
-    const other = `#- other/n1/cassandra.yaml\ncluster_name: other\nendpoint_snitch: SimpleSnitch\nlisten_address: 10.77.0.1\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.77.0.1"\n`
-    expect(said(`${both}${other}${promise('shpo survives any 1 node')}`)).toEqual([
+    const otherCluster = `#- other/n1/cassandra.yaml\ncluster_name: other\nendpoint_snitch: SimpleSnitch\nlisten_address: 10.77.0.1\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.77.0.1"\n`
+    expect(listMessages(`${twoDatacenters}${otherCluster}${assertions('shpo survives any 1 node')}`)).toEqual([
       expect.stringMatching(/^info.*no keyspace "shpo" is in these files/),
     ])
   })
 })
 
 describe('contradictions', () => {
-  const declared = (text: string) => `#- cluster: 1x3\n#- foretell.yaml\nnodes:\n  db3: { ${text} }\n`
+  const withNodeConfig = (text: string) => `#- cluster: 1x3\n#- foretell.yaml\nnodes:\n  db3: { ${text} }\n`
   test('datacenter, rack and address', () => {
-    expect(said(declared('datacenter: dc2, rack: r9, address: 10.9.9.9'))).toHaveLength(3)
-    expect(said(declared('datacenter: dc1, rack: r3, address: 10.20.1.13'))).toEqual([])
+    expect(listMessages(withNodeConfig('datacenter: dc2, rack: r9, address: 10.9.9.9'))).toHaveLength(3)
+    expect(listMessages(withNodeConfig('datacenter: dc1, rack: r3, address: 10.20.1.13'))).toEqual([])
   })
   test('what no file says is no contradiction', () => {
-    expect(said(`${declared('rack: r9')}#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n`)).toEqual([])
+    expect(listMessages(`${withNodeConfig('rack: r9')}#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n`)).toEqual([])
   })
 })

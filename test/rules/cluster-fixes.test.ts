@@ -1,21 +1,28 @@
 /** What the fixes of rules about clusters write, beyond that they remove their finding. */
 import { expect, test } from 'vitest'
-import { textAt } from '../../server/src/core/source/span.ts'
-import { findingsOf } from '../check.ts'
+import { getSpanText } from '../../server/src/core/source/span.ts'
+import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 
 /** `file: old → new` of the first fix of the only finding. */
-function fixOf(rule: string, fixture: string): string[] {
-  const found = findingsOf(rule, fixture)
-  expect(found.map(finding => finding.rule)).toEqual([rule])
-  return found[0]!
+function formatFirstFix(rule: string, fixture: string): string[] {
+  const findings = getFindings(rule, fixture)
+  expect(findings.map(finding => finding.rule)).toEqual([rule])
+  return findings[0]!
     .fixes()[0]!
-    .edits.map(({ at, newText }) => `${at.file.path}: ${JSON.stringify(textAt(at))} → ${JSON.stringify(newText)}`)
+    .edits.map(
+      ({ span, newText }) => `${span.file.path}: ${JSON.stringify(getSpanText(span))} → ${JSON.stringify(newText)}`,
+    )
 }
 
 test('a second seed comes from another rack, on every list', () => {
-  const one = { seeds: '"10.20.1.11"' }
-  expect(fixOf('seeds/too-few', exampleCluster('1x3', { 'dc1/db1': one, 'dc1/db2': one, 'dc1/db3': one }))).toEqual([
+  const singleSeed = { seeds: '"10.20.1.11"' }
+  expect(
+    formatFirstFix(
+      'seeds/too-few',
+      exampleCluster('1x3', { 'dc1/db1': singleSeed, 'dc1/db2': singleSeed, 'dc1/db3': singleSeed }),
+    ),
+  ).toEqual([
     'dc1/db1/cassandra.yaml: "\\"10.20.1.11\\"" → "\\"10.20.1.11,10.20.1.12\\""',
     'dc1/db2/cassandra.yaml: "\\"10.20.1.11\\"" → "\\"10.20.1.11,10.20.1.12\\""',
     'dc1/db3/cassandra.yaml: "\\"10.20.1.11\\"" → "\\"10.20.1.11,10.20.1.12\\""',
@@ -23,24 +30,24 @@ test('a second seed comes from another rack, on every list', () => {
 })
 
 test('a datacenter without seeds gets two, from two racks', () => {
-  const remote = { seeds: '"10.20.1.11"' }
-  const nodes = Object.fromEntries(['dc1/db1', 'dc1/db2', 'dc2/db3', 'dc2/db4'].map(path => [path, remote]))
-  expect(fixOf('seeds/datacenter-without-seed', exampleCluster('2x2', nodes))[0]).toBe(
+  const remoteSeed = { seeds: '"10.20.1.11"' }
+  const nodes = Object.fromEntries(['dc1/db1', 'dc1/db2', 'dc2/db3', 'dc2/db4'].map(path => [path, remoteSeed]))
+  expect(formatFirstFix('seeds/datacenter-without-seed', exampleCluster('2x2', nodes))[0]).toBe(
     'dc1/db1/cassandra.yaml: "\\"10.20.1.11\\"" → "\\"10.20.1.11,10.20.2.11,10.20.2.12\\""',
   )
 })
 
 test('only the list that differs is written anew', () => {
-  expect(fixOf('seeds/lists-differ', exampleCluster('1x3', { 'dc1/db3': { seeds: '"10.20.1.11"' } }))).toEqual([
-    'dc1/db3/cassandra.yaml: "\\"10.20.1.11\\"" → "\\"10.20.1.11,10.20.1.12\\""',
-  ])
+  expect(formatFirstFix('seeds/lists-differ', exampleCluster('1x3', { 'dc1/db3': { seeds: '"10.20.1.11"' } }))).toEqual(
+    ['dc1/db3/cassandra.yaml: "\\"10.20.1.11\\"" → "\\"10.20.1.11,10.20.1.12\\""'],
+  )
 })
 
 test('a loopback address becomes the one in the mesh', () => {
   const tunnel =
     '#- dc1/db3/wg0.conf\n[Interface]\nAddress = 10.99.0.3/24\nPostUp = wg set %i private-key /etc/wireguard/key\n'
   expect(
-    fixOf(
+    formatFirstFix(
       'identity/loopback-in-cluster',
       exampleCluster('1x3', { 'dc1/db3': { listen_address: 'localhost' } }, tunnel),
     ),
@@ -49,17 +56,17 @@ test('a loopback address becomes the one in the mesh', () => {
 
 test('a missing rack is inserted, a wrong case corrected', () => {
   const rackdc = (text: string) => exampleCluster('1x1', {}, `#- dc1/db1/cassandra-rackdc.properties\n${text}`)
-  expect(fixOf('snitch/missing-dc-or-rack', rackdc('dc=dc1\n'))).toEqual([
+  expect(formatFirstFix('snitch/missing-dc-or-rack', rackdc('dc=dc1\n'))).toEqual([
     'dc1/db1/cassandra-rackdc.properties: "" → "rack=rack1\\n"',
   ])
-  expect(fixOf('snitch/missing-dc-or-rack', rackdc('dc=dc1\nRACK=r1\n'))).toEqual([
+  expect(formatFirstFix('snitch/missing-dc-or-rack', rackdc('dc=dc1\nRACK=r1\n'))).toEqual([
     'dc1/db1/cassandra-rackdc.properties: "RACK" → "rack"',
   ])
 })
 
 test('a comment behind a value moves above it', () => {
   const fixture = exampleCluster('1x1', {}, '#- dc1/db1/cassandra-rackdc.properties\ndc=dc1 # Berlin\nrack=r1\n')
-  expect(fixOf('syntax/properties-trailing-comment', fixture)).toEqual([
+  expect(formatFirstFix('syntax/properties-trailing-comment', fixture)).toEqual([
     'dc1/db1/cassandra-rackdc.properties: "" → "# Berlin\\n"',
     'dc1/db1/cassandra-rackdc.properties: " # Berlin" → ""',
   ])

@@ -1,15 +1,17 @@
 /** Statements that are hard to see as such, and that the server refuses. */
 import { expect, test } from 'vitest'
-import { checkOnly, findingsOf } from '../check.ts'
+import { checkOnly, getFindings } from '../check.ts'
 
-const made = "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};\n"
-const found = (statement: string) =>
-  findingsOf('syntax', `#- isolated\n#- cassandra: 6.0\n#- schema.cql\n${made}${statement}\n`).map(({ rule }) => rule)
+const createKeyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};\n"
+const listRuleIds = (statement: string) =>
+  getFindings('syntax', `#- isolated\n#- cassandra: 6.0\n#- schema.cql\n${createKeyspace}${statement}\n`).map(
+    ({ rule }) => rule,
+  )
 
 test('blanks of other scripts are none to the server, wherever they stand', () => {
-  for (const blank of ['\u0085', '\u00a0', '\u2003', '\u2028', '\u200b', '\u3000'])
-    for (const statement of [`${blank}USE shop;`, `USE${blank} shop;`, `DROP ${blank}TABLE shop.t;`])
-      expect(found(statement), JSON.stringify(statement)).toEqual(['syntax/cql-unreadable'])
+  for (const space of ['\u0085', '\u00a0', '\u2003', '\u2028', '\u200b', '\u3000'])
+    for (const statement of [`${space}USE shop;`, `USE${space} shop;`, `DROP ${space}TABLE shop.t;`])
+      expect(listRuleIds(statement), JSON.stringify(statement)).toEqual(['syntax/cql-unreadable'])
 })
 
 test('slips before and in the first words are found', () => {
@@ -17,7 +19,7 @@ test('slips before and in the first words are found', () => {
     'syntax',
     `#- isolated
 #- schema.cql
-${made}/* was: /* DROP */ */ USE shop;
+${createKeyspace}/* was: /* DROP */ */ USE shop;
 --                 ^^ error[syntax/cql-unreadable]: no comment inside of a comment
 CREATE TABLE shop.carts; (id int PRIMARY KEY);
 --                     ^ error[syntax/cql-unreadable]: \`(\`
@@ -31,14 +33,16 @@ CREATE our own words, and leave prose alone;
 })
 
 test('types in quotes are classes of Cassandra or of somebody else', () => {
-  expect(found("ALTER TABLE shop.t ADD v 'org.apache.cassandra.db.marshall.Int32Type';")).toEqual([
+  expect(listRuleIds("ALTER TABLE shop.t ADD v 'org.apache.cassandra.db.marshall.Int32Type';")).toEqual([
     'syntax/cql-unreadable',
   ])
-  expect(found("ALTER TABLE shop.t ADD v 'org.apache.cassandra.db.marshal.Int32Type';")).toEqual([])
-  expect(found("ALTER TABLE shop.t ADD v 'com.example.PointType';")).toEqual([])
+  expect(listRuleIds("ALTER TABLE shop.t ADD v 'org.apache.cassandra.db.marshal.Int32Type';")).toEqual([])
+  expect(listRuleIds("ALTER TABLE shop.t ADD v 'com.example.PointType';")).toEqual([])
 })
 
 test('NOT NULL stands behind a type in CREATE TABLE from 6.0 on', () => {
-  expect(found('CREATE TABLE shop.t (id int PRIMARY KEY, v int NOT NULL, w int NOT NULL CHECK w > 5);')).toEqual([])
-  expect(found('ALTER TABLE shop.t ADD v int NOT NULL;')).toEqual(['syntax/cql-unreadable'])
+  expect(listRuleIds('CREATE TABLE shop.t (id int PRIMARY KEY, v int NOT NULL, w int NOT NULL CHECK w > 5);')).toEqual(
+    [],
+  )
+  expect(listRuleIds('ALTER TABLE shop.t ADD v int NOT NULL;')).toEqual(['syntax/cql-unreadable'])
 })

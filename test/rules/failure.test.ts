@@ -1,22 +1,22 @@
 /** Losses of racks, datacenters, tunnels and gateways: which is reported, where, for whom, and when nothing is. */
 import { describe, expect, test } from 'vitest'
-import { checkOnly, findingsOf } from '../check.ts'
+import { checkOnly, getFindings } from '../check.ts'
 
-const schema = (map: string) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${map}};\n`
-const simple = (factor: number) =>
-  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': ${factor}};\n`
-const both = schema("'dc1': 3, 'dc2': 3")
+const schema = (factors: string) =>
+  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
+const simpleSchema = (rf: number) =>
+  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': ${rf}};\n`
+const twoDatacenterSchema = schema("'dc1': 3, 'dc2': 3")
 const workload = (text: string) => `#- foretell.yaml\nworkloads:\n  - { keyspace: shop, ${text} }\n`
 const rack = (node: string, name: string, datacenter = 'dc1') =>
   `#- ${datacenter}/${node}/cassandra-rackdc.properties\ndc=${datacenter}\nrack=${name}\n`
 /** A node's yaml with tokens of its own. */
-const tokens = (node: string, number: number, list: string) => `#- dc1/${node}/cassandra.yaml
+const nodeWithTokens = (node: string, nodeNumber: number, tokenList: string) => `#- dc1/${node}/cassandra.yaml
 cluster_name: prod
-num_tokens: ${list.split(',').length}
-initial_token: ${list}
-listen_address: 10.20.1.${10 + number}
-rpc_address: 10.20.1.${10 + number}
+num_tokens: ${tokenList.split(',').length}
+initial_token: ${tokenList}
+listen_address: 10.20.1.${10 + nodeNumber}
+rpc_address: 10.20.1.${10 + nodeNumber}
 endpoint_snitch: GossipingPropertyFileSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
@@ -26,39 +26,39 @@ seed_provider:
     parameters:
       - seeds: "10.20.1.11,10.20.1.12"
 `
-const said = (text: string) =>
-  findingsOf('failure', text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
+const listMessages = (text: string) =>
+  getFindings('failure', text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)
 
 describe('one rack', () => {
   test('five copies in two racks: some rack holds three, whatever the tokens', () => {
     const racks =
       ['db1', 'db2', 'db3'].map(node => rack(node, 'r1')).join('') +
       ['db4', 'db5', 'db6'].map(node => rack(node, 'r2')).join('')
-    const found = said(
+    const messages = listMessages(
       `#- cluster: 1x6\n${racks}${schema("'dc1': 5")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`,
     )
-    expect(found).toEqual([
+    expect(messages).toEqual([
       'warning[failure/lost-with-one-rack] Reads and writes of shop at LOCAL_QUORUM from dc1 fail for part of the data while one of the racks r1 and r2 of dc1 is down. At least 3 of 5 copies are in one rack: 3 copies in dc1 must answer, and only 2 are left. Use as many racks as copies.',
     ])
   })
 
   test('an uneven rack that must hold two copies is named', () => {
     const racks = `${rack('db1', 'r1')}${rack('db2', 'r1')}${rack('db3', 'r2')}${rack('db4', 'r1')}`
-    const found = said(
+    const messages = listMessages(
       `#- cluster: 1x4\n${racks}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
-    expect(found).toHaveLength(1)
-    expect(found[0]).toContain('rack r1 of dc1 is down. At least 2 of 3 copies are in one rack')
+    expect(messages).toHaveLength(1)
+    expect(messages[0]).toContain('rack r1 of dc1 is down. At least 2 of 3 copies are in one rack')
   })
 
   test('known tokens: only the rack that really holds two copies, and how much of the data', () => {
     // Clockwise db1 (r1), db2 (r1), db3 (r2), db4 (r2), db5 (r3): three racks, four copies.
     const racks = rack('db1', 'r1') + rack('db2', 'r1') + rack('db3', 'r2') + rack('db4', 'r2') + rack('db5', 'r3')
-    const yamls = [0, 1, 2, 3, 4].map(i => tokens(`db${i + 1}`, i + 1, String(BigInt(i) * 2n ** 61n))).join('')
-    const found = said(
+    const yamls = [0, 1, 2, 3, 4].map(i => nodeWithTokens(`db${i + 1}`, i + 1, String(BigInt(i) * 2n ** 61n))).join('')
+    const messages = listMessages(
       `#- cluster: 1x5\n${yamls}${racks}${schema("'dc1': 4")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
-    expect(found).toEqual([
+    expect(messages).toEqual([
       expect.stringMatching(
         /^warning\[failure\/lost-with-one-rack\] .*rack r[12] of dc1 is down. It holds 2 of 4 copies of \d+ % of the data: 3 copies in dc1 must answer, and only 2 are left/,
       ),
@@ -67,65 +67,69 @@ describe('one rack', () => {
 
   test('as many racks as copies: nothing', () => {
     expect(
-      said(`#- cluster: 2x3\n${both}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`),
+      listMessages(
+        `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
+      ),
     ).toEqual([])
   })
 
   test('a node that is fatal is the smaller loss', () => {
     const racks = `${rack('db3', 'r2')}`
-    const found = said(
+    const messages = listMessages(
       `#- cluster: 1x3\n${racks}${schema("'dc1': 2")}${workload('read: LOCAL_QUORUM, write: ONE, clients: [dc1]')}`,
     )
-    expect(found.map(text => text.split(' ')[0])).toEqual(['warning[failure/lost-with-one-node]'])
+    expect(messages.map(text => text.split(' ')[0])).toEqual(['warning[failure/lost-with-one-node]'])
   })
 
   test('racks that are not known are not judged', () => {
     const text = `#- cluster: 1x3\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n${schema("'dc1': 3")}${workload('read: ALL, write: ONE, clients: [dc1]')}`
-    expect(said(text).filter(line => line.includes('one-rack'))).toEqual([])
+    expect(listMessages(text).filter(line => line.includes('one-rack'))).toEqual([])
   })
 })
 
 describe('one node', () => {
   test('SimpleStrategy in one datacenter: every copy is local', () => {
-    expect(said(`#- cluster: 1x3\n${simple(2)}`)).toEqual([
+    expect(listMessages(`#- cluster: 1x3\n${simpleSchema(2)}`)).toEqual([
       expect.stringMatching(/^info\[failure\/lost-with-one-node\] .*2 copies in dc1 must answer, and only 1 is left/),
     ])
-    expect(said(`#- cluster: 1x3\n${simple(3)}`)).toEqual([])
+    expect(listMessages(`#- cluster: 1x3\n${simpleSchema(3)}`)).toEqual([])
   })
 
   test('SimpleStrategy over two datacenters: it depends on the key', () => {
-    expect(said(`#- cluster: 2x3\n${simple(2)}`)).toEqual([])
+    expect(listMessages(`#- cluster: 2x3\n${simpleSchema(2)}`)).toEqual([])
   })
 })
 
 describe('one datacenter', () => {
   test('QUORUM over two; each client misses the other', () => {
-    const found = said(`#- cluster: 2x3\n${both}${workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`)
-    expect(found).toEqual([
+    const messages = listMessages(
+      `#- cluster: 2x3\n${twoDatacenterSchema}${workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2]')}`,
+    )
+    expect(messages).toEqual([
       'warning[failure/lost-with-one-datacenter] Reads of shop at QUORUM fail from dc1 when dc2 is lost or cut off; from dc2 when dc1 is lost or cut off: 4 copies must answer, and only 3 are left. LOCAL_QUORUM needs only the local copies.',
     ])
   })
 
   test('QUORUM over three survives one of them', () => {
     expect(
-      said(
+      listMessages(
         `#- cluster: 3x3\n${schema("'dc1': 3, 'dc2': 3, 'dc3': 3")}${workload('read: QUORUM, write: QUORUM, clients: [dc1]')}`,
       ),
     ).toEqual([])
   })
 
   test('without a workload LOCAL_QUORUM is assumed, and needs nobody else', () => {
-    expect(said(`#- cluster: 2x3\n${both}`)).toEqual([])
+    expect(listMessages(`#- cluster: 2x3\n${twoDatacenterSchema}`)).toEqual([])
   })
 
   test('the own datacenter counts only when the failover fails, too', () => {
     const failing = workload('read: EACH_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2]')
-    expect(said(`#- cluster: 2x3\n${both}${failing}`)).toHaveLength(1)
-    const moving = workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2]')
-    expect(said(`#- cluster: 2x3\n${both}${moving}`)).toEqual([])
+    expect(listMessages(`#- cluster: 2x3\n${twoDatacenterSchema}${failing}`)).toHaveLength(1)
+    const surviving = workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2]')
+    expect(listMessages(`#- cluster: 2x3\n${twoDatacenterSchema}${surviving}`)).toEqual([])
     const atQuorum = workload('read: QUORUM, write: LOCAL_QUORUM, clients: [dc2], failover: [dc1]')
-    const found = said(`#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${atQuorum}`)
-    expect(found).toEqual([expect.stringContaining('when dc2 is lost, also after failover')])
+    const messages = listMessages(`#- cluster: 2x3\n${schema("'dc1': 2, 'dc2': 3")}${atQuorum}`)
+    expect(messages).toEqual([expect.stringContaining('when dc2 is lost, also after failover')])
   })
 })
 
@@ -143,28 +147,28 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 
   test('the only rack of the only datacenter is another rule’s', () => {
     const racks = ['db1', 'db2', 'db3'].map(node => rack(node, 'r1')).join('')
-    expect(findingsOf('failure/data-in-one-rack', `#- cluster: 1x3\n${racks}${schema("'dc1': 3")}`)).toEqual([])
+    expect(getFindings('failure/data-in-one-rack', `#- cluster: 1x3\n${racks}${schema("'dc1': 3")}`)).toEqual([])
   })
 
   test('SimpleStrategy without tokens: possible, so information', () => {
     const racks =
       ['db1', 'db2'].map(node => rack(node, 'r1')).join('') + ['db3', 'db4'].map(node => rack(node, 'r2')).join('')
-    const found = findingsOf('failure/data-in-one-rack', `#- cluster: 1x4\n${racks}${simple(2)}`)
-    expect(found.map(({ severity }) => severity)).toEqual(['info'])
+    const findings = getFindings('failure/data-in-one-rack', `#- cluster: 1x4\n${racks}${simpleSchema(2)}`)
+    expect(findings.map(({ severity }) => severity)).toEqual(['info'])
   })
 
   test('SimpleStrategy where no rack has so many nodes', () => {
-    expect(findingsOf('failure/data-in-one-rack', `#- cluster: 2x3\n${simple(2)}`)).toEqual([])
+    expect(getFindings('failure/data-in-one-rack', `#- cluster: 2x3\n${simpleSchema(2)}`)).toEqual([])
   })
 })
 
 test('a level that fails with nothing lost is not a matter of losses', () => {
   const text = `#- cluster: 2x3\n${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc2]')}`
-  expect(said(text)).toEqual([])
+  expect(listMessages(text)).toEqual([])
 })
 
 test('nodes that may be elsewhere: only what holds for the whole factor', () => {
-  const stranger = `#- dc1/db1/cassandra.yaml
+  const nodeWithUnknownSeed = `#- dc1/db1/cassandra.yaml
 cluster_name: prod
 num_tokens: 16
 listen_address: 10.20.1.11
@@ -174,8 +178,8 @@ seed_provider:
     parameters:
       - seeds: "10.20.1.11,10.20.9.99"
 `
-  const three = `#- cluster: 1x2\n${stranger}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`
-  expect(said(three)).toEqual([])
-  const two = `#- cluster: 1x2\n${stranger}${schema("'dc1': 2")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`
-  expect(said(two).map(text => text.split(' ')[0])).toEqual(['warning[failure/lost-with-one-node]'])
+  const withRf3 = `#- cluster: 1x2\n${nodeWithUnknownSeed}${schema("'dc1': 3")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`
+  expect(listMessages(withRf3)).toEqual([])
+  const withRf2 = `#- cluster: 1x2\n${nodeWithUnknownSeed}${schema("'dc1': 2")}${workload('read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1]')}`
+  expect(listMessages(withRf2).map(text => text.split(' ')[0])).toEqual(['warning[failure/lost-with-one-node]'])
 })

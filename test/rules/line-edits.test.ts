@@ -1,21 +1,21 @@
 /** What is left when a key is removed, as another reader of YAML sees it. */
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { deleteEntry } from '../../server/src/core/rules/line-edits.ts'
+import { deleteYamlEntry } from '../../server/src/core/rules/line-edits.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { parseYamlDocument } from '../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlMapping } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { corpusFolders, readCorpus } from '../read-corpus.ts'
+import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
 
-const stock = corpusFolders('stock').flatMap(name =>
+const stockFiles = listCorpusFolders('stock').flatMap(name =>
   readCorpus(`stock/${name}`).flatMap(({ path, text }) => (path === 'cassandra.yaml' ? { path: name, text } : [])),
 )
 
-test.each(stock)('each block of the shipped file of $path goes, and all other settings stay', file => {
+test.each(stockFiles)('each block of the shipped file of $path goes, and all other settings stay', file => {
   const { entries } = parseYamlDocument(file).root as YamlMapping
   const blocks = entries.filter(({ value }) => value && value.kind !== 'scalar')
   const before = parse(file.text)
   expect(blocks.length).toBeGreaterThan(2)
   for (const entry of blocks)
-    expect(parse(applyEdits(file, [deleteEntry(entry)]))).toEqual({ ...before, [entry.key.text]: undefined })
+    expect(parse(applyEdits(file, [deleteYamlEntry(entry)]))).toEqual({ ...before, [entry.key.text]: undefined })
 })

@@ -22,20 +22,20 @@ function cluster(schema: string, { version, settings = {}, size = 3 }: Options):
   return `${version ? `#- cassandra: ${version}\n` : ''}${exampleCluster(`1x${size}`, nodes, schema)}`
 }
 
-const alter = (factor: number) =>
-  `#- schema.cql\nALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${factor}};\n`
+const alter = (rf: number) =>
+  `#- schema.cql\nALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${rf}};\n`
 const userSchema =
   "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 
 /** All findings about system_auth, of whichever rule. */
-const report = (workspace: string) =>
+const listAuthMessages = (workspace: string) =>
   findAll(workspace)
     .filter(({ message }) => message.includes('system_auth'))
     .map(({ severity, message }) => `${severity}: ${message}`)
 
 describe('stated replication', () => {
   test.each(['4.1', '5.0', '6.0'])('RF 2 blocks logins on %s', version => {
-    expect(report(cluster(alter(2), { version }))).toEqual([
+    expect(listAuthMessages(cluster(alter(2), { version }))).toEqual([
       expect.stringMatching(/^warning: .*RF 2 in dc1, and logins read it at LOCAL_QUORUM.* to 3.*level to LOCAL_ONE/),
     ])
     expect(applyEachFix(rule, cluster(alter(2), { version }))[0]!.text).toContain("'dc1': 3")
@@ -46,77 +46,81 @@ describe('stated replication', () => {
     { version: '4.0' },
     { version: '5.0', settings: { auth_read_consistency_level: 'LOCAL_ONE' } },
   ])('RF 2 blocks only the default superuser with %j', options => {
-    expect(report(cluster(alter(2), options))).toEqual([expect.stringMatching(/^info: .*default superuser/)])
+    expect(listAuthMessages(cluster(alter(2), options))).toEqual([expect.stringMatching(/^info: .*default superuser/)])
   })
 
   test.each(['3.11', '5.0'])('RF 1 blocks logins and RF 3 does not on %s', version => {
-    expect(report(cluster(alter(1), { version }))).toEqual([expect.stringMatching(/^warning: .*RF 1 in dc1/)])
-    expect(report(cluster(alter(3), { version }))).toEqual([])
+    expect(listAuthMessages(cluster(alter(1), { version }))).toEqual([expect.stringMatching(/^warning: .*RF 1 in dc1/)])
+    expect(listAuthMessages(cluster(alter(3), { version }))).toEqual([])
   })
 
   test('RF 2 is a note while the version is unknown', () => {
-    expect(report(cluster(alter(2), {}))).toEqual([expect.stringMatching(/^info: /)])
+    expect(listAuthMessages(cluster(alter(2), {}))).toEqual([expect.stringMatching(/^info: /)])
   })
 
   test.each([
     'org.apache.cassandra.auth.PasswordAuthenticator',
     '\n  class_name: org.apache.cassandra.auth.PasswordAuthenticator',
   ])('the authenticator may be written as %j', authenticator => {
-    expect(report(cluster(alter(2), { version: '5.0', settings: { authenticator } }))).toHaveLength(1)
+    expect(listAuthMessages(cluster(alter(2), { version: '5.0', settings: { authenticator } }))).toHaveLength(1)
   })
 
   test('nothing is reported without authentication', () => {
     const settings = { authenticator: 'AllowAllAuthenticator' }
-    expect(report(cluster(alter(1), { version: '5.0', settings }))).toEqual([])
+    expect(listAuthMessages(cluster(alter(1), { version: '5.0', settings }))).toEqual([])
   })
 
   test('no replication factor is advised for ALL', () => {
     const settings = { auth_read_consistency_level: 'ALL' }
-    expect(report(cluster(alter(3), { version: '5.0', settings }))).toEqual([
+    expect(listAuthMessages(cluster(alter(3), { version: '5.0', settings }))).toEqual([
       expect.stringContaining('no replication factor helps'),
     ])
   })
 
   test('RF 3 on one node blocks every login', () => {
-    expect(report(cluster(alter(3), { version: '5.0', size: 1 }))).toEqual([
+    expect(listAuthMessages(cluster(alter(3), { version: '5.0', size: 1 }))).toEqual([
       expect.stringMatching(/^warning: .*even with every node up/),
     ])
   })
 
   test('two nodes get no fix that would make logins depend on both', () => {
     const workspace = cluster(alter(1), { version: '5.0', size: 2 })
-    expect(report(workspace)).toEqual([expect.stringContaining('Add nodes until dc1 has at least 3')])
+    expect(listAuthMessages(workspace)).toEqual([expect.stringContaining('Add nodes until dc1 has at least 3')])
     expect(applyEachFix(rule, workspace)).toEqual([])
   })
 
   test('a declared workload for system_auth does not double the finding', () => {
     const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: system_auth, read: LOCAL_QUORUM, clients: [dc1] }\n'
-    expect(report(cluster(alter(2) + workload, { version: '5.0' }))).toHaveLength(1)
+    expect(listAuthMessages(cluster(alter(2) + workload, { version: '5.0' }))).toHaveLength(1)
   })
 })
 
 describe('default replication', () => {
   test('is a note that says what is assumed, because the statement is often run by hand', () => {
     const workspace = cluster(userSchema, { version: '5.0' })
-    expect(report(workspace)).toEqual([expect.stringMatching(/^info: .*RF 1 by default/)])
+    expect(listAuthMessages(workspace)).toEqual([expect.stringMatching(/^info: .*RF 1 by default/)])
     expect(applyEachFix(rule, workspace)[0]!.findings.map(finding => finding.rule)).not.toContain(rule)
   })
 
   test('is a note if the schema is kept elsewhere', () => {
-    expect(report(cluster('', { version: '5.0' }))).toEqual([expect.stringMatching(/^info: .*RF 1 by default/)])
+    expect(listAuthMessages(cluster('', { version: '5.0' }))).toEqual([
+      expect.stringMatching(/^info: .*RF 1 by default/),
+    ])
   })
 
   test('follows default_keyspace_rf', () => {
-    expect(report(cluster(userSchema, { version: '5.0', settings: { default_keyspace_rf: '3' } }))).toEqual([])
+    expect(listAuthMessages(cluster(userSchema, { version: '5.0', settings: { default_keyspace_rf: '3' } }))).toEqual(
+      [],
+    )
   })
 
   test('applies to the Bitnami image, which enables authentication', () => {
     const service = (name: string) =>
       `  ${name}:\n    image: bitnami/cassandra:4.1\n    environment:\n      CASSANDRA_SEEDS: db1,db2\n`
     const schema = userSchema.replace('dc1', 'datacenter1')
-    expect(report(`#- compose.yaml\nservices:\n${['db1', 'db2', 'db3'].map(service).join('')}${schema}`)).toEqual([
-      expect.stringMatching(/^info: .*one node down blocks some logins/),
-    ])
+    expect(
+      listAuthMessages(`#- compose.yaml\nservices:\n${['db1', 'db2', 'db3'].map(service).join('')}${schema}`),
+    ).toEqual([expect.stringMatching(/^info: .*one node down blocks some logins/)])
   })
 })
 
@@ -133,7 +137,7 @@ spec:
 ${sizes.map((size, index) => `      - { metadata: { name: dc${index + 1} }, size: ${size} }\n`).join('')}`
 
   test('a datacenter of two nodes blocks logins there', () => {
-    expect(report(resource('5.0.2', [3, 2]))).toEqual([
+    expect(listAuthMessages(resource('5.0.2', [3, 2]))).toEqual([
       expect.stringMatching(/^warning: Keyspace system_auth has RF 2 in dc2, .*use at least 3 nodes/),
     ])
   })
@@ -143,5 +147,5 @@ ${sizes.map((size, index) => `      - { metadata: { name: dc${index + 1} }, size
     ['a datacenter of one node', resource('5.0.2', [3, 1])],
     ['two nodes on 4.0', resource('4.0.13', [2])],
     ['two nodes without authentication', resource('5.0.2', [2], false)],
-  ])('%s is not reported', (_, workspace) => expect(report(workspace)).toEqual([]))
+  ])('%s is not reported', (_, workspace) => expect(listAuthMessages(workspace)).toEqual([]))
 })

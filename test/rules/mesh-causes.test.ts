@@ -3,22 +3,29 @@
  * seeds beyond their examples.
  */
 import { describe, expect, test } from 'vitest'
-import { findingsOf, snapshotOf } from '../check.ts'
+import { buildSnapshot, getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
-import { exampleEnd, exampleFile, exampleInterface, exampleMesh, examplePeer, setKey } from '../example-mesh.ts'
+import {
+  exampleFile,
+  exampleHostConfig,
+  exampleInterface,
+  exampleMesh,
+  examplePeer,
+  setKeyHook,
+} from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 
-const rulesOf = (group: string, text: string) =>
-  findingsOf(group, text).map(({ rule, severity }) => `${severity} ${rule}`)
+const listFindings = (group: string, text: string) =>
+  getFindings(group, text).map(({ rule, severity }) => `${severity} ${rule}`)
 
 /** Errors and warnings but those of other matters than the network. */
-const loud = (text: string) =>
-  snapshotOf(parseFixture(text))
+const listProblemRules = (text: string) =>
+  buildSnapshot(parseFixture(text))
     .findings.filter(({ severity, rule }) => /error|warning/.test(severity) && !rule.startsWith('security/'))
     .map(({ rule }) => rule)
 
-const fixesOf = (rule: string, text: string) =>
-  findingsOf(rule, text)[0]!
+const listFixTitles = (rule: string, text: string) =>
+  getFindings(rule, text)[0]!
     .fixes()
     .map(({ title, safe }) => `${safe ? 'safe: ' : ''}${title}`)
 
@@ -30,119 +37,124 @@ describe('host bits in AllowedIPs', () => {
       examplePeer(3, { AllowedIPs: '10.20.1.13/24' }),
       examplePeer(4, { AllowedIPs: '10.20.1.14/24' }),
     )
-    expect(rulesOf('wireguard', text)).toEqual(['error wireguard/stolen-prefix'])
-    expect(fixesOf('wireguard/stolen-prefix', text)).toEqual(['Write one address for each peer'])
+    expect(listFindings('wireguard', text)).toEqual(['error wireguard/stolen-prefix'])
+    expect(listFixTitles('wireguard/stolen-prefix', text)).toEqual(['Write one address for each peer'])
   })
 
   test('of a host in the tunnel network: its address is offered first, and nothing is safe', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '10.20.1.12/24' }), examplePeer(3))
-    expect(fixesOf('wireguard/misread-value', text)).toEqual(['Write 10.20.1.12/32', 'Write 10.20.1.0/24'])
+    expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 10.20.1.12/32', 'Write 10.20.1.0/24'])
   })
 
   test('of the only peer, a hub: its address alone would cut off the others', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '10.20.1.12/24' }))
-    expect(fixesOf('wireguard/misread-value', text)).toEqual(['Write 10.20.1.0/24'])
+    expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 10.20.1.0/24'])
   })
 
   test('of a network elsewhere: the network is what is read, so that writing it is safe', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { AllowedIPs: '192.168.5.7/24' }))
-    expect(fixesOf('wireguard/misread-value', text)).toEqual(['safe: Write 192.168.5.0/24', 'Write 192.168.5.7/32'])
+    expect(listFixTitles('wireguard/misread-value', text)).toEqual([
+      'safe: Write 192.168.5.0/24',
+      'Write 192.168.5.7/32',
+    ])
   })
 })
 
 test('octal numbers are read as such, and the decimal ones are meant', () => {
   const text = exampleFile(exampleInterface(1), examplePeer(2, { Endpoint: '192.000.002.010:51820' }))
-  expect(fixesOf('wireguard/misread-value', text)).toEqual(['Write 192.0.2.10', 'Write 192.0.2.8'])
+  expect(listFixTitles('wireguard/misread-value', text)).toEqual(['Write 192.0.2.10', 'Write 192.0.2.8'])
 })
 
 describe('values still to be filled in', () => {
   test.each([
     { PublicKey: 'SERVER_PUBLIC_KEY', Endpoint: 'hostname:port', AllowedIPs: 'x.x.x.x/32' },
     { PublicKey: '', Endpoint: 'SERVER_IP:PORT' },
-  ])('%j is one finding', changes => {
-    expect(rulesOf('wireguard', exampleFile(exampleInterface(1), examplePeer(2, changes)))).toEqual([
+  ])('%j is one finding', overrides => {
+    expect(listFindings('wireguard', exampleFile(exampleInterface(1), examplePeer(2, overrides)))).toEqual([
       'error wireguard/unfilled-values',
     ])
   })
 
   test('a key that was kept out of the file can be set by a hook', () => {
     const text = exampleFile(exampleInterface(1, { PrivateKey: '' }), examplePeer(2))
-    expect(rulesOf('wireguard', text)).toEqual(['error wireguard/unfilled-values'])
-    expect(fixesOf('wireguard/unfilled-values', text)).toEqual(['Let a hook set the key'])
+    expect(listFindings('wireguard', text)).toEqual(['error wireguard/unfilled-values'])
+    expect(listFixTitles('wireguard/unfilled-values', text)).toEqual(['Let a hook set the key'])
   })
 
   test('a mistyped value is a mistake of its own', () => {
     const text = exampleFile(exampleInterface(1), examplePeer(2, { Endpoint: '192.0.2.2:51820x' }))
-    expect(rulesOf('wireguard', text)).toEqual(['error wireguard/refused-value'])
+    expect(listFindings('wireguard', text)).toEqual(['error wireguard/refused-value'])
   })
 })
 
 describe('where nodes are dialled', () => {
-  const onLan = (n: number, more = {}) => ({
+  const onLan = (n: number, extraSettings = {}) => ({
     listen_address: `172.16.1.1${n}`,
     broadcast_address: `10.20.1.1${n}`,
     rpc_address: `172.16.1.1${n}`,
-    ...more,
+    ...extraSettings,
   })
   const files = (hook?: string) =>
-    [1, 2].map(n => `#- dc1/db${n}/wg0.conf\n${exampleEnd(n, 2, hook ? { interface: { PostUp: hook } } : {})}`).join('')
-  const cluster = (more = {}, hook?: string) =>
-    exampleCluster('1x2', { 'dc1/db1': onLan(1, more), 'dc1/db2': onLan(2, more) }, files(hook))
+    [1, 2]
+      .map(n => `#- dc1/db${n}/wg0.conf\n${exampleHostConfig(n, 2, hook ? { interface: { PostUp: hook } } : {})}`)
+      .join('')
+  const cluster = (extraSettings = {}, hook?: string) =>
+    exampleCluster('1x2', { 'dc1/db1': onLan(1, extraSettings), 'dc1/db2': onLan(2, extraSettings) }, files(hook))
 
   test('nobody listens on the broadcast address: one finding for all nodes', () => {
-    expect(rulesOf('reach', cluster())).toEqual(['error reach/nobody-listens'])
-    expect(rulesOf('reach', cluster({ listen_on_broadcast_address: 'true' }))).toEqual([])
+    expect(listFindings('reach', cluster())).toEqual(['error reach/nobody-listens'])
+    expect(listFindings('reach', cluster({ listen_on_broadcast_address: 'true' }))).toEqual([])
   })
 
   test('a hook may hand the packets on', () => {
     const hook = 'iptables -t nat -A PREROUTING -i %i -p tcp --dport 7000 -j DNAT --to-destination 172.16.1.11'
-    expect(rulesOf('reach/nobody-listens', cluster({}, hook))).toEqual([])
+    expect(listFindings('reach/nobody-listens', cluster({}, hook))).toEqual([])
   })
 })
 
 describe('endpoints', () => {
-  const acrossDatacenters = (changes: Parameters<typeof exampleMesh>[1]) =>
-    `#- cluster: 2x2\n${exampleMesh(4, changes)
+  const acrossDatacenters = (overrides: Parameters<typeof exampleMesh>[1]) =>
+    `#- cluster: 2x2\n${exampleMesh(4, overrides)
       .replace(/#- db([34])/g, '#- dc2/db$1')
       .replace(/#- db/g, '#- dc1/db')}`
 
   test('of another datacenter’s private network are out of reach', () => {
     const text = acrossDatacenters({ 1: { peers: { 4: { Endpoint: '172.19.0.1:51822' } } } })
-    expect(rulesOf('mesh', text)).toEqual(['warning mesh/endpoint-out-of-reach'])
-    expect(fixesOf('mesh/endpoint-out-of-reach', text)).toEqual(['Set Endpoint = 192.0.2.4:51820'])
+    expect(listFindings('mesh', text)).toEqual(['warning mesh/endpoint-out-of-reach'])
+    expect(listFixTitles('mesh/endpoint-out-of-reach', text)).toEqual(['Set Endpoint = 192.0.2.4:51820'])
   })
 
   test('of a container bridge lead to the caller itself, whoever writes them', () => {
     const bridge = { peers: { 4: { Endpoint: '172.19.0.1:51822' } } }
-    const found = rulesOf('mesh', acrossDatacenters({ 1: bridge, 2: bridge }))
-    expect([...new Set(found)]).toEqual(['warning mesh/endpoint-out-of-reach'])
+    const findings = listFindings('mesh', acrossDatacenters({ 1: bridge, 2: bridge }))
+    expect([...new Set(findings)]).toEqual(['warning mesh/endpoint-out-of-reach'])
   })
 
   test('may be private where the two datacenters have a private network in common', () => {
     const peered = { 3: { Endpoint: '192.168.5.3:51820' }, 4: { Endpoint: '192.168.5.4:51820' } }
-    expect(rulesOf('mesh/endpoint-out-of-reach', acrossDatacenters({ 1: { peers: peered } }))).toEqual([])
+    expect(listFindings('mesh/endpoint-out-of-reach', acrossDatacenters({ 1: { peers: peered } }))).toEqual([])
   })
 })
 
 test('a copied tunnel address is one finding, at the host whose cassandra.yaml has another', () => {
   const text = exampleMesh(3, { 2: { interface: { Address: '10.20.1.13/24' } } }, true)
-  expect(loud(text)).toEqual(['mesh/duplicate-address'])
-  expect(fixesOf('mesh/duplicate-address', text)).toEqual(['Write 10.20.1.12/24'])
-  expect(findingsOf('mesh/duplicate-address', text)[0]!.span.file.path).toBe('dc1/db2/wg0.conf')
+  expect(listProblemRules(text)).toEqual(['mesh/duplicate-address'])
+  expect(listFixTitles('mesh/duplicate-address', text)).toEqual(['Write 10.20.1.12/24'])
+  expect(getFindings('mesh/duplicate-address', text)[0]!.span.file.path).toBe('dc1/db2/wg0.conf')
 })
 
 test('a rackdc file of comments lacks both keys, and its comments say what is meant', () => {
   const text = exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\n#dc=dc1\n#rack=r3\n')
-  expect(rulesOf('snitch', text)).toEqual(['error snitch/missing-dc-or-rack'])
-  expect(fixesOf('snitch/missing-dc-or-rack', text)).toEqual(['Insert dc=dc1 and rack=r3'])
+  expect(listFindings('snitch', text)).toEqual(['error snitch/missing-dc-or-rack'])
+  expect(listFixTitles('snitch/missing-dc-or-rack', text)).toEqual(['Insert dc=dc1 and rack=r3'])
 })
 
 describe('a container that is told its datacenter', () => {
-  const service = (environment: string, more = '') =>
-    `#- docker-compose.yml\nservices:\n  db1:\n    image: cassandra:4.1\n${more}    environment:\n${environment}`
+  const service = (environment: string, extraFields = '') =>
+    `#- docker-compose.yml\nservices:\n  db1:\n    image: cassandra:4.1\n${extraFields}    environment:\n${environment}`
 
   test('ignores it with SimpleSnitch', () => {
-    expect(rulesOf('snitch', service('      CASSANDRA_DC: fra\n'))).toEqual(['warning snitch/file-ignored'])
+    expect(listFindings('snitch', service('      CASSANDRA_DC: fra\n'))).toEqual(['warning snitch/file-ignored'])
   })
 
   test.each([
@@ -151,22 +163,22 @@ describe('a container that is told its datacenter', () => {
     ['      CASSANDRA_DC: fra\n', '    env_file: cassandra.env\n'],
     ['      CASSANDRA_DC: datacenter1\n', ''],
     ['      CASSANDRA_DC: fra\n', '    volumes: [./cassandra.yaml:/etc/cassandra/cassandra.yaml]\n'],
-  ])('%j is no mistake, or nobody knows', (environment, more) => {
-    expect(rulesOf('snitch', service(environment, more))).toEqual([])
+  ])('%j is no mistake, or nobody knows', (environment, extraFields) => {
+    expect(listFindings('snitch', service(environment, extraFields))).toEqual([])
   })
 })
 
 describe('seeds', () => {
   test('nodes that list themselves beside the common seed are one finding', () => {
-    const own = (n: number) => ({ seeds: `"10.20.1.11,10.20.1.1${n}"` })
+    const seedsWithSelf = (n: number) => ({ seeds: `"10.20.1.11,10.20.1.1${n}"` })
     const text = exampleCluster('1x5', {
       'dc1/db1': { seeds: '"10.20.1.11"' },
-      'dc1/db2': own(2),
-      'dc1/db3': own(3),
-      'dc1/db4': own(4),
-      'dc1/db5': own(5),
+      'dc1/db2': seedsWithSelf(2),
+      'dc1/db3': seedsWithSelf(3),
+      'dc1/db4': seedsWithSelf(4),
+      'dc1/db5': seedsWithSelf(5),
     })
-    expect(rulesOf('seeds', text)).toEqual(['warning seeds/lists-differ'])
+    expect(listFindings('seeds', text)).toEqual(['warning seeds/lists-differ'])
   })
 
   test('a new node in a datacenter with data needs its data most of all', () => {
@@ -175,21 +187,21 @@ describe('seeds', () => {
       { 'dc1/db3': { auto_bootstrap: 'false' } },
       '#- foretell.yaml\nnodes: { db3: { state: new } }\n',
     )
-    expect(rulesOf('seeds/auto-bootstrap-off', text)).toHaveLength(1)
+    expect(listFindings('seeds/auto-bootstrap-off', text)).toHaveLength(1)
   })
 })
 
 test('hosts whose folders stand at the root are told apart by address where a hook sets the key', () => {
-  const secret = { PrivateKey: undefined, PostUp: setKey }
-  const mesh = exampleMesh(2, { 2: { interface: secret, peers: { 1: undefined } } })
-  expect(rulesOf('mesh', mesh)).toEqual(['warning mesh/one-sided-peer'])
-  const apart = mesh.replace('#- db2/wg0.conf', '#- vpn/other/wg0.conf')
-  expect(rulesOf('mesh', apart)).toEqual([])
+  const keyFromHook = { PrivateKey: undefined, PostUp: setKeyHook }
+  const mesh = exampleMesh(2, { 2: { interface: keyFromHook, peers: { 1: undefined } } })
+  expect(listFindings('mesh', mesh)).toEqual(['warning mesh/one-sided-peer'])
+  const unrelatedFolders = mesh.replace('#- db2/wg0.conf', '#- vpn/other/wg0.conf')
+  expect(listFindings('mesh', unrelatedFolders)).toEqual([])
 })
 
 test('hooks take the place of every secret key of a file', () => {
   const mesh = exampleMesh(2, { 1: { peers: { 2: { PresharedKey: 'foretellExampleKeyOfDb4///////////////////A=' } } } })
-  const [fix] = findingsOf('security/committed-key', mesh)[0]!.fixes()
+  const [fix] = getFindings('security/committed-key', mesh)[0]!.fixes()
   expect(fix!.edits.map(({ newText }) => newText)).toEqual([
     `PostUp = wg set %i private-key /etc/wireguard/%i.key
 PostUp = wg set %i peer kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8= preshared-key /etc/wireguard/%i-peer1.psk`,

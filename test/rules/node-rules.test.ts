@@ -1,14 +1,14 @@
 /** Cases of the rules about the JVM, security, disks and detection beyond their examples. */
 import { describe, expect, test } from 'vitest'
-import { findingsOf } from '../check.ts'
+import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 
-const said = (ruleOrGroup: string, fixture: string) =>
-  findingsOf(ruleOrGroup, fixture).map(({ severity, rule }) => `${severity}[${rule}]`)
-const jvm = (files: Readonly<Record<string, string>>, release = '5.0') =>
-  said(
+const listFindings = (ruleOrGroup: string, fixture: string) =>
+  getFindings(ruleOrGroup, fixture).map(({ severity, rule }) => `${severity}[${rule}]`)
+const listJvmFindings = (files: Readonly<Record<string, string>>, version = '5.0') =>
+  listFindings(
     'jvm',
-    `#- cassandra: ${release}\n${exampleCluster(
+    `#- cassandra: ${version}\n${exampleCluster(
       '1x1',
       {},
       Object.entries(files)
@@ -123,13 +123,14 @@ describe('jvm', () => {
       '5.0',
       [],
     ],
-  ])('%s', (_, files, release, expected) => {
-    expect(jvm(files, release)).toEqual(expected)
+  ])('%s', (_, files, version, expected) => {
+    expect(listJvmFindings(files, version)).toEqual(expected)
   })
 })
 
 describe('security', () => {
-  const server = (lines: string) => exampleCluster('1x1', { 'dc1/db1': { server_encryption_options: `\n${lines}` } })
+  const withServerEncryption = (lines: string) =>
+    exampleCluster('1x1', { 'dc1/db1': { server_encryption_options: `\n${lines}` } })
 
   test.each<[string, string, number]>([
     ['the shipped password, TLS off', '  internode_encryption: none\n  keystore_password: cassandra', 0],
@@ -144,7 +145,7 @@ describe('security', () => {
       1,
     ],
   ])('password: %s', (_, lines, count) => {
-    expect(said('security/plain-password', server(lines))).toHaveLength(count)
+    expect(listFindings('security/plain-password', withServerEncryption(lines))).toHaveLength(count)
   })
 
   test('no message holds a password', () => {
@@ -154,81 +155,81 @@ describe('security', () => {
       { 'dc1/db1': { server_encryption_options: `\n  internode_encryption: all\n  keystore_password: ${secret}` } },
       `#- dc1/db1/jvm-server.options\n-Djavax.net.ssl.keyStorePassword=${secret}\n-Djavax.net.ssl.keyStorePassword=other\n`,
     )
-    const found = findingsOf('security', fixture)
-    expect(found.filter(({ rule }) => rule === 'security/plain-password')).toHaveLength(2)
-    const everything = ['security', 'jvm', 'drift', 'settings'].flatMap(group => findingsOf(group, fixture))
+    const findings = getFindings('security', fixture)
+    expect(findings.filter(({ rule }) => rule === 'security/plain-password')).toHaveLength(2)
+    const allFindings = ['security', 'jvm', 'drift', 'settings'].flatMap(group => getFindings(group, fixture))
     expect(
-      everything
-        .flatMap(({ message, related }) => [message, ...related.map(one => one.message)])
+      allFindings
+        .flatMap(({ message, related }) => [message, ...related.map(location => location.message)])
         .filter(text => text.includes(secret)),
     ).toEqual([])
   })
 
   test('none beside all is refused, dc beside all only within the datacenter', () => {
-    const mode = (word: string, more = '') => ({
-      server_encryption_options: `\n  internode_encryption: ${word}${more}`,
+    const mode = (value: string, extraLines = '') => ({
+      server_encryption_options: `\n  internode_encryption: ${value}${extraLines}`,
     })
-    const differs = (a: object, b: object) =>
-      said(
+    const compareModes = (a: object, b: object) =>
+      listFindings(
         'security/internode-encryption-differs',
         exampleCluster('2x1', { 'dc1/db1': a as never, 'dc2/db2': b as never }),
       )
-    expect(differs(mode('none'), mode('all'))).toHaveLength(1)
-    expect(differs(mode('dc'), mode('all'))).toEqual([])
-    expect(differs(mode('none'), mode('all', '\n  optional: true'))).toEqual([])
-    expect(differs(mode('all'), mode('all'))).toEqual([])
+    expect(compareModes(mode('none'), mode('all'))).toHaveLength(1)
+    expect(compareModes(mode('dc'), mode('all'))).toEqual([])
+    expect(compareModes(mode('none'), mode('all', '\n  optional: true'))).toEqual([])
+    expect(compareModes(mode('all'), mode('all'))).toEqual([])
   })
 
   test('a mesh covers plain traffic between datacenters', () => {
     const tunnel = (address: string) =>
       `[Interface]\nAddress = ${address}/24\nPostUp = wg set %i private-key /etc/wireguard/key\n`
-    const plain = exampleCluster('2x1', {})
-    expect(said('security/internode-plaintext', plain)).toEqual(['warning[security/internode-plaintext]'])
-    const inside = `#- dc1/db1/wg0.conf\n${tunnel('10.20.1.11')}#- dc2/db2/wg0.conf\n${tunnel('10.20.2.11')}`
-    expect(said('security/internode-plaintext', exampleCluster('2x1', {}, inside))).toEqual([])
+    const unencrypted = exampleCluster('2x1', {})
+    expect(listFindings('security/internode-plaintext', unencrypted)).toEqual(['warning[security/internode-plaintext]'])
+    const meshFiles = `#- dc1/db1/wg0.conf\n${tunnel('10.20.1.11')}#- dc2/db2/wg0.conf\n${tunnel('10.20.2.11')}`
+    expect(listFindings('security/internode-plaintext', exampleCluster('2x1', {}, meshFiles))).toEqual([])
   })
 
   test('clients that dial the mesh are covered by it; those of another network are not', () => {
     const tunnel = (path: string, address: string) =>
       `#- ${path}/wg0.conf\n[Interface]\nAddress = ${address}/24\nPostUp = wg set %i private-key /etc/wireguard/key\n`
     const mesh = tunnel('dc1/db1', '10.20.1.11') + tunnel('dc2/db2', '10.20.2.11')
-    const plain = (nodes: Parameters<typeof exampleCluster>[1], files = mesh) =>
-      findingsOf('security/client-plaintext', exampleCluster('2x1', nodes, files)).map(
+    const listPlaintextMessages = (nodes: Parameters<typeof exampleCluster>[1], files = mesh) =>
+      getFindings('security/client-plaintext', exampleCluster('2x1', nodes, files)).map(
         ({ severity, message }) => `${severity}: ${message}`,
       )
-    expect(plain({})).toEqual([])
-    expect(plain({ 'dc1/db1': { rpc_address: '192.168.7.1' } })).toEqual([
+    expect(listPlaintextMessages({})).toEqual([])
+    expect(listPlaintextMessages({ 'dc1/db1': { rpc_address: '192.168.7.1' } })).toEqual([
       expect.stringMatching(
         /^info: Clients can talk to db1 without encryption, on 192\.168\.7\.1 port 9042, which is no address of the mesh\./,
       ),
     ])
-    expect(plain({ 'dc1/db1': { rpc_address: '0.0.0.0', broadcast_rpc_address: '10.20.1.11' } })).toEqual([
-      expect.stringMatching(/^warning: .* from every network/),
-    ])
+    expect(
+      listPlaintextMessages({ 'dc1/db1': { rpc_address: '0.0.0.0', broadcast_rpc_address: '10.20.1.11' } }),
+    ).toEqual([expect.stringMatching(/^warning: .* from every network/)])
     // Without a mesh nothing is said of one.
-    expect(plain({}, '')).toEqual([expect.not.stringContaining('mesh')])
+    expect(listPlaintextMessages({}, '')).toEqual([expect.not.stringContaining('mesh')])
   })
 
   test('one datacenter alone is not warned about plain traffic between datacenters', () => {
-    expect(said('security/internode-plaintext', exampleCluster('1x3', {}))).toEqual([])
+    expect(listFindings('security/internode-plaintext', exampleCluster('1x3', {}))).toEqual([])
   })
 })
 
 describe('detection', () => {
   test('phi by its value, and only over several datacenters', () => {
-    const phi = (value: string | undefined, shape = '2x1') =>
-      said(
+    const checkPhi = (value: string | undefined, shape = '2x1') =>
+      listFindings(
         'detection',
         exampleCluster(shape, {
           'dc1/db1': { phi_convict_threshold: value },
           [shape === '2x1' ? 'dc2/db2' : 'dc1/db2']: { phi_convict_threshold: value },
         }),
       )
-    expect(phi(undefined)).toEqual(['info[detection/hasty-phi]'])
-    expect(phi('8')).toEqual(['info[detection/hasty-phi]'])
-    expect(phi('6.5')).toEqual(['warning[detection/hasty-phi]'])
-    expect(phi('10')).toEqual([])
-    expect(phi('{{ phi }}')).toEqual([])
-    expect(phi('6', '1x2')).toEqual([])
+    expect(checkPhi(undefined)).toEqual(['info[detection/hasty-phi]'])
+    expect(checkPhi('8')).toEqual(['info[detection/hasty-phi]'])
+    expect(checkPhi('6.5')).toEqual(['warning[detection/hasty-phi]'])
+    expect(checkPhi('10')).toEqual([])
+    expect(checkPhi('{{ phi }}')).toEqual([])
+    expect(checkPhi('6', '1x2')).toEqual([])
   })
 })

@@ -1,16 +1,22 @@
 /** A file that was appended to itself is one fault, not one for each of its lines. */
 import { expect, test } from 'vitest'
-import { findingsOf } from '../check.ts'
+import { getFindings } from '../check.ts'
 
 const keys = ['num_tokens', 'concurrent_reads', 'concurrent_writes', 'concurrent_counter_writes', 'storage_port']
-const more = ['ssl_storage_port', 'native_transport_port', 'batch_size_warn_threshold_in_kb', 'phi_convict_threshold']
-const lines = (count: number) => [...keys, ...more, 'column_index_size_in_kb'].slice(0, count).map(key => `${key}: 8\n`)
+const moreKeys = [
+  'ssl_storage_port',
+  'native_transport_port',
+  'batch_size_warn_threshold_in_kb',
+  'phi_convict_threshold',
+]
+const lines = (count: number) =>
+  [...keys, ...moreKeys, 'column_index_size_in_kb'].slice(0, count).map(key => `${key}: 8\n`)
 
 test.each([
   [9, 9],
   [10, 1],
-])('%i keys that stand twice are %i findings', (count, findings) => {
+])('%i keys that stand twice are %i findings', (count, expectedCount) => {
   const half = lines(count).join('')
   const file = `#- cassandra: 4.0\n#- cassandra.yaml\ncluster_name: prod\n${half}${half}`
-  expect(findingsOf('settings/repeated-key', file)).toHaveLength(findings)
+  expect(getFindings('settings/repeated-key', file)).toHaveLength(expectedCount)
 })

@@ -1,6 +1,6 @@
 /** Advice for a consistency level that lacks replicas must work for that level and that number of nodes. */
 import { expect, test } from 'vitest'
-import { findingsOf } from '../check.ts'
+import { getFindings } from '../check.ts'
 
 const workspace = (shape: string, factors: string, level: string) => `#- cluster: ${shape}
 #- schema.cql
@@ -10,7 +10,7 @@ workloads:
   - { keyspace: shop, ${level.includes('SERIAL') ? 'serial' : 'write'}: ${level}, clients: [dc1] }
 `
 
-const messages = (rule: string, text: string) => findingsOf(rule, text).map(({ message }) => message)
+const listMessages = (rule: string, text: string) => getFindings(rule, text).map(({ message }) => message)
 
 test.each([
   ['ALL', '1x3', "'dc1': 3", 'ALL needs every replica, so no replication factor helps. Use QUORUM instead.'],
@@ -30,7 +30,7 @@ test.each([
   ['EACH_QUORUM', '2x3', "'dc1': 3, 'dc2': 2", 'Raise the replication factor in dc2 to 3'],
   ['EACH_QUORUM', '2x2', "'dc1': 2, 'dc2': 2", 'Add nodes until dc1 and dc2 each have at least 3'],
 ])('one node down at %s on %s nodes with %s', (level, shape, factors, advice) => {
-  expect(messages('failure/lost-with-one-node', workspace(shape, factors, level))).toEqual([
+  expect(listMessages('failure/lost-with-one-node', workspace(shape, factors, level))).toEqual([
     expect.stringContaining(advice),
   ])
 })
@@ -39,19 +39,19 @@ test.each([
   ['LOCAL_SERIAL', "'dc1': 2, 'dc2': 2"],
   ['LOCAL_QUORUM', "'dc1': 1, 'dc2': 1"],
 ])('no weaker level is suggested for %s with %s', (level, factors) => {
-  expect(messages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
+  expect(listMessages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
     expect.stringMatching(/in dc1 to 3, then run a full repair\.$/),
   ])
 })
 
 test('RF 1 on two nodes needs another node first', () => {
-  expect(messages('replication/single-copy', workspace('1x2', "'dc1': 1", 'ONE'))).toEqual([
+  expect(listMessages('replication/single-copy', workspace('1x2', "'dc1': 1", 'ONE'))).toEqual([
     expect.stringContaining('Add nodes until dc1 has at least 3'),
   ])
 })
 
 test('THREE with RF 2 needs a higher replication factor, not a lower one', () => {
-  expect(messages('consistency/level-never-met', workspace('1x3', "'dc1': 2", 'THREE'))).toEqual([
+  expect(listMessages('consistency/level-never-met', workspace('1x3', "'dc1': 2", 'THREE'))).toEqual([
     expect.stringContaining('Raise the replication factor to 3'),
   ])
 })

@@ -1,55 +1,65 @@
 /** The rules about keyspaces beyond their own examples: releases, unknown facts, real-world oddities. */
 import { expect, test } from 'vitest'
-import { check, checkFix, checkOnly, findingsOf } from '../check.ts'
+import { check, checkFix, checkOnly, getFindings } from '../check.ts'
 
 const nts = (rest: string) => `{'class': 'NetworkTopologyStrategy'${rest}}`
 const create = (map: string, rest = '') => `CREATE KEYSPACE shop WITH replication = ${map}${rest};\n`
-const ids = (rule: string, text: string) => findingsOf(rule, text).map(({ rule: id, severity }) => `${severity} ${id}`)
-const ownKeyspaces = `ALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3, 'dc2': 3")};\n`
+const listFindings = (rule: string, text: string) =>
+  getFindings(rule, text).map(({ rule: id, severity }) => `${severity} ${id}`)
+const systemKeyspaces = `ALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3, 'dc2': 3")};\n`
 
 test('a healthy keyspace in a healthy cluster has no finding', () => {
-  checkOnly('replication', `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc2': 3"))}${ownKeyspaces}`)
+  checkOnly('replication', `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc2': 3"))}${systemKeyspaces}`)
 })
 
 test('an isolated file says only what it proves', () => {
-  expect(ids('replication', `#- isolated\n#- schema.cql\n${create(nts(", 'dc9': 3"))}`)).toEqual([])
+  expect(listFindings('replication', `#- isolated\n#- schema.cql\n${create(nts(", 'dc9': 3"))}`)).toEqual([])
   expect(
-    ids('replication', `#- isolated\n#- schema.cql\n${create("{'class': 'SimpleStrategy', 'replication_factor': 3}")}`),
+    listFindings(
+      'replication',
+      `#- isolated\n#- schema.cql\n${create("{'class': 'SimpleStrategy', 'replication_factor': 3}")}`,
+    ),
   ).toEqual([])
-  expect(ids('replication', `#- isolated\n#- schema.cql\n${create(nts(", 'dc1': 'x'"))}`)).toEqual([
+  expect(listFindings('replication', `#- isolated\n#- schema.cql\n${create(nts(", 'dc1': 'x'"))}`)).toEqual([
     'error replication/statement-refused',
   ])
 })
 
 test('a datacenter that may be elsewhere is not unknown', () => {
-  const elsewhere =
+  const withUnknownSeed =
     '#- cluster: 1x3\n#- dc1/db1/cassandra.yaml\ncluster_name: prod\nnum_tokens: 16\nlisten_address: 10.20.1.11\nendpoint_snitch: GossipingPropertyFileSnitch\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\ncommitlog_sync: periodic\ncommitlog_sync_period: 10s\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.20.1.11,10.99.1.1"\n'
   expect(
-    ids('replication/unknown-datacenter', `${elsewhere}#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`),
+    listFindings(
+      'replication/unknown-datacenter',
+      `${withUnknownSeed}#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`,
+    ),
   ).toEqual([])
   expect(
-    ids('replication/unknown-datacenter', `#- cluster: 1x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`),
+    listFindings(
+      'replication/unknown-datacenter',
+      `#- cluster: 1x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`,
+    ),
   ).toEqual(['error replication/unknown-datacenter'])
 })
 
 test('unknown datacenters are refused from 4.0, and never work in 3.11', () => {
-  const text = (line: string) =>
-    `#- cassandra: ${line}\n#- cluster: 1x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
-  expect(findingsOf('replication/unknown-datacenter', text('4.0'))[0]!.effect).toBe('refuses')
-  expect(findingsOf('replication/unknown-datacenter', text('3.11'))[0]!.effect).toBe('never-works')
+  const text = (version: string) =>
+    `#- cassandra: ${version}\n#- cluster: 1x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
+  expect(getFindings('replication/unknown-datacenter', text('4.0'))[0]!.effect).toBe('refuses')
+  expect(getFindings('replication/unknown-datacenter', text('3.11'))[0]!.effect).toBe('never-works')
 })
 
 test('what some release takes is not refused while the release is not known', () => {
-  const expanding = create(nts(", 'replication_factor': 3"))
-  expect(ids('replication/statement-refused', `#- schema.cql\n${expanding}`)).toEqual([])
-  expect(ids('replication/statement-refused', `#- cassandra: 3.11\n#- schema.cql\n${expanding}`)).toEqual([
+  const implicitRf = create(nts(", 'replication_factor': 3"))
+  expect(listFindings('replication/statement-refused', `#- schema.cql\n${implicitRf}`)).toEqual([])
+  expect(listFindings('replication/statement-refused', `#- cassandra: 3.11\n#- schema.cql\n${implicitRf}`)).toEqual([
     'error replication/statement-refused',
   ])
   expect(
-    ids('syntax/cql-unreadable', '#- schema.cql\nALTER KEYSPACE IF EXISTS shop WITH durable_writes = true;\n'),
+    listFindings('syntax/cql-unreadable', '#- schema.cql\nALTER KEYSPACE IF EXISTS shop WITH durable_writes = true;\n'),
   ).toEqual([])
   expect(
-    ids(
+    listFindings(
       'syntax/cql-unreadable',
       '#- cassandra: 4.0\n#- schema.cql\nALTER KEYSPACE IF EXISTS shop WITH durable_writes = true;\n',
     ),
@@ -90,17 +100,17 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 })
 
 test('every line says what durable_writes it takes', () => {
-  const text = (line: string) =>
-    `#- cassandra: ${line}\n#- schema.cql\n${create(nts(", 'dc1': 3"), " AND durable_writes = 'off'")}`
-  expect(ids('replication', text('3.11'))).toEqual(['warning replication/statement-refused'])
-  expect(ids('replication', text('4.1'))).toEqual(['error replication/statement-refused'])
+  const text = (version: string) =>
+    `#- cassandra: ${version}\n#- schema.cql\n${create(nts(", 'dc1': 3"), " AND durable_writes = 'off'")}`
+  expect(listFindings('replication', text('3.11'))).toEqual(['warning replication/statement-refused'])
+  expect(listFindings('replication', text('4.1'))).toEqual(['error replication/statement-refused'])
 })
 
 test('system_auth must name every datacenter with nodes from 4.1', () => {
-  const text = (line: string) =>
-    `#- cassandra: ${line}\n#- cluster: 2x3\n#- schema.cql\nALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3")};\n`
-  expect(ids('replication/statement-refused', text('4.0'))).toEqual([])
-  expect(ids('replication/statement-refused', text('5.0'))).toEqual(['error replication/statement-refused'])
+  const text = (version: string) =>
+    `#- cassandra: ${version}\n#- cluster: 2x3\n#- schema.cql\nALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3")};\n`
+  expect(listFindings('replication/statement-refused', text('4.0'))).toEqual([])
+  expect(listFindings('replication/statement-refused', text('5.0'))).toEqual(['error replication/statement-refused'])
 })
 
 test('the fix of an unknown datacenter writes the known one', () => {
@@ -129,7 +139,7 @@ test('the fix of an implicit factor writes the datacenters out', () => {
 
 test('an exclusion by 0 beside replication_factor is no leftover', () => {
   expect(
-    ids(
+    listFindings(
       'replication/zero-factor',
       `#- cassandra: 5.0\n#- schema.cql\n${create(nts(", 'replication_factor': 3, 'dc2': 0"))}`,
     ),
@@ -169,15 +179,15 @@ test('old names in compression get their new ones', () => {
 test('schemas for DataStax Enterprise and ScyllaDB are not held against Cassandra', () => {
   const table = (rest: string) =>
     `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE a.b (id int PRIMARY KEY) WITH ${rest};\n`
-  expect(ids('repair', table("compression = {'class': 'EncryptingLZ4Compressor', 'cipher_algorithm': 'AES'}"))).toEqual(
-    [],
-  )
-  expect(ids('repair', table("compression = {'class': 'LZ4Compresor', 'cipher_algorithm': 'AES'}"))).toEqual([
+  expect(
+    listFindings('repair', table("compression = {'class': 'EncryptingLZ4Compressor', 'cipher_algorithm': 'AES'}")),
+  ).toEqual([])
+  expect(listFindings('repair', table("compression = {'class': 'LZ4Compresor', 'cipher_algorithm': 'AES'}"))).toEqual([
     'error repair/removed-table-option',
   ])
 
   expect(
-    ids(
+    listFindings(
       'repair',
       `#- schema.cql\nCREATE TABLE a.b (id int PRIMARY KEY) WITH cdc = {'enabled': true} AND compaction = {'class': 'IncrementalCompactionStrategy'};\n`,
     ),
@@ -186,11 +196,11 @@ test('schemas for DataStax Enterprise and ScyllaDB are not held against Cassandr
 
 test('gc_grace_seconds is measured against the longest hint window', () => {
   const schema = `#- schema.cql\n${create(nts(", 'dc1': 3, 'dc2': 3"))}CREATE TABLE shop.t (id int PRIMARY KEY) WITH gc_grace_seconds = 10800;\n`
-  expect(ids('hints/gc-grace-below-window', `#- cluster: 2x3\n${schema}`)).toEqual([])
-  expect(ids('hints/gc-grace-below-window', `#- cluster: 2x3\n${schema.replace('10800', '10799')}`)).toEqual([
+  expect(listFindings('hints/gc-grace-below-window', `#- cluster: 2x3\n${schema}`)).toEqual([])
+  expect(listFindings('hints/gc-grace-below-window', `#- cluster: 2x3\n${schema.replace('10800', '10799')}`)).toEqual([
     'warning hints/gc-grace-below-window',
   ])
-  expect(ids('hints/gc-grace-below-window', `#- cluster: 1x1\n${schema.replace('10800', '0')}`)).toEqual([])
+  expect(listFindings('hints/gc-grace-below-window', `#- cluster: 1x1\n${schema.replace('10800', '0')}`)).toEqual([])
 })
 
 test('keys and clustering order must name columns of the table', () => {
@@ -221,9 +231,12 @@ DROP KEYSPACE IF EXISTS shop;
 })
 
 test('a statement about system_auth ran before a datacenter came that is only joining', () => {
-  const old = `#- cluster: 2x3\n#- schema.cql\nALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3")};\n`
-  expect(ids('replication/statement-refused', old)).toEqual(['error replication/statement-refused'])
+  const withoutDc2 = `#- cluster: 2x3\n#- schema.cql\nALTER KEYSPACE system_auth WITH replication = ${nts(", 'dc1': 3")};\n`
+  expect(listFindings('replication/statement-refused', withoutDc2)).toEqual(['error replication/statement-refused'])
   expect(
-    ids('replication/statement-refused', `${old}#- foretell.yaml\ndatacenters: { dc2: { state: joining } }\n`),
+    listFindings(
+      'replication/statement-refused',
+      `${withoutDc2}#- foretell.yaml\ndatacenters: { dc2: { state: joining } }\n`,
+    ),
   ).toEqual([])
 })

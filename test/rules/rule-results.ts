@@ -1,11 +1,11 @@
 /** Helpers for tests that compare all findings of a workspace, before and after a fix. */
 import type { Finding } from '../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
 export function findAll(text: string): readonly Finding[] {
-  return snapshotOf(parseFixture(text)).findings
+  return buildSnapshot(parseFixture(text)).findings
 }
 
 /** Errors and warnings, as `severity rule`. */
@@ -25,9 +25,13 @@ export interface FixResult {
 /** Applies each fix that a rule offers, one at a time, to the original workspace. */
 export function applyEachFix(rule: string, text: string): readonly FixResult[] {
   const fixture = parseFixture(text)
-  const fixes = snapshotOf(fixture).findings.flatMap(finding => (finding.rule === rule ? finding.fixes() : []))
+  const fixes = buildSnapshot(fixture).findings.flatMap(finding => (finding.rule === rule ? finding.fixes() : []))
   return fixes.map(({ title, edits }) => {
     const files = fixture.files.map(file => ({ path: file.path, text: applyEdits(file, edits) }))
-    return { title, text: files.map(file => file.text).join(''), findings: snapshotOf({ ...fixture, files }).findings }
+    return {
+      title,
+      text: files.map(file => file.text).join(''),
+      findings: buildSnapshot({ ...fixture, files }).findings,
+    }
   })
 }

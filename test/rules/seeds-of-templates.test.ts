@@ -1,6 +1,6 @@
 /** A template that fills in one value for a node's address and for its seeds: decided without knowing the value. */
 import { expect, test } from 'vitest'
-import { checkOnly, findingsOf } from '../check.ts'
+import { checkOnly, getFindings } from '../check.ts'
 
 const template = (
   seeds: string,
@@ -28,5 +28,5 @@ test.each([
   ['one node alone', template('"{{ address }}"', '{{ address }}', 'SimpleSnitch')],
   ['a literal beside the value', template('"10.0.0.1,{{ address }}"', '{{ address }}')],
 ])('silent with %s', (_, text) => {
-  expect(findingsOf('seeds/islands', text)).toEqual([])
+  expect(getFindings('seeds/islands', text)).toEqual([])
 })

@@ -5,9 +5,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { checkFix, checkOnly, findingsOf } from '../check.ts'
+import { checkFix, checkOnly, getFindings } from '../check.ts'
 
-const needed = `endpoint_snitch: SimpleSnitch
+const requiredSettings = `endpoint_snitch: SimpleSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 seed_provider:
@@ -15,10 +15,10 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `
-const period = (release: string): string =>
-  release === '3.11' || release === '4.0' ? 'commitlog_sync_period_in_ms: 10000\n' : 'commitlog_sync_period: 10s\n'
-const stated = (release: string, settings: string): string =>
-  `#- cassandra: ${release}\n#- cassandra.yaml\n${settings}${period(release)}${needed}`
+const syncPeriod = (version: string): string =>
+  version === '3.11' || version === '4.0' ? 'commitlog_sync_period_in_ms: 10000\n' : 'commitlog_sync_period: 10s\n'
+const withVersion = (version: string, settings: string): string =>
+  `#- cassandra: ${version}\n#- cassandra.yaml\n${settings}${syncPeriod(version)}${requiredSettings}`
 
 describe('renaming converts the value', () => {
   test.each([
@@ -30,10 +30,14 @@ describe('renaming converts the value', () => {
     ['cache_load_timeout_seconds: -1', 'cache_load_timeout: 0s'],
     ['cross_node_timeout: yes', 'internode_timeout: yes'],
   ])('%s', (before, after) => {
-    checkFix('settings/renamed-key', stated('4.1', `${before}\n`), stated('4.1', `${after}\n`))
+    checkFix('settings/renamed-key', withVersion('4.1', `${before}\n`), withVersion('4.1', `${after}\n`))
   })
   test('minus one means none: the line goes', () => {
-    checkFix('settings/renamed-key', stated('4.1', 'permissions_update_interval_in_ms: -1\n'), stated('4.1', ''))
+    checkFix(
+      'settings/renamed-key',
+      withVersion('4.1', 'permissions_update_interval_in_ms: -1\n'),
+      withVersion('4.1', ''),
+    )
   })
 })
 
@@ -59,7 +63,7 @@ describe('fixes', () => {
     ['settings/null-value', 'native_transport_port:\n', ''],
     ['settings/repeated-key', 'num_tokens: 8\nnum_tokens: 16\n', 'num_tokens: 16\n'],
   ])('%s %j', (rule, before, after) => {
-    checkFix(rule, stated('4.1', before), stated('4.1', after))
+    checkFix(rule, withVersion('4.1', before), withVersion('4.1', after))
   })
 })
 
@@ -74,18 +78,18 @@ test.each([
   ['5.0', 'internode_authenticator:\n  class_name: org.apache.cassandra.auth.MutualTlsInternodeAuthenticator\n', 1],
   ['4.1', 'internode_authenticator: org.apache.cassandra.auth.AllowAllInternodeAuthenticator\n', 0],
   ['3.11', 'back_pressure_strategy:\n  - class_name: org.apache.cassandra.net.RateBasedBackPressure\n', 1],
-])('%s refuses to start with %j: %i', (release, settings, refusals) => {
-  const errors = findingsOf('settings', stated(release, settings)).filter(({ severity }) => severity === 'error')
-  expect(errors.map(({ message }) => message)).toHaveLength(refusals)
+])('%s refuses to start with %j: %i', (version, settings, errorCount) => {
+  const errors = getFindings('settings', withVersion(version, settings)).filter(({ severity }) => severity === 'error')
+  expect(errors.map(({ message }) => message)).toHaveLength(errorCount)
 })
 
 test('a unit that may be bits or bytes is not guessed', () => {
-  const [finding] = findingsOf('settings/wrong-unit', stated('4.1', 'stream_throughput_outbound: 24mb/s\n'))
+  const [finding] = getFindings('settings/wrong-unit', withVersion('4.1', 'stream_throughput_outbound: 24mb/s\n'))
   expect(finding?.fixes()).toEqual([])
 })
 
 test('what is missing comes from the other nodes of the cluster', () => {
-  const [finding] = findingsOf(
+  const [finding] = getFindings(
     'settings/missing-key',
     `#- cluster: 1x3
 #- dc1/db3/cassandra.yaml
@@ -102,35 +106,36 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 })
 
 describe('a release that is only inferred', () => {
-  const inferred = (settings: string): string => `#- cassandra.yaml\n${settings}${needed}`
+  const withoutVersion = (settings: string): string => `#- cassandra.yaml\n${settings}${requiredSettings}`
   test('what every candidate refuses is said, what some take is not', () => {
     expect(
-      findingsOf('settings', inferred('commitlog_sync_period: 10s\nread_request_timeout: 5s\nfrobnicate: 1\n')).map(
-        ({ rule }) => rule,
-      ),
+      getFindings(
+        'settings',
+        withoutVersion('commitlog_sync_period: 10s\nread_request_timeout: 5s\nfrobnicate: 1\n'),
+      ).map(({ rule }) => rule),
     ).toEqual(['settings/unknown-key'])
     expect(
-      findingsOf(
+      getFindings(
         'settings/startup-conflict',
-        inferred('commitlog_sync_period: 10s\nscripted_user_defined_functions_enabled: true\n'),
+        withoutVersion('commitlog_sync_period: 10s\nscripted_user_defined_functions_enabled: true\n'),
       ),
     ).toEqual([])
   })
   test('a comment states it', () => {
-    const found = findingsOf(
+    const findings = getFindings(
       'settings/startup-conflict',
-      inferred(
+      withoutVersion(
         '# foretell: cassandra 5.0\ncommitlog_sync_period: 10s\nscripted_user_defined_functions_enabled: true\n',
       ),
     )
-    expect(found).toHaveLength(1)
+    expect(findings).toHaveLength(1)
   })
   test('a folder states it where its keys allow', () => {
-    const found = findingsOf(
+    const findings = getFindings(
       'settings/startup-conflict',
-      `#- cassandra-5.0.3/cassandra.yaml\ncommitlog_sync_period: 10s\nscripted_user_defined_functions_enabled: true\n${needed}`,
+      `#- cassandra-5.0.3/cassandra.yaml\ncommitlog_sync_period: 10s\nscripted_user_defined_functions_enabled: true\n${requiredSettings}`,
     )
-    expect(found).toHaveLength(1)
+    expect(findings).toHaveLength(1)
   })
 })
 
@@ -138,17 +143,26 @@ describe('patch levels', () => {
   test('a key that came later within the line is refused', () => {
     const text = 'cluster_name: prod\nallow_insecure_udfs: false\n'
     expect(
-      findingsOf('settings/key-from-another-version', stated('4.0.1', text).replace(period('4.0.1'), period('4.0'))),
+      getFindings(
+        'settings/key-from-another-version',
+        withVersion('4.0.1', text).replace(syncPeriod('4.0.1'), syncPeriod('4.0')),
+      ),
     ).toHaveLength(1)
     expect(
-      findingsOf('settings/key-from-another-version', stated('4.0.19', text).replace(period('4.0.19'), period('4.0'))),
+      getFindings(
+        'settings/key-from-another-version',
+        withVersion('4.0.19', text).replace(syncPeriod('4.0.19'), syncPeriod('4.0')),
+      ),
     ).toEqual([])
   })
 })
 
 test('one setting under the name of another release is said once', () => {
-  const found = findingsOf('settings', `#- cassandra: 3.11\n#- cassandra.yaml\ncommitlog_sync_period: 10s\n${needed}`)
-  expect(found.map(({ rule }) => rule)).toEqual(['settings/key-from-another-version'])
+  const findings = getFindings(
+    'settings',
+    `#- cassandra: 3.11\n#- cassandra.yaml\ncommitlog_sync_period: 10s\n${requiredSettings}`,
+  )
+  expect(findings.map(({ rule }) => rule)).toEqual(['settings/key-from-another-version'])
 })
 
 describe('templates', () => {
@@ -160,7 +174,7 @@ describe('templates', () => {
   })
   test('what is literal is judged', () => {
     expect(
-      findingsOf(
+      getFindings(
         'settings',
         '#- cassandra: 4.1\n#- cassandra.yaml.j2\ncluster_name: {{ c }}\nnum_tokens: 16\nphi_convict_threshold: 30\n',
       ).map(({ rule }) => rule),
@@ -176,29 +190,29 @@ describe('templates', () => {
 
 test('values of secrets are not shown', () => {
   const settings = 'server_encryption_options:\n  keystore_password: [hunter2, x]\n  keystore_password: {hunter3: 1}\n'
-  const found = findingsOf('settings', stated('4.1', settings))
-  expect(found.length).toBeGreaterThan(0)
-  expect(JSON.stringify(found.map(({ message }) => message))).not.toMatch(/hunter/)
+  const findings = getFindings('settings', withVersion('4.1', settings))
+  expect(findings.length).toBeGreaterThan(0)
+  expect(JSON.stringify(findings.map(({ message }) => message))).not.toMatch(/hunter/)
 })
 
 describe('flags of the JVM change the verdict', () => {
-  const both = 'read_request_timeout_in_ms: 5000\nread_request_timeout: 5s\n'
+  const bothNames = 'read_request_timeout_in_ms: 5000\nread_request_timeout: 5s\n'
   test('old and new name together', () => {
-    expect(findingsOf('settings/old-and-new-name', stated('4.1', both))).toHaveLength(1)
+    expect(getFindings('settings/old-and-new-name', withVersion('4.1', bothNames))).toHaveLength(1)
     expect(
-      findingsOf(
+      getFindings(
         'settings/old-and-new-name',
-        `${stated('4.1', both)}#- jvm-server.options\n-Dcassandra.allow_new_old_config_keys=true\n`,
+        `${withVersion('4.1', bothNames)}#- jvm-server.options\n-Dcassandra.allow_new_old_config_keys=true\n`,
       ),
     ).toEqual([])
   })
   test('a key twice', () => {
-    const twice = stated('4.1', 'num_tokens: 8\nnum_tokens: 16\n')
-    expect(findingsOf('settings/repeated-key', twice).map(({ severity }) => severity)).toEqual(['warning'])
+    const repeatedKey = withVersion('4.1', 'num_tokens: 8\nnum_tokens: 16\n')
+    expect(getFindings('settings/repeated-key', repeatedKey).map(({ severity }) => severity)).toEqual(['warning'])
     expect(
-      findingsOf(
+      getFindings(
         'settings/repeated-key',
-        `${twice}#- jvm-server.options\n-Dcassandra.allow_duplicate_config_keys=false\n`,
+        `${repeatedKey}#- jvm-server.options\n-Dcassandra.allow_duplicate_config_keys=false\n`,
       ).map(({ severity }) => severity),
     ).toEqual(['error'])
   })
@@ -208,25 +222,25 @@ describe('what is accepted and never comes up is an error all the same', () => {
   test.each(['', 'storage_compatibility_mode: CASSANDRA_4\n'])(
     'a format that the compatibility mode forbids: %j',
     mode => {
-      const found = findingsOf('settings', stated('5.0', `${mode}sstable:\n  selected_format: bti\n`))
-      expect(found.map(({ rule, effect }) => [rule, effect])).toEqual([['settings/startup-conflict', 'never-works']])
+      const findings = getFindings('settings', withVersion('5.0', `${mode}sstable:\n  selected_format: bti\n`))
+      expect(findings.map(({ rule, effect }) => [rule, effect])).toEqual([['settings/startup-conflict', 'never-works']])
     },
   )
 })
 
-const stock = join(import.meta.dirname, '../corpus/stock')
-const shipped = readdirSync(stock).flatMap(version =>
+const stockFolder = join(import.meta.dirname, '../corpus/stock')
+const defaultFiles = readdirSync(stockFolder).flatMap(folder =>
   ['cassandra.yaml', 'cassandra_latest.yaml']
-    .filter(name => existsSync(join(stock, version, name)))
-    .map(name => [version, name] as const),
+    .filter(name => existsSync(join(stockFolder, folder, name)))
+    .map(name => [folder, name] as const),
 )
-test.each(shipped)('the shipped file of %s, %s: no error, no warning', (version, name) => {
-  const release = version.startsWith('trunk') ? '6.0' : version
-  const found = findingsOf(
+test.each(defaultFiles)('the shipped file of %s, %s: no error, no warning', (folder, name) => {
+  const version = folder.startsWith('trunk') ? '6.0' : folder
+  const findings = getFindings(
     'settings',
-    `#- cassandra: ${release}\n#- ${name}\n${readFileSync(join(stock, version, name), 'utf8')}`,
+    `#- cassandra: ${version}\n#- ${name}\n${readFileSync(join(stockFolder, folder, name), 'utf8')}`,
   )
-  expect(found.filter(({ severity }) => severity === 'error' || severity === 'warning')).toEqual([])
+  expect(findings.filter(({ severity }) => severity === 'error' || severity === 'warning')).toEqual([])
 })
 
 describe('removing a key takes nothing else with it', () => {
@@ -241,29 +255,29 @@ describe('removing a key takes nothing else with it', () => {
     ['zzz:\n  -\nnum_tokens: 16', 'num_tokens: 16'],
     ['zzz: 1 # why\nnum_tokens: 16', 'num_tokens: 16'],
   ])('%j', (before, after) => {
-    checkFix('settings/unknown-key', stated('5.0', `${before}\n`), stated('5.0', `${after}\n`))
+    checkFix('settings/unknown-key', withVersion('5.0', `${before}\n`), withVersion('5.0', `${after}\n`))
   })
 
   test('the dash of a list stays for the next key', () => {
-    const after = stated('5.0', '')
+    const after = withVersion('5.0', '')
     checkFix('settings/repeated-key', after.replace('- seeds:', '- seeds: 10.0.0.9\n        seeds:'), after)
   })
 })
 
 describe('a missing line is the one of most nodes', () => {
-  const offered = (policies: readonly string[]) => {
+  const getFixTitle = (policies: readonly string[]) => {
     const lines = ['', ...policies.map(policy => `disk_failure_policy: ${policy}\n`)]
     const files = lines.map(
       (line, i) =>
-        `#- db${1000 + i}/cassandra.yaml\ncluster_name: shop\nlisten_address: 10.0.${i >> 7}.${(i % 128) + 1}\n${line}${needed}`,
+        `#- db${1000 + i}/cassandra.yaml\ncluster_name: shop\nlisten_address: 10.0.${i >> 7}.${(i % 128) + 1}\n${line}${requiredSettings}`,
     )
-    return findingsOf('disk/failures-ignored', files.join(''))[0]!.fixes()[0]!.title
+    return getFindings('disk/failures-ignored', files.join(''))[0]!.fixes()[0]!.title
   }
   test('all of them are counted', () => {
     const policies = Array.from({ length: 450 }, (_, i) => (i % 3 === 0 ? 'best_effort' : 'die'))
-    expect(offered(policies)).toBe('Insert disk_failure_policy: die')
+    expect(getFixTitle(policies)).toBe('Insert disk_failure_policy: die')
   })
   test('unless they have the same mistake', () => {
-    expect(offered(['ignore', 'ignore'])).toBe('Insert disk_failure_policy: stop')
+    expect(getFixTitle(['ignore', 'ignore'])).toBe('Insert disk_failure_policy: stop')
   })
 })

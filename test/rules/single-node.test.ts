@@ -61,7 +61,7 @@ seed_provider:
       - seeds: "${seeds}"
 `
 
-const rules = (workspace: string) => [...new Set(findAll(workspace).map(({ rule }) => rule))].sort()
+const listRuleIds = (workspace: string) => [...new Set(findAll(workspace).map(({ rule }) => rule))].sort()
 
 describe('a development cluster', () => {
   test.each([
@@ -74,7 +74,7 @@ describe('a development cluster', () => {
     ['K8ssandra', k8ssandra()],
     ['a local cassandra.yaml', cassandraYaml('localhost', '127.0.0.1:7000')],
     ['a local cassandra.yaml that seeds localhost', cassandraYaml('localhost', 'localhost')],
-  ])('gets no advice: %s', (_, deployment) => expect(rules(deployment + schema)).toEqual([]))
+  ])('gets no advice: %s', (_, deployment) => expect(listRuleIds(deployment + schema)).toEqual([]))
 
   test('is told once that RF 3 cannot reach a quorum', () => {
     const keyspace = "CREATE KEYSPACE notes WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};"
@@ -84,11 +84,11 @@ describe('a development cluster', () => {
   })
 
   test('is told what keeps it from working', () => {
-    expect(rules(`${cassandraYaml('localhost', 'localhost')}phi_convict_threshold: 2\n`)).toEqual([
+    expect(listRuleIds(`${cassandraYaml('localhost', 'localhost')}phi_convict_threshold: 2\n`)).toEqual([
       'settings/out-of-range',
     ])
     const offline = compose('cassandra:4.1', '{ JVM_EXTRA_OPTS: -Dcassandra.join_ring=false }')
-    expect(rules(offline)).toEqual(['jvm/dangerous-property-left'])
+    expect(listRuleIds(offline)).toEqual(['jvm/dangerous-property-left'])
   })
 })
 
@@ -98,7 +98,7 @@ test.each([
 ])(
   'a single server with its own %s gets advice about its settings, but none about replication factors',
   (_, server) => {
-    expect(rules(server + schema)).toEqual([
+    expect(listRuleIds(server + schema)).toEqual([
       'disk/auto-snapshot-off',
       'disk/failures-ignored',
       'hints/switched-off',
@@ -113,7 +113,7 @@ test.each([
   ['a StatefulSet of three', statefulSet(3)],
   ['K8ssandra with an external datacenter', k8ssandra('  externalDatacenters: [dc0]\n')],
 ])('%s is not a single node', (_, deployment) => {
-  expect(rules(deployment + schema)).toEqual(
+  expect(listRuleIds(deployment + schema)).toEqual(
     expect.arrayContaining(['replication/single-copy', 'replication/durable-writes-off']),
   )
 })
@@ -121,5 +121,5 @@ test.each([
 test('a schema that a development cluster shares with a larger cluster is checked for the larger one', () => {
   const development = compose('cassandra:5.0').replace('compose.yaml', 'dev/compose.yaml')
   const production = statefulSet(3).replace('db.yaml', 'prod/db.yaml')
-  expect(rules(development + production + schema)).toContain('replication/single-copy')
+  expect(listRuleIds(development + production + schema)).toContain('replication/single-copy')
 })

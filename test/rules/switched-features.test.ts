@@ -1,13 +1,13 @@
 /** Which statements need which switch, beyond the rule's example. */
 import { expect, test } from 'vitest'
-import { findingsOf } from '../check.ts'
+import { getFindings } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 
 const keyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
-const found = (statement: string, settings = {}, release = '4.1') =>
-  findingsOf(
+const listRequiredSettings = (statement: string, settings = {}, version = '4.1') =>
+  getFindings(
     'cql',
-    `#- cassandra: ${release}\n${exampleCluster('1x3', { 'dc1/db1': settings }, `#- schema.cql\n${keyspace}${statement}\n`)}`,
+    `#- cassandra: ${version}\n${exampleCluster('1x3', { 'dc1/db1': settings }, `#- schema.cql\n${keyspace}${statement}\n`)}`,
   ).map(({ severity, message }) => `${severity} ${/`(\w+)/.exec(message)?.[1]}`)
 
 test.each([
@@ -22,12 +22,12 @@ test.each([
   ["CREATE CUSTOM INDEX ON shop.t (a) USING 'org.apache.cassandra.index.sasi.SASIIndex';", 'sasi_indexes_enabled'],
   ['ALTER TABLE shop.t DROP COMPACT STORAGE;', 'drop_compact_storage_enabled'],
   ['CREATE TABLE shop.t (id int PRIMARY KEY) WITH cdc = true;', 'cdc_enabled'],
-])('%s', (statement, name) => expect(found(statement)).toEqual([`error ${name}`]))
+])('%s', (statement, name) => expect(listRequiredSettings(statement)).toEqual([`error ${name}`]))
 
 test('silent where a node has it on, and where the release has', () => {
   const view = 'CREATE MATERIALIZED VIEW shop.v AS SELECT * FROM shop.t WHERE a IS NOT NULL PRIMARY KEY (a, id);'
-  expect(found(view)).toEqual(['error materialized_views_enabled'])
-  expect(found(view, { materialized_views_enabled: 'true' })).toEqual([])
-  expect(found(view, {}, '3.11')).toEqual([])
-  expect(found("CREATE CUSTOM INDEX ON shop.t (a) USING 'StorageAttachedIndex';")).toEqual([])
+  expect(listRequiredSettings(view)).toEqual(['error materialized_views_enabled'])
+  expect(listRequiredSettings(view, { materialized_views_enabled: 'true' })).toEqual([])
+  expect(listRequiredSettings(view, {}, '3.11')).toEqual([])
+  expect(listRequiredSettings("CREATE CUSTOM INDEX ON shop.t (a) USING 'StorageAttachedIndex';")).toEqual([])
 })

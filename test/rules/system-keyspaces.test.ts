@@ -1,6 +1,6 @@
 /** CREATE KEYSPACE cannot set the replication of a keyspace that Cassandra creates itself. */
 import { describe, expect, test } from 'vitest'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { exampleCluster } from '../example-cluster.ts'
 import { parseFixture } from '../fixture.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
@@ -16,14 +16,14 @@ const replication = (factors = "'dc1': 3") => `WITH replication = {'class': 'Net
 const workspace = (schema: string, version = '5.0') =>
   `#- cassandra: ${version}\n${exampleCluster('1x3', { 'dc1/db1': node, 'dc1/db2': node, 'dc1/db3': node }, `#- schema.cql\n${schema}\n`)}`
 
-const modeledStrategy = (text: string, name = 'system_auth') =>
-  snapshotOf(parseFixture(text)).keyspaces.find(keyspace => keyspace.name === name)?.replication.kind
+const getModeledStrategy = (text: string, name = 'system_auth') =>
+  buildSnapshot(parseFixture(text)).keyspaces.find(keyspace => keyspace.name === name)?.replication.kind
 
 describe.each(['system_auth', 'system_distributed', 'system_traces'])('%s', name => {
   test.each(['3.11', '4.0', '4.1', '5.0', '6.0'])('CREATE is rejected by %s', version => {
     const text = workspace(`CREATE KEYSPACE ${name} ${replication()};`, version)
     expect(listProblems(findAll(text))).toEqual([`error ${rule}`])
-    expect(modeledStrategy(text, name)).toBe('unrecognised')
+    expect(getModeledStrategy(text, name)).toBe('unrecognised')
   })
 
   test.each([
@@ -32,7 +32,7 @@ describe.each(['system_auth', 'system_distributed', 'system_traces'])('%s', name
   ])('%s is fixed with ALTER', (create, severity) => {
     const text = workspace(`-- Replicate it.\n${create} ${name} ${replication()};`)
     expect(listProblems(findAll(text))).toEqual([`${severity} ${rule}`])
-    expect(modeledStrategy(text, name)).toBe('unrecognised')
+    expect(getModeledStrategy(text, name)).toBe('unrecognised')
     const [fixed] = applyEachFix(rule, text)
     expect(fixed!.text).toContain(`-- Replicate it.\nALTER KEYSPACE ${name} WITH`)
     expect(listProblems(fixed!.findings)).toEqual([])
@@ -48,7 +48,7 @@ test('a later ALTER sets the replication', () => {
   const alter = `ALTER KEYSPACE system_auth ${replication()};`
   const conditional = workspace(`CREATE KEYSPACE IF NOT EXISTS system_auth ${replication("'dc1': 1")};\n${alter}`)
   expect(listProblems(findAll(conditional))).toEqual([])
-  expect(modeledStrategy(conditional)).toBe('network-topology')
+  expect(getModeledStrategy(conditional)).toBe('network-topology')
   const plain = workspace(`CREATE KEYSPACE system_auth ${replication()};\n${alter}`)
   expect(findAll(plain).find(finding => finding.rule === rule)?.message).toContain('Remove the statement.')
 })
@@ -66,5 +66,5 @@ test('the output of DESCRIBE FULL SCHEMA states the real replication', () => {
       .join('\n\n'),
   )
   expect(listProblems(findAll(text))).toEqual([])
-  expect(modeledStrategy(text)).toBe('network-topology')
+  expect(getModeledStrategy(text)).toBe('network-topology')
 })

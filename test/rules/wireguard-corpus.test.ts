@@ -3,27 +3,28 @@
  * nothing is said of meshes that work.
  */
 import { describe, expect, test } from 'vitest'
-import { placeByPlace } from '../../server/src/core/findings/finding.ts'
+import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { compareByPlace } from '../../server/src/core/workspace/finding-order.ts'
+import { compareByLocation } from '../../server/src/core/workspace/finding-order.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { corpusFolders, readCorpus } from '../read-corpus.ts'
+import { listCorpusFolders, readCorpus } from '../read-corpus.ts'
 
-function findingsOfFiles(files: readonly SourceFile[]) {
+function getWireGuardFindings(files: readonly SourceFile[]) {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: files })
-  const findings = workspace.snapshot().findings.flatMap(placeByPlace)
+  const findings = workspace.snapshot().findings.flatMap(expandOccurrences)
   return findings
     .filter(({ rule }) => /^(?:wireguard|mesh|mtu|reach)\//.test(rule))
-    .sort((a, b) => compareByPlace(a, b))
+    .sort((a, b) => compareByLocation(a, b))
 }
-const shown = (finding: ReturnType<typeof findingsOfFiles>[number]) => `${finding.span.file.path} ${finding.rule}`
+const formatFinding = (finding: ReturnType<typeof getWireGuardFindings>[number]) =>
+  `${finding.span.file.path} ${finding.rule}`
 
 describe('63 files in one folder', () => {
-  const findings = findingsOfFiles(readCorpus('wireguard'))
+  const findings = getWireGuardFindings(readCorpus('wireguard'))
 
   test('errors: a key left empty, a peer that is the host itself, one prefix for two peers', () => {
-    expect(findings.filter(({ severity }) => severity === 'error').map(shown)).toEqual([
+    expect(findings.filter(({ severity }) => severity === 'error').map(formatFinding)).toEqual([
       'Hibios__WireGuardNode__wg0.conf wireguard/peer-is-self',
       'T20A026__SEC-350-01-ENS__wg0.conf wireguard/peer-is-self',
       ...['as4242422020', 'int-de-fra1', 'int-fr-par1', 'int-fr-rns1', 'int-nl-ams1', 'int-nl-ams2'].map(
@@ -34,7 +35,7 @@ describe('63 files in one folder', () => {
   })
 
   test('warnings: values read as something else, files rewritten at down', () => {
-    expect(findings.filter(({ severity }) => severity === 'warning').map(shown)).toEqual([
+    expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
       'DanWin__mail-hosting__etc_clearnet_proxy__wireguard__wg0.conf wireguard/rewritten-at-down',
       'JoelHutton__setup__wg0.conf wireguard/misread-value',
       'Steccas__wireguard-bridge__wg0.conf wireguard/misread-value',
@@ -47,7 +48,7 @@ describe('63 files in one folder', () => {
   })
 
   test('nothing of meshes, MTUs and ways', () => {
-    expect(findings.filter(({ rule }) => !rule.startsWith('wireguard/')).map(shown)).toEqual([])
+    expect(findings.filter(({ rule }) => !rule.startsWith('wireguard/')).map(formatFinding)).toEqual([])
   })
 })
 
@@ -61,10 +62,10 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   hyangrunning__wg: ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
 }
 
-test.each(corpusFolders('multi-node'))('%s', tree => {
-  const serious = findingsOfFiles(readCorpus(`multi-node/${tree}`)).filter(
+test.each(listCorpusFolders('multi-node'))('%s', tree => {
+  const problems = getWireGuardFindings(readCorpus(`multi-node/${tree}`)).filter(
     ({ severity }) => severity === 'error' || severity === 'warning',
   )
-  const rules = new Set(serious.map(({ rule }) => rule))
+  const rules = new Set(problems.map(({ rule }) => rule))
   expect([...rules].sort()).toEqual(expected[tree] ?? [])
 })

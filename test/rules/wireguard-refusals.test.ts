@@ -5,11 +5,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { holdsPlaceholder } from '../../server/src/core/source/placeholder.ts'
+import { containsPlaceholder } from '../../server/src/core/source/placeholder.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
 test('findings agree with the verdicts of wg on every input', () => {
-  const goldens = readFileSync(join(import.meta.dirname, '../conformance/wireguard/inputs.jsonl'), 'utf8')
+  const recordings = readFileSync(join(import.meta.dirname, '../conformance/wireguard/inputs.jsonl'), 'utf8')
     .trim()
     .split('\n')
     .map(
@@ -22,15 +22,17 @@ test('findings agree with the verdicts of wg on every input', () => {
           readonly message: string
         },
     )
-    .filter(({ text }) => !holdsPlaceholder(text))
+    .filter(({ text }) => !containsPlaceholder(text))
   const workspace = createWorkspace({ today: '2026-06-01', isolated: true })
-  workspace.apply({ set: goldens.map(({ id, text }) => ({ path: `input${id}/wg0.conf`, text })) })
-  const refused = new Set(
+  workspace.apply({ set: recordings.map(({ id, text }) => ({ path: `input${id}/wg0.conf`, text })) })
+  const rejectedPaths = new Set(
     workspace
       .snapshot()
       .findings.filter(({ effect }) => effect === 'refuses')
       .map(({ span }) => span.file.path),
   )
-  const wrong = goldens.filter(({ id, verdict }) => refused.has(`input${id}/wg0.conf`) !== (verdict === 'refused'))
-  expect(wrong.map(({ id, why, message }) => `${id} ${why}: ${message}`)).toEqual([])
+  const mismatches = recordings.filter(
+    ({ id, verdict }) => rejectedPaths.has(`input${id}/wg0.conf`) !== (verdict === 'refused'),
+  )
+  expect(mismatches.map(({ id, why, message }) => `${id} ${why}: ${message}`)).toEqual([])
 }, 120_000)

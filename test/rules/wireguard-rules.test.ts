@@ -2,11 +2,11 @@
  * Cases of the WireGuard and mesh rules beyond their examples: what is unknown stays silent, what is declared counts.
  */
 import { describe, expect, test } from 'vitest'
-import { findingsOf } from '../check.ts'
-import { exampleEnd, exampleInterface, exampleKeys, exampleMesh, examplePeer } from '../example-mesh.ts'
+import { getFindings } from '../check.ts'
+import { exampleHostConfig, exampleInterface, exampleKeys, exampleMesh, examplePeer } from '../example-mesh.ts'
 
-const rulesOf = (group: string, text: string) =>
-  findingsOf(group, text).map(({ rule, severity }) => `${severity} ${rule}`)
+const listFindings = (group: string, text: string) =>
+  getFindings(group, text).map(({ rule, severity }) => `${severity} ${rule}`)
 
 describe('one file', () => {
   test.each([
@@ -17,13 +17,13 @@ describe('one file', () => {
     ['kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8', ['error wireguard/refused-value']],
   ])('PublicKey = %s', (value, expected) => {
     expect(
-      rulesOf('wireguard', `#- wg0.conf\n${exampleInterface(1)}\n${examplePeer(2, { PublicKey: value })}`),
+      listFindings('wireguard', `#- wg0.conf\n${exampleInterface(1)}\n${examplePeer(2, { PublicKey: value })}`),
     ).toEqual(expected)
   })
 
   test('pieces of a file are not judged as a whole one', () => {
-    expect(rulesOf('wireguard', `#- peers.conf\n${examplePeer(2)}`)).toEqual([])
-    expect(rulesOf('wireguard', `#- wg0.conf\n${examplePeer(2)}`)).toEqual(['error wireguard/missing-private-key'])
+    expect(listFindings('wireguard', `#- peers.conf\n${examplePeer(2)}`)).toEqual([])
+    expect(listFindings('wireguard', `#- wg0.conf\n${examplePeer(2)}`)).toEqual(['error wireguard/missing-private-key'])
   })
 
   test('a key by hook or script is a key', () => {
@@ -33,7 +33,7 @@ describe('one file', () => {
       'wg setconf %i /run/secret.conf',
     ])
       expect(
-        rulesOf(
+        listFindings(
           'wireguard/missing-private-key',
           `#- wg0.conf\n${exampleInterface(1, { PrivateKey: undefined, PostUp: hook })}`,
         ),
@@ -42,25 +42,27 @@ describe('one file', () => {
 
   test('a sign before a prefix is refused by old tools and declared new ones take it', () => {
     const text = `#- wg0.conf\n${exampleInterface(1)}\n${examplePeer(2, { AllowedIPs: '+10.20.1.12/32' })}`
-    expect(rulesOf('wireguard', text)).toEqual(['error wireguard/needs-newer-tools'])
-    expect(rulesOf('wireguard', `#- foretell.yaml\nwireguardTools: 1.0.20260223\n${text}`)).toEqual([])
+    expect(listFindings('wireguard', text)).toEqual(['error wireguard/needs-newer-tools'])
+    expect(listFindings('wireguard', `#- foretell.yaml\nwireguardTools: 1.0.20260223\n${text}`)).toEqual([])
   })
 
   test('declared networks take IPv6 away', () => {
     const text = `#- wg0.conf\n${exampleInterface(1, { MTU: undefined, Address: 'fd00::1/64' })}`
-    expect(rulesOf('mtu', text)).toEqual([])
-    expect(rulesOf('mtu', `#- foretell.yaml\nnetwork:\n  underlayMtu: 1340\n${text}`)).toEqual(['error mtu/loses-ipv6'])
+    expect(listFindings('mtu', text)).toEqual([])
+    expect(listFindings('mtu', `#- foretell.yaml\nnetwork:\n  underlayMtu: 1340\n${text}`)).toEqual([
+      'error mtu/loses-ipv6',
+    ])
   })
 
   test('the name of the file counts where wg-quick loads it', () => {
-    expect(rulesOf('wireguard', `#- host/etc/wireguard/a-very-long-interface.conf\n${exampleInterface(1)}`)).toEqual([
-      'error wireguard/refused-value',
-    ])
-    expect(rulesOf('wireguard', `#- mesh/a-very-long-interface.conf\n${exampleInterface(1)}`)).toEqual([])
+    expect(
+      listFindings('wireguard', `#- host/etc/wireguard/a-very-long-interface.conf\n${exampleInterface(1)}`),
+    ).toEqual(['error wireguard/refused-value'])
+    expect(listFindings('wireguard', `#- mesh/a-very-long-interface.conf\n${exampleInterface(1)}`)).toEqual([])
   })
 
   test('a conflict or an unknown section is one finding', () => {
-    expect(rulesOf('wireguard', `#- wg0.conf\n[Interfaces]\nPrivateKey = x\nAddress = y\n`)).toEqual([
+    expect(listFindings('wireguard', `#- wg0.conf\n[Interfaces]\nPrivateKey = x\nAddress = y\n`)).toEqual([
       'error wireguard/refused-line',
     ])
   })
@@ -68,41 +70,43 @@ describe('one file', () => {
 
 describe('pairs', () => {
   test('a pair that works says nothing', () => {
-    for (const group of ['mesh', 'mtu', 'reach']) expect(rulesOf(group, exampleMesh(4, {}, true))).toEqual([])
+    for (const group of ['mesh', 'mtu', 'reach']) expect(listFindings(group, exampleMesh(4, {}, true))).toEqual([])
   })
 
   test('a file with open keys hides who it lists', () => {
-    const other = exampleEnd(2, 2).replace(/PublicKey = .*/, 'PublicKey = {{ db1_key }}')
-    expect(rulesOf('mesh', `#- db1/wg0.conf\n${exampleEnd(1, 2)}#- db2/wg0.conf\n${other}`)).toEqual([])
+    const templatedConfig = exampleHostConfig(2, 2).replace(/PublicKey = .*/, 'PublicKey = {{ db1_key }}')
+    expect(
+      listFindings('mesh', `#- db1/wg0.conf\n${exampleHostConfig(1, 2)}#- db2/wg0.conf\n${templatedConfig}`),
+    ).toEqual([])
   })
 
   test('copies of one file are one host', () => {
     expect(
-      rulesOf(
+      listFindings(
         'mesh',
-        `#- db1/wg0.conf\n${exampleEnd(1, 2)}#- backup/wg0.conf\n${exampleEnd(1, 2)}#- db2/wg0.conf\n${exampleEnd(2, 2)}`,
+        `#- db1/wg0.conf\n${exampleHostConfig(1, 2)}#- backup/wg0.conf\n${exampleHostConfig(1, 2)}#- db2/wg0.conf\n${exampleHostConfig(2, 2)}`,
       ),
     ).toEqual([])
   })
 
   test('two VPNs with the same addresses do not know each other', () => {
-    const strangers = exampleEnd(3, 3, {
+    const unrelatedConfig = exampleHostConfig(3, 3, {
       peers: { 1: undefined, 2: { PublicKey: exampleKeys[3].public } },
       interface: { Address: '10.20.1.11/24' },
     })
     expect(
-      rulesOf(
+      listFindings(
         'mesh',
-        `#- a/wg0.conf\n${exampleEnd(1, 2)}#- a/wg2.conf\n${exampleEnd(2, 2)}#- b/wg0.conf\n${strangers}`,
+        `#- a/wg0.conf\n${exampleHostConfig(1, 2)}#- a/wg2.conf\n${exampleHostConfig(2, 2)}#- b/wg0.conf\n${unrelatedConfig}`,
       ),
     ).toEqual([])
   })
 
   test('a local forwarder may stand at an endpoint', () => {
     const forwarded = { 1: { peers: { 2: { Endpoint: '127.0.0.1:4000' } } } }
-    expect(rulesOf('mesh/unusable-endpoint', exampleMesh(2, forwarded))).toEqual(['error mesh/unusable-endpoint'])
+    expect(listFindings('mesh/unusable-endpoint', exampleMesh(2, forwarded))).toEqual(['error mesh/unusable-endpoint'])
     expect(
-      rulesOf(
+      listFindings(
         'mesh/unusable-endpoint',
         exampleMesh(2, forwarded).replace('Endpoint = 127', '# udp2raw\nEndpoint = 127'),
       ),
@@ -110,35 +114,35 @@ describe('pairs', () => {
   })
 
   test('a forwarded port is nobody’s mistake', () => {
-    expect(rulesOf('mesh', exampleMesh(2, { 1: { peers: { 2: { Endpoint: '203.0.113.9:40000' } } } }))).toEqual([])
+    expect(listFindings('mesh', exampleMesh(2, { 1: { peers: { 2: { Endpoint: '203.0.113.9:40000' } } } }))).toEqual([])
   })
 
   test('MTU of a declared link', () => {
-    const links = '#- foretell.yaml\nnetwork:\n  underlayMtu: 1400\n'
-    expect(rulesOf('mtu', `${exampleMesh(2)}${links}`)).toEqual([
+    const networkConfig = '#- foretell.yaml\nnetwork:\n  underlayMtu: 1400\n'
+    expect(listFindings('mtu', `${exampleMesh(2)}${networkConfig}`)).toEqual([
       'warning mtu/above-underlay',
       'warning mtu/above-underlay',
     ])
     expect(
-      rulesOf(
+      listFindings(
         'mtu',
-        `${exampleMesh(2, { 1: { interface: { MTU: '1340' } }, 2: { interface: { MTU: '1320' } } })}${links}`,
+        `${exampleMesh(2, { 1: { interface: { MTU: '1340' } }, 2: { interface: { MTU: '1320' } } })}${networkConfig}`,
       ),
     ).toEqual([])
   })
 
   test('an address that is not allowed hides the missing path', () => {
     const text = exampleMesh(2, { 1: { peers: { 2: { AllowedIPs: '10.20.1.22/32' } } } }, true)
-    expect([...rulesOf('mesh', text), ...rulesOf('reach', text)]).toEqual(['error mesh/address-not-allowed'])
+    expect([...listFindings('mesh', text), ...listFindings('reach', text)]).toEqual(['error mesh/address-not-allowed'])
   })
 
   test('a wrong key hides what follows from it', () => {
     const text = exampleMesh(2, { 1: { peers: { 2: { PublicKey: exampleKeys[3].public } } } }, true)
-    expect([...rulesOf('mesh', text), ...rulesOf('reach', text)]).toEqual(['error mesh/wrong-public-key'])
+    expect([...listFindings('mesh', text), ...listFindings('reach', text)]).toEqual(['error mesh/wrong-public-key'])
   })
 
   test('the private half in the place of the public one is said without showing it', () => {
-    const [finding] = findingsOf(
+    const [finding] = getFindings(
       'mesh/wrong-public-key',
       exampleMesh(2, { 1: { peers: { 2: { PublicKey: exampleKeys[1].private } } } }),
     )
@@ -147,36 +151,44 @@ describe('pairs', () => {
   })
 
   describe('whose private keys are not in the files', () => {
-    const byHook = { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/%i.key' }
-    const hidden = (
-      changes: Record<number, { peers?: Record<number, Record<string, string | undefined> | undefined> }> = {},
+    const keyFromHook = { PrivateKey: undefined, PostUp: 'wg set %i private-key /etc/wireguard/%i.key' }
+    const meshWithoutKeys = (
+      overrides: Record<number, { peers?: Record<number, Record<string, string | undefined> | undefined> }> = {},
     ) =>
       exampleMesh(
         3,
         Object.fromEntries(
-          [1, 2, 3].map(n => [n, { interface: byHook, ...(changes[n]?.peers ? { peers: changes[n].peers } : {}) }]),
+          [1, 2, 3].map(n => [
+            n,
+            { interface: keyFromHook, ...(overrides[n]?.peers ? { peers: overrides[n].peers } : {}) },
+          ]),
         ),
         true,
       )
 
     test('a mesh that works says nothing', () => {
-      for (const group of ['mesh', 'reach', 'wireguard']) expect(rulesOf(group, hidden())).toEqual([])
+      for (const group of ['mesh', 'reach', 'wireguard']) expect(listFindings(group, meshWithoutKeys())).toEqual([])
     })
 
     test('addresses make it likely: a warning, not an error', () => {
-      expect(rulesOf('mesh', hidden({ 2: { peers: { 1: undefined } } }))).toEqual(['warning mesh/one-sided-peer'])
+      expect(listFindings('mesh', meshWithoutKeys({ 2: { peers: { 1: undefined } } }))).toEqual([
+        'warning mesh/one-sided-peer',
+      ])
       expect(
-        rulesOf(
+        listFindings(
           'mesh',
-          hidden({ 1: { peers: { 2: { Endpoint: undefined } } }, 2: { peers: { 1: { Endpoint: undefined } } } }),
+          meshWithoutKeys({
+            1: { peers: { 2: { Endpoint: undefined } } },
+            2: { peers: { 1: { Endpoint: undefined } } },
+          }),
         ),
       ).toEqual(['warning mesh/endpoint-on-neither-side'])
     })
 
     test('a summary may stand for the host', () => {
-      expect(rulesOf('mesh/one-sided-peer', hidden({ 2: { peers: { 1: { AllowedIPs: '10.20.1.8/30' } } } }))).toEqual(
-        [],
-      )
+      expect(
+        listFindings('mesh/one-sided-peer', meshWithoutKeys({ 2: { peers: { 1: { AllowedIPs: '10.20.1.8/30' } } } })),
+      ).toEqual([])
     })
   })
 })

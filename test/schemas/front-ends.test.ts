@@ -5,18 +5,18 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { sourceExtensions } from '../../server/src/core/syntax/source-code/languages.ts'
 import { listFiles } from '../../server/src/entry/disk-files.ts'
-import { schemaCandidateFiles } from '../../server/src/lsp/interesting-files.ts'
-import { folderWith } from '../entry/on-disk.ts'
+import { schemaCandidatesGlob } from '../../server/src/lsp/interesting-files.ts'
+import { createTempFolder } from '../entry/on-disk.ts'
 import { healthyCluster } from '../fixture.ts'
-import { converse } from '../lsp/conversation.ts'
-import { createKeyspace, topology } from './helpers.ts'
+import { startLspSession } from '../lsp/conversation.ts'
+import { createKeyspace, networkTopology } from './helpers.ts'
 
 const cluster = Object.fromEntries(healthyCluster(1, 3))
 const program = (datacenter: string, factor = 3): string =>
-  `login("admin", "pw-4711")\nsession.execute("${createKeyspace(topology(datacenter, factor))}")\n`
+  `login("admin", "pw-4711")\nsession.execute("${createKeyspace(networkTopology(datacenter, factor))}")\n`
 
 test('the disk scan returns only source files that mention a schema', () => {
-  const { path } = folderWith({
+  const { path } = createTempFolder({
     'app/db.py': program('dc1'),
     'app/main.py': 'print("hello")\n',
     'node_modules/store/index.js': program('dc1'),
@@ -26,42 +26,47 @@ test('the disk scan returns only source files that mention a schema', () => {
 })
 
 test('an ignored source file is listed only if it mentions a schema', async () => {
-  const { foretell } = folderWith({ ...cluster, '.gitignore': '*.js\n', 'db.js': program('dc1'), 'main.js': 'run()\n' })
-  const { all } = await foretell('nodes')
-  expect(all).toContain('db.js: git ignores it')
-  expect(all).not.toContain('main.js')
+  const { foretell } = createTempFolder({
+    ...cluster,
+    '.gitignore': '*.js\n',
+    'db.js': program('dc1'),
+    'main.js': 'run()\n',
+  })
+  const { output } = await foretell('nodes')
+  expect(output).toContain('db.js: git ignores it')
+  expect(output).not.toContain('main.js')
 })
 
 test('diff compares source code with a Git revision', async () => {
-  const { path, foretell } = folderWith({ ...cluster, 'app/db.py': program('dc1', 2), 'app/main.py': 'run()\n' })
-  for (const words of [
+  const { path, foretell } = createTempFolder({ ...cluster, 'app/db.py': program('dc1', 2), 'app/main.py': 'run()\n' })
+  for (const args of [
     ['init', '-q'],
     ['add', '-A'],
     ['commit', '-q', '-m', 'first'],
   ])
-    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...words], { cwd: path })
+    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...args], { cwd: path })
   const unchanged = await foretell('diff', '--base', 'HEAD', '--format', 'json')
-  expect(JSON.parse(unchanged.all).changes).toEqual([])
+  expect(JSON.parse(unchanged.output).changes).toEqual([])
   writeFileSync(join(path, 'app/db.py'), program('dc1', 3))
-  const { all } = await foretell('diff', '--base', 'HEAD')
-  expect(all).toContain('change/replicas-moved')
-  expect(all).toContain('app/db.py:2')
-  expect(all).not.toMatch(/4711|statement-1/)
+  const { output } = await foretell('diff', '--base', 'HEAD')
+  expect(output).toContain('change/replicas-moved')
+  expect(output).toContain('app/db.py:2')
+  expect(output).not.toMatch(/4711|statement-1/)
 })
 
 test('a plan writes a script instead of editing source code', async () => {
-  const { foretell } = folderWith({ ...cluster, 'app/db.py': program('dc1', 2) })
-  const { all } = await foretell('plan', 'change-factor', '--keyspace', 'shop', '--dc', 'dc1', '--to', '3')
-  expect(all).toContain('app/alter-keyspace-shop.cql')
-  expect(all).not.toContain('4711')
+  const { foretell } = createTempFolder({ ...cluster, 'app/db.py': program('dc1', 2) })
+  const { output } = await foretell('plan', 'change-factor', '--keyspace', 'shop', '--dc', 'dc1', '--to', '3')
+  expect(output).toContain('app/alter-keyspace-shop.cql')
+  expect(output).not.toContain('4711')
 })
 
 test('the language server follows a source file on disk', async () => {
-  const server = await converse({ ...cluster, 'app/db.py': 'run()\n' })
+  const server = await startLspSession({ ...cluster, 'app/db.py': 'run()\n' })
   const save = async (text: string) => {
     server.disk.set('app/db.py', text)
     const changes = [{ uri: server.uri('app/db.py'), type: 2 }]
-    await server.after(() => server.client.sendNotification('workspace/didChangeWatchedFiles', { changes }))
+    await server.runAndWait(() => server.client.sendNotification('workspace/didChangeWatchedFiles', { changes }))
     return server.published.get('app/db.py')?.filter(({ severity }) => severity === 1)
   }
   const character = program('dc9').split('\n')[1]!.indexOf("'dc9'")
@@ -73,6 +78,6 @@ test('the language server follows a source file on disk', async () => {
 })
 
 test('the watched extensions are those that are read', () => {
-  const watched = schemaCandidateFiles.slice('**/*.{'.length, -1).split(',')
+  const watched = schemaCandidatesGlob.slice('**/*.{'.length, -1).split(',')
   expect(watched.toSorted()).toEqual(['sql', 'txt', ...sourceExtensions].toSorted())
 })

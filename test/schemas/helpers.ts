@@ -1,21 +1,21 @@
 /** Workspaces and summaries that the tests of schema discovery share. */
 
-import { placeByPlace } from '../../server/src/core/findings/finding.ts'
-import { nodesReport } from '../../server/src/core/reports/nodes-report.ts'
+import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
+import { buildNodesReport } from '../../server/src/core/reports/nodes-report.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
 export type Files = Readonly<Record<string, string>>
 
 /** A compose file for one cluster with all nodes in one datacenter. */
-export function composeCluster(name: string, nodes: number, datacenter = 'north'): string {
+export function createComposeCluster(name: string, nodeCount: number, datacenter = 'north'): string {
   const services = Array.from(
-    { length: nodes },
+    { length: nodeCount },
     (_, i) => `  ${name}${i + 1}:
     image: cassandra:4.1
     environment:
       CASSANDRA_CLUSTER_NAME: ${name}
-      CASSANDRA_SEEDS: ${nodes > 1 ? `${name}1,${name}2` : `${name}1`}
+      CASSANDRA_SEEDS: ${nodeCount > 1 ? `${name}1,${name}2` : `${name}1`}
       CASSANDRA_DC: ${datacenter}
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
@@ -23,8 +23,8 @@ export function composeCluster(name: string, nodes: number, datacenter = 'north'
   return `services:\n${services.join('')}`
 }
 
-export const simple = (factor: number): string => `{'class': 'SimpleStrategy', 'replication_factor': ${factor}}`
-export const topology = (datacenter: string, factor = 3): string =>
+export const simpleStrategy = (factor: number): string => `{'class': 'SimpleStrategy', 'replication_factor': ${factor}}`
+export const networkTopology = (datacenter: string, factor = 3): string =>
   `{'class': 'NetworkTopologyStrategy', '${datacenter}': ${factor}}`
 export const createKeyspace = (replication: string, name = 'shop'): string =>
   `CREATE KEYSPACE IF NOT EXISTS ${name} WITH replication = ${replication};`
@@ -37,13 +37,13 @@ export function analyze(files: Files): Snapshot {
 
 /** Adds a cluster of three nodes in datacenter `north`. */
 export function analyzeWithCluster(files: Files): Snapshot {
-  return analyze({ 'compose.yaml': composeCluster('main', 3), ...files })
+  return analyze({ 'compose.yaml': createComposeCluster('main', 3), ...files })
 }
 
 /** Each keyspace of each cluster as `cluster/name option=value …`, with `?` for what is unknown. */
 export function describeKeyspaces(snapshot: Snapshot): readonly string[] {
   const hideUnknown = (text: string) => text.replaceAll(/\$\{\w+\}/g, '?')
-  return nodesReport(snapshot, snapshot.clusters, []).clusters.flatMap(({ cluster, keyspaces }) =>
+  return buildNodesReport(snapshot, snapshot.clusters, []).clusters.flatMap(({ cluster, keyspaces }) =>
     keyspaces.map(({ name, replication }) => {
       const { class: strategy, ...options } = replication as Record<string, unknown>
       const factors = Object.entries(options).map(
@@ -57,11 +57,11 @@ export function describeKeyspaces(snapshot: Snapshot): readonly string[] {
 /** Errors and warnings as `rule path`, one for each place. */
 export function listProblems(snapshot: Snapshot): readonly string[] {
   return snapshot.findings
-    .flatMap(placeByPlace)
+    .flatMap(expandOccurrences)
     .filter(({ severity }) => severity === 'error' || severity === 'warning')
     .map(({ rule, span }) => `${rule} ${span.file.path}`)
 }
 
-export function listLeftOut(snapshot: Snapshot): readonly string[] {
-  return snapshot.leftOut.skipped.map(({ file, why }) => `${file}: ${why}`)
+export function listSkippedFiles(snapshot: Snapshot): readonly string[] {
+  return snapshot.omitted.skipped.map(({ file, why }) => `${file}: ${why}`)
 }

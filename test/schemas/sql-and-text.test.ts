@@ -4,15 +4,15 @@ import {
   analyzeWithCluster,
   createKeyspace,
   describeKeyspaces,
-  listLeftOut,
   listProblems,
-  simple,
-  topology,
+  listSkippedFiles,
+  networkTopology,
+  simpleStrategy,
 } from './helpers.ts'
 
 test.each(['schema.sql', 'db/schema.txt', 'SCHEMA.SQL', 'schema.sql.j2'])('checks the CQL script %s', path => {
   const text = `-- Orders
-${createKeyspace(topology('nord'))}
+${createKeyspace(networkTopology('nord'))}
 USE shop;
 CREATE TYPE address (street text);
 CREATE TABLE devices (
@@ -30,25 +30,31 @@ test.each([
   ['MySQL', 'CREATE DATABASE shop;\nUSE shop;\nCREATE TABLE a (id int, gc_grace_seconds int) ENGINE=InnoDB;\n'],
   [
     'a comment',
-    `-- ${createKeyspace(simple(1))}\n/*\n${createKeyspace(simple(1))}\n*/\nCREATE TABLE a (id int NOT NULL);\n`,
+    `-- ${createKeyspace(simpleStrategy(1))}\n/*\n${createKeyspace(simpleStrategy(1))}\n*/\nCREATE TABLE a (id int NOT NULL);\n`,
   ],
   ['YugabyteDB', 'CREATE KEYSPACE shop;\nCREATE TABLE shop.a (id int PRIMARY KEY, doc jsonb);\n'],
   ['prose', 'Create keyspace first, and then create the tables with gc_grace_seconds = 0.\n'],
 ])('stays silent on %s', (_, text) => {
   const snapshot = analyzeWithCluster({ 'schema.sql': text, 'notes.txt': text })
-  expect([...describeKeyspaces(snapshot), ...listProblems(snapshot), ...listLeftOut(snapshot)]).toEqual([])
+  expect([...describeKeyspaces(snapshot), ...listProblems(snapshot), ...listSkippedFiles(snapshot)]).toEqual([])
 })
 
 test.each([
-  ['a transcript', `$ cqlsh\ncqlsh> CREATE KEYSPACE shop\n   ... WITH replication = ${simple(1)};\ncqlsh> USE shop\n`],
-  ['instructions', `Create a keyspace like this:\n${createKeyspace(simple(1))}\nUse it for everything.\n`],
-  ['prose that starts like a query', `${createKeyspace(simple(1))}\nUpdate it later:\n${createKeyspace(simple(1))}\n`],
-  ['headings', `# Keyspace\n${createKeyspace(simple(1))}\n`],
+  [
+    'a transcript',
+    `$ cqlsh\ncqlsh> CREATE KEYSPACE shop\n   ... WITH replication = ${simpleStrategy(1)};\ncqlsh> USE shop\n`,
+  ],
+  ['instructions', `Create a keyspace like this:\n${createKeyspace(simpleStrategy(1))}\nUse it for everything.\n`],
+  [
+    'prose that starts like a query',
+    `${createKeyspace(simpleStrategy(1))}\nUpdate it later:\n${createKeyspace(simpleStrategy(1))}\n`,
+  ],
+  ['headings', `# Keyspace\n${createKeyspace(simpleStrategy(1))}\n`],
   [
     'statements without semicolons',
-    `CREATE KEYSPACE shop WITH replication = ${simple(1)}\nCREATE TABLE a (id int PRIMARY KEY)\n`,
+    `CREATE KEYSPACE shop WITH replication = ${simpleStrategy(1)}\nCREATE TABLE a (id int PRIMARY KEY)\n`,
   ],
-  ['two dialects', `${createKeyspace(simple(1))}\nCREATE TABLE a (name varchar(20));\n`],
+  ['two dialects', `${createKeyspace(simpleStrategy(1))}\nCREATE TABLE a (name varchar(20));\n`],
 ])('takes the keyspace from %s and reports nothing', (_, text) => {
   const snapshot = analyzeWithCluster({ 'notes.txt': text })
   expect(describeKeyspaces(snapshot)).toEqual(['main/shop rf=1'])
@@ -56,15 +62,15 @@ test.each([
 })
 
 test('does not apply notes about other datacenters', () => {
-  const snapshot = analyzeWithCluster({ 'notes.txt': `cqlsh> ${createKeyspace(topology('tokyo'))}\n` })
+  const snapshot = analyzeWithCluster({ 'notes.txt': `cqlsh> ${createKeyspace(networkTopology('tokyo'))}\n` })
   expect(snapshot.unassignedKeyspaces).toEqual([{ name: 'shop', file: 'notes.txt' }])
   expect(listProblems(snapshot)).toEqual([])
 })
 
 test('lists a vendored script', () => {
-  const snapshot = analyzeWithCluster({ 'vendor/store/schema.sql': createKeyspace(topology('nord')) })
+  const snapshot = analyzeWithCluster({ 'vendor/store/schema.sql': createKeyspace(networkTopology('nord')) })
   expect(listProblems(snapshot)).toEqual([])
-  expect(listLeftOut(snapshot)).toEqual(['vendor/store/schema.sql: the keyspace statement is in vendored code'])
+  expect(listSkippedFiles(snapshot)).toEqual(['vendor/store/schema.sql: the keyspace statement is in vendored code'])
 })
 
 test('reads a .sql key of a ConfigMap', () => {
@@ -74,7 +80,7 @@ metadata:
   name: cassandra-schema
 data:
   init.sql: |
-    ${createKeyspace(topology('north'))}
+    ${createKeyspace(networkTopology('north'))}
 `
   expect(describeKeyspaces(analyzeWithCluster({ 'schema.yaml': manifest }))).toEqual(['main/shop north=3'])
 })
@@ -82,10 +88,10 @@ data:
 describe('migrations', () => {
   test('run in order, without undo scripts and other dialects', () => {
     const snapshot = analyzeWithCluster({
-      'db/V1__keyspace.sql': createKeyspace(simple(1)),
+      'db/V1__keyspace.sql': createKeyspace(simpleStrategy(1)),
       'db/V2__carts.sql': 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 432000;',
-      'db/V10__topology.sql': `ALTER KEYSPACE shop WITH replication = ${topology('north')};`,
-      'db/U10__topology.sql': `ALTER KEYSPACE shop WITH replication = ${simple(1)};`,
+      'db/V10__topology.sql': `ALTER KEYSPACE shop WITH replication = ${networkTopology('north')};`,
+      'db/U10__topology.sql': `ALTER KEYSPACE shop WITH replication = ${simpleStrategy(1)};`,
       'db/reset.sql': 'DROP KEYSPACE shop;',
       'postgres/V1__users.sql': 'CREATE TABLE shop.users (id bigint PRIMARY KEY);',
     })
@@ -97,23 +103,23 @@ describe('migrations', () => {
   })
 
   test.each(['-- migrate:down', '-- +goose Down'])('end at %s', marker => {
-    const text = `${createKeyspace(topology('north'))}\n\n${marker}\nDROP KEYSPACE shop;\n`
+    const text = `${createKeyspace(networkTopology('north'))}\n\n${marker}\nDROP KEYSPACE shop;\n`
     expect(describeKeyspaces(analyzeWithCluster({ '001_init.sql': text }))).toEqual(['main/shop north=3'])
   })
 })
 
 describe('a schema record', () => {
-  const described = (name: string, replication: string) =>
+  const formatDumpedKeyspace = (name: string, replication: string) =>
     `CREATE KEYSPACE ${name} WITH replication = ${replication}  AND durable_writes = true;\n`
   const dump = [
-    described('system_auth', simple(1)),
-    described('system', "{'class': 'LocalStrategy'}"),
+    formatDumpedKeyspace('system_auth', simpleStrategy(1)),
+    formatDumpedKeyspace('system', "{'class': 'LocalStrategy'}"),
     'CREATE TABLE system.local (key text PRIMARY KEY) WITH gc_grace_seconds = 0;\n',
-    described('system_traces', simple(2)),
+    formatDumpedKeyspace('system_traces', simpleStrategy(2)),
     'CREATE TABLE system_traces.events (id uuid PRIMARY KEY) WITH gc_grace_seconds = 0;\n',
-    described('dse_system', "{'class': 'EverywhereStrategy'}"),
-    described('dse_perf', simple(1)),
-    described('shop', topology('north')),
+    formatDumpedKeyspace('dse_system', "{'class': 'EverywhereStrategy'}"),
+    formatDumpedKeyspace('dse_perf', simpleStrategy(1)),
+    formatDumpedKeyspace('shop', networkTopology('north')),
     'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH dclocal_read_repair_chance = 0.1;\n',
   ].join('\n')
 
@@ -141,15 +147,15 @@ describe('a schema record', () => {
   })
 
   test('still shows weak replication, without a fix', () => {
-    const snapshot = analyzeWithCluster({ 'dump.cql': dump + described('logs', simple(1)) })
+    const snapshot = analyzeWithCluster({ 'dump.cql': dump + formatDumpedKeyspace('logs', simpleStrategy(1)) })
     expect(listProblems(snapshot)).toEqual(['replication/single-copy dump.cql'])
     expect(snapshot.findings.flatMap(({ fixes, span }) => (span.file.path === 'dump.cql' ? fixes() : []))).toEqual([])
   })
 
   test('is not a script that creates system_auth by mistake', () => {
-    const parsed = analyzeWithCluster({ 'auth.cql': described('system_auth', topology('north')) }).parsed.get(
-      'auth.cql',
-    )
-    expect(parsed).toMatchObject({ kind: 'cql', isRecord: false })
+    const parsed = analyzeWithCluster({
+      'auth.cql': formatDumpedKeyspace('system_auth', networkTopology('north')),
+    }).parsed.get('auth.cql')
+    expect(parsed).toMatchObject({ kind: 'cql', isSchemaDump: false })
   })
 })

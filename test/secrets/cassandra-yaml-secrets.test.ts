@@ -7,7 +7,7 @@ import { runCommand } from '../cli/run-command.ts'
 
 const secret = (n: number) => `Zx9secretQ${n}z`
 
-const readable = `cluster_name: prod
+const parsableYaml = `cluster_name: prod
 num_tokens: 16
 client_encryption_options:
     enabled: true
@@ -21,7 +21,7 @@ client_encryption_options:
 server_encryption_options: {internode_encryption: all, keystore_password: 0x${secret(7)}}
 jmx_password: ${secret(8)}
 `
-const unreadable = [
+const unparsableValues = [
   `*${secret(11)}`,
   `!${secret(12)}`,
   `!${secret(13)}!x`,
@@ -33,8 +33,8 @@ const unreadable = [
 ]
 
 const files = [
-  ['readable/cassandra.yaml', readable] as const,
-  ...unreadable.map(
+  ['readable/cassandra.yaml', parsableYaml] as const,
+  ...unparsableValues.map(
     (value, i) =>
       [
         `broken${i}/cassandra.yaml`,
@@ -44,8 +44,8 @@ const files = [
 ]
 
 test.each(['pretty', 'json', 'sarif', 'github', 'markdown'])('check --format %s prints none', async format => {
-  const { output, complaint } = await runCommand(['check', '--format', format, '--fail-on', 'never', '.'], files)
-  const printed = `${output}${complaint}`
+  const { output, errorOutput } = await runCommand(['check', '--format', format, '--fail-on', 'never', '.'], files)
+  const printed = `${output}${errorOutput}`
   expect(printed.length).toBeGreaterThan(200)
   expect(printed.match(/.{0,60}Zx9secretQ\d+z/g) ?? []).toEqual([])
 })

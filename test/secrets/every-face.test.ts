@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest'
 import type { CodeAction, CompletionItem, CompletionList } from 'vscode-languageserver'
 import { runCommand } from '../cli/run-command.ts'
-import { converse } from '../lsp/conversation.ts'
-import { leaksIn, plantedSecrets } from './planted-secrets.ts'
+import { startLspSession } from '../lsp/conversation.ts'
+import { findLeaks, plantSecrets } from './planted-secrets.ts'
 
-const { files, secrets } = plantedSecrets()
+const { files, secrets } = plantSecrets()
 
 test('there are secrets to look for', () => {
   expect(secrets.length).toBeGreaterThanOrEqual(150)
@@ -25,43 +25,45 @@ test.each([
   ['plan', 'upgrade', '--to', '6.0', '.'],
   ['plan', 'change-seeds', '--format', 'markdown', '.'],
   ['init', '.'],
-])('foretell %s %s %s %s %s %s', async (...words) => {
-  const { output, complaint } = await runCommand(words, files)
-  expect(`${output}${complaint}`.length).toBeGreaterThan(20)
-  expect(leaksIn(`${output}${complaint}`, secrets).join('\n')).toBe('')
+])('foretell %s %s %s %s %s %s', async (...argv) => {
+  const { output, errorOutput } = await runCommand(argv, files)
+  expect(`${output}${errorOutput}`.length).toBeGreaterThan(20)
+  expect(findLeaks(`${output}${errorOutput}`, secrets).join('\n')).toBe('')
 })
 
 test('the baseline that check writes', async () => {
-  const answer = await runCommand(['check', '--baseline', 'known.json', '--update-baseline', '.'], files)
-  const baseline = answer.files.get('known.json')!
+  const result = await runCommand(['check', '--baseline', 'known.json', '--update-baseline', '.'], files)
+  const baseline = result.files.get('known.json')!
   expect(baseline.length).toBeGreaterThan(200)
-  expect(leaksIn(baseline, secrets).join('\n')).toBe('')
+  expect(findLeaks(baseline, secrets).join('\n')).toBe('')
 })
 
 test.each([...files.keys()])('the editor on %s', async path => {
   const text = files.get(path)!
-  const editor = await converse(Object.fromEntries(files))
+  const editor = await startLspSession(Object.fromEntries(files))
   const textDocument = { uri: editor.uri(path) }
   await editor.open(path)
-  const said: unknown[] = [...editor.published.values(), editor.errors]
-  const ask = <A>(method: string, params: object) =>
+  const responses: unknown[] = [...editor.published.values(), editor.errors]
+  const request = <A>(method: string, params: object) =>
     editor.request<A>(`textDocument/${method}`, { textDocument, ...params })
-  said.push(await ask('documentSymbol', {}), await ask('codeLens', {}))
+  responses.push(await request('documentSymbol', {}), await request('codeLens', {}))
   const lines = text.split('\n')
   const range = { start: { line: 0, character: 0 }, end: { line: lines.length, character: 0 } }
-  said.push(await ask('inlayHint', { range }))
-  const actions = await ask<CodeAction[]>('codeAction', { range, context: { diagnostics: [] } })
-  said.push(actions.map(({ title }) => title))
+  responses.push(await request('inlayHint', { range }))
+  const actions = await request<CodeAction[]>('codeAction', { range, context: { diagnostics: [] } })
+  responses.push(actions.map(({ title }) => title))
   for (const [line, { length }] of lines.entries())
     for (const character of new Set([0, 2, Math.floor(length / 2), length - 3, length])) {
       if (character < 0 || character > length) continue
-      const place = { position: { line, character } }
-      said.push(await ask('hover', place))
-      const found = await ask<CompletionItem[] | CompletionList | null>('completion', place)
-      const items = Array.isArray(found) ? found : (found?.items ?? [])
-      said.push(items.map(({ label, detail, documentation }) => [label, detail, documentation]))
+      const positionParams = { position: { line, character } }
+      responses.push(await request('hover', positionParams))
+      const completions = await request<CompletionItem[] | CompletionList | null>('completion', positionParams)
+      const items = Array.isArray(completions) ? completions : (completions?.items ?? [])
+      responses.push(items.map(({ label, detail, documentation }) => [label, detail, documentation]))
     }
-  said.push(await editor.request('workspace/symbol', { query: '' }))
+  responses.push(await editor.request('workspace/symbol', { query: '' }))
   await editor.end()
-  expect([...new Set(said.flatMap(one => leaksIn(JSON.stringify(one) ?? '', secrets)))].join('\n')).toBe('')
+  expect(
+    [...new Set(responses.flatMap(response => findLeaks(JSON.stringify(response) ?? '', secrets)))].join('\n'),
+  ).toBe('')
 })

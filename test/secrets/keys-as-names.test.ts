@@ -1,18 +1,18 @@
 /** A key that is pasted over a name goes wherever names go: into tables, trees, lenses and plans. None shows it. */
 
 import { describe, expect, test } from 'vitest'
-import { sentenceWithoutSecrets } from '../../server/src/core/source/hidden-secret.ts'
+import { redactMessage } from '../../server/src/core/source/hidden-secret.ts'
 import * as requests from '../../server/src/lsp/custom-requests.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { converse } from '../lsp/conversation.ts'
+import { startLspSession } from '../lsp/conversation.ts'
 import { readFolder } from '../read-corpus.ts'
-import { leaksIn, plantedSecrets } from './planted-secrets.ts'
+import { findLeaks, plantSecrets } from './planted-secrets.ts'
 
-const key = plantedSecrets().secrets.find(secret => secret.length > 40)!
+const key = plantSecrets().secrets.find(secret => secret.length > 40)!
 const sample = readFolder('samples/two-datacenters')
 
 /** What the key takes the place of, in every file that has it. */
-const names: Readonly<Record<string, RegExp>> = {
+const namePatterns: Readonly<Record<string, RegExp>> = {
   cluster: /(?<=^cluster_name: ).*/m,
   datacenter: /(?<=^dc=).*/m,
   rack: /(?<=^rack=).*/m,
@@ -39,35 +39,35 @@ const commands = [
   ['init'],
 ]
 
-describe.each(Object.entries(names))('%s', (_, name) => {
-  const files = new Map(sample.map(({ path, text }) => [path, text.replace(name, key)]))
-  const edited = [...files.keys()].filter(path => files.get(path)!.includes(key))
+describe.each(Object.entries(namePatterns))('%s', (_, pattern) => {
+  const files = new Map(sample.map(({ path, text }) => [path, text.replace(pattern, key)]))
+  const editedPaths = [...files.keys()].filter(path => files.get(path)!.includes(key))
 
   test('the command line', async () => {
-    expect(edited).not.toEqual([])
-    for (const words of commands) {
-      const { output, complaint, files: after } = await runCommand([...words, '.'], files)
+    expect(editedPaths).not.toEqual([])
+    for (const argv of commands) {
+      const { output, errorOutput, files: filesAfter } = await runCommand([...argv, '.'], files)
       expect
-        .soft(leaksIn(output + complaint + (after.get('page.html') ?? ''), [key])[0], words.join(' '))
+        .soft(findLeaks(output + errorOutput + (filesAfter.get('page.html') ?? ''), [key])[0], argv.join(' '))
         .toBeUndefined()
     }
   })
 
   test('the editor', async () => {
-    const editor = await converse(Object.fromEntries(files))
-    await editor.open(edited[0]!)
+    const editor = await startLspSession(Object.fromEntries(files))
+    await editor.open(editedPaths[0]!)
     const range = { start: { line: 0, character: 0 }, end: { line: 999, character: 0 } }
-    const params = { textDocument: { uri: editor.uri(edited[0]!) }, range, query: '', lose: ['node:db1'] }
+    const params = { textDocument: { uri: editor.uri(editedPaths[0]!) }, range, query: '', lose: ['node:db1'] }
     for (const method of [
-      ...['documentSymbol', 'codeLens', 'inlayHint'].map(one => `textDocument/${one}`),
+      ...['documentSymbol', 'codeLens', 'inlayHint'].map(feature => `textDocument/${feature}`),
       'workspace/symbol',
       requests.clusterTreeRequest,
       requests.clusterMapsRequest,
-      requests.losableThingsRequest,
+      requests.failureTargetsRequest,
       requests.simulateRequest,
       requests.restartPlanRequest,
     ])
-      expect.soft(leaksIn(JSON.stringify(await editor.request(method, params)), [key])[0], method).toBeUndefined()
+      expect.soft(findLeaks(JSON.stringify(await editor.request(method, params)), [key])[0], method).toBeUndefined()
     await editor.end()
   })
 })
@@ -80,6 +80,6 @@ test('no fix writes the dots of a hidden name', async () => {
 })
 
 test('a key whose letters happen to look like words is a key', () => {
-  expect(sentenceWithoutSecrets('Xqwerty7Hjkl/zxcvbnmAsdfghj+Poiuytre3Mnbvc0=')).toMatch(/^•+$/)
-  expect(sentenceWithoutSecrets('class'.repeat(30) + key)).toMatch(/^•+$/)
+  expect(redactMessage('Xqwerty7Hjkl/zxcvbnmAsdfghj+Poiuytre3Mnbvc0=')).toMatch(/^•+$/)
+  expect(redactMessage('class'.repeat(30) + key)).toMatch(/^•+$/)
 })

@@ -1,6 +1,6 @@
 /** The model stores the location and fingerprint of a secret, never its value, so no report can reveal it. */
 import { expect, test } from 'vitest'
-import { snapshotOf } from '../check.ts'
+import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
 const privateKey = 'foretellExampleKeyOfDb1///////////////////A='
@@ -37,7 +37,7 @@ function collectStrings(root: unknown): readonly string[] {
 }
 
 test('the model contains no private key and no password', () => {
-  const { nodes, meshes, clusters } = snapshotOf(parseFixture(fixture))
+  const { nodes, meshes, clusters } = buildSnapshot(parseFixture(fixture))
   const strings = collectStrings([nodes, meshes, clusters])
   expect(strings).toContain('10.20.1.11')
   expect(strings.filter(text => text.includes(privateKey) || text.includes(password))).toEqual([])

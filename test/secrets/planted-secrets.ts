@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 
-const marked: Readonly<Record<string, string>> = {
+const templates: Readonly<Record<string, string>> = {
   'db1/cassandra.yaml': `cluster_name: prod
 num_tokens: 16
 listen_address: «key»
@@ -226,7 +226,7 @@ suppress:
 }
 
 /** The files with secrets in them, and every secret. */
-export function plantedSecrets(): { readonly files: ReadonlyMap<string, string>; readonly secrets: readonly string[] } {
+export function plantSecrets(): { readonly files: ReadonlyMap<string, string>; readonly secrets: readonly string[] } {
   const secrets: string[] = []
   const plant = (_: string, kind: string) => {
     const hash = createHash('sha256').update(`${secrets.length}`).digest()
@@ -234,19 +234,20 @@ export function plantedSecrets(): { readonly files: ReadonlyMap<string, string>;
     secrets.push(secret)
     return secret
   }
-  const files = new Map(Object.entries(marked).map(([path, text]) => [path, text.replace(/«(key|pw)»/g, plant)]))
+  const files = new Map(Object.entries(templates).map(([path, text]) => [path, text.replace(/«(key|pw)»/g, plant)]))
   return { files, secrets }
 }
 
 /** What a text tells of secrets: eight letters of one are too many. Each with the words before it. */
-export function leaksIn(said: string, secrets: readonly string[]): readonly string[] {
-  const pieces = new Set<string>()
-  for (const secret of secrets) for (let at = 0; at + 8 <= secret.length; at++) pieces.add(secret.slice(at, at + 8))
+export function findLeaks(text: string, secrets: readonly string[]): readonly string[] {
+  const fragments = new Set<string>()
+  for (const secret of secrets)
+    for (let offset = 0; offset + 8 <= secret.length; offset++) fragments.add(secret.slice(offset, offset + 8))
   const leaks: string[] = []
-  for (let at = 0; at + 8 <= said.length; at++)
-    if (pieces.has(said.slice(at, at + 8))) {
-      leaks.push(said.slice(Math.max(0, at - 80), at + 12).replaceAll('\n', '⏎'))
-      at += 60
+  for (let offset = 0; offset + 8 <= text.length; offset++)
+    if (fragments.has(text.slice(offset, offset + 8))) {
+      leaks.push(text.slice(Math.max(0, offset - 80), offset + 12).replaceAll('\n', '⏎'))
+      offset += 60
     }
   return leaks
 }

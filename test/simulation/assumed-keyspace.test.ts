@@ -1,8 +1,8 @@
 /** Simulations without a schema, with a replication that no file has, and with nodes whose datacenter is unknown. */
 import { describe, expect, test } from 'vitest'
-import { cluster, findings, keyspace, resilience, simulate, text, verdicts } from './workspace.ts'
+import { createCluster, createKeyspace, listVerdicts, runCheck, runResilience, runText, simulate } from './workspace.ts'
 
-const noSchema = cluster({ east: 'abcabc', west: 'ab' })
+const noSchema = createCluster({ east: 'abcabc', west: 'ab' })
 
 describe('without a schema', () => {
   test('a keyspace with RF 3, or the node count, is assumed in each datacenter', async () => {
@@ -13,23 +13,23 @@ describe('without a schema', () => {
     })
     expect(assuming).toContain(says[0]!.says)
     expect(outcomes.every(outcome => outcome.assuming.includes(says[0]!.says))).toBe(true)
-    expect(await verdicts(noSchema, '--lose east1 --level LOCAL_QUORUM')).toEqual(['survives'])
-    expect(await verdicts(noSchema, '--lose west1 --level LOCAL_QUORUM --client-dc west')).toEqual(['fails'])
+    expect(await listVerdicts(noSchema, '--lose east1 --level LOCAL_QUORUM')).toEqual(['survives'])
+    expect(await listVerdicts(noSchema, '--lose west1 --level LOCAL_QUORUM --client-dc west')).toEqual(['fails'])
   })
 
   test('resilience has a table, and restarts one node at a time', async () => {
-    expect(await text(noSchema, 'resilience')).toContain('Assumed keyspace (RF east: 3, west: 2), clients in east\n')
-    expect((await resilience(noSchema)).restartBatches).toHaveLength(8)
+    expect(await runText(noSchema, 'resilience')).toContain('Assumed keyspace (RF east: 3, west: 2), clients in east\n')
+    expect((await runResilience(noSchema)).restartBatches).toHaveLength(8)
   })
 
   test('a stated system keyspace does not widen the batches either', async () => {
-    const files = { ...noSchema, 'auth.cql': keyspace('system_auth', { east: 3, west: 2 }) }
-    expect((await resilience(files)).restartBatches).toHaveLength(8)
+    const files = { ...noSchema, 'auth.cql': createKeyspace('system_auth', { east: 3, west: 2 }) }
+    expect((await runResilience(files)).restartBatches).toHaveLength(8)
   })
 
   test('the assumed keyspace causes no finding and passes no assertion', async () => {
     const files = { ...noSchema, 'foretell.yaml': 'assertions:\n  - every keyspace survives any 1 node\n' }
-    const rules = (await findings(files)).map(({ rule }) => rule)
+    const rules = (await runCheck(files)).map(({ rule }) => rule)
     expect(rules).toContain('assertions/undecidable')
     expect(rules.filter(rule => /^(failure|replication|consistency)\//.test(rule))).toEqual([])
   })
@@ -42,7 +42,7 @@ describe('without a schema', () => {
   })
 
   test('a plan does not rely on it', async () => {
-    const plan = JSON.parse(await text(noSchema, 'plan replace-node --node east2 --format json'))
+    const plan = JSON.parse(await runText(noSchema, 'plan replace-node --node east2 --format json'))
     const conditions = JSON.stringify(plan).match(/\{"says":"clients go on without east2[^}]*\}/g)
     expect(conditions).toHaveLength(1)
     expect(conditions![0]).not.toMatch(/"holds":(true|false)/)
@@ -50,16 +50,16 @@ describe('without a schema', () => {
 })
 
 test('a keyspace whose replication is unknown is reported beside the others, and keeps restarts at one node', async () => {
-  const schema = `${keyspace('shop', { east: 3 })}CREATE KEYSPACE logs WITH replication = {'class': 'com.example.Custom'};`
-  const files = { ...cluster({ east: 'abcabc' }), 'schema.cql': schema }
+  const schema = `${createKeyspace('shop', { east: 3 })}CREATE KEYSPACE logs WITH replication = {'class': 'com.example.Custom'};`
+  const files = { ...createCluster({ east: 'abcabc' }), 'schema.cql': schema }
   const { says } = await simulate(files, '--lose east1')
   expect(says.map(({ status }) => status)).toEqual(['UNKNOWN', 'OK'])
   expect(says[0]!.says).toContain('Keyspace logs: not simulated')
-  expect((await resilience(files)).restartBatches).toHaveLength(6)
+  expect((await runResilience(files)).restartBatches).toHaveLength(6)
 })
 
 describe('--replication', () => {
-  const files = { ...noSchema, 'schema.cql': keyspace('shop', { east: 1 }) + keyspace('logs', { east: 1 }) }
+  const files = { ...noSchema, 'schema.cql': createKeyspace('shop', { east: 1 }) + createKeyspace('logs', { east: 1 }) }
 
   test.each([
     ['east:3,west:2', 'survives'],
@@ -68,8 +68,8 @@ describe('--replication', () => {
     ['SimpleStrategy:5', 'survives'],
   ])('%s: QUORUM with west down %s', async (replication, verdict) => {
     const options = `--lose west --level QUORUM --client-dc east --replication ${replication}`
-    expect(await verdicts(files, options)).toEqual([verdict])
-    expect(await verdicts(noSchema, options)).toEqual([verdict])
+    expect(await listVerdicts(files, options)).toEqual([verdict])
+    expect(await listVerdicts(noSchema, options)).toEqual([verdict])
   })
 
   test('applies to one keyspace with --keyspace, and says that it is not from a file', async () => {
@@ -79,50 +79,53 @@ describe('--replication', () => {
   })
 
   test('does not change the restart batches', async () => {
-    expect((await resilience(files, '--replication 3')).restartBatches).toEqual(
-      (await resilience(files)).restartBatches,
+    expect((await runResilience(files, '--replication 3')).restartBatches).toEqual(
+      (await runResilience(files)).restartBatches,
     )
   })
 })
 
 describe('nodes whose datacenter is unknown', () => {
-  const unplaced = cluster({ db: '???' })
+  const unknownDatacenter = createCluster({ db: '???' })
 
   test.each([
     ['no schema', ''],
-    ['SimpleStrategy', keyspace('shop', 3)],
-    ['a keyspace that names one datacenter', keyspace('shop', { 'us-east': 3 })],
+    ['SimpleStrategy', createKeyspace('shop', 3)],
+    ['a keyspace that names one datacenter', createKeyspace('shop', { 'us-east': 3 })],
   ])('are simulated as one datacenter with %s', async (_, schema) => {
-    const files = { ...unplaced, 'schema.cql': schema }
-    expect(await verdicts(files, '--lose db1 --level LOCAL_QUORUM')).toEqual(['survives'])
-    expect(await verdicts(files, '--lose db1 --lose db2 --level LOCAL_QUORUM')).toEqual(['fails'])
+    const files = { ...unknownDatacenter, 'schema.cql': schema }
+    expect(await listVerdicts(files, '--lose db1 --level LOCAL_QUORUM')).toEqual(['survives'])
+    expect(await listVerdicts(files, '--lose db1 --lose db2 --level LOCAL_QUORUM')).toEqual(['fails'])
     expect((await simulate(files, '--lose db1')).assuming.join()).toContain(
       'The datacenter of db1, db2 and db3 is unknown',
     )
   })
 
   test('a keyspace in two datacenters is not called broken for lack of known nodes', async () => {
-    const { says } = await simulate({ ...unplaced, 'schema.cql': keyspace('shop', { east: 1, west: 2 }) }, '--lose db1')
+    const { says } = await simulate(
+      { ...unknownDatacenter, 'schema.cql': createKeyspace('shop', { east: 1, west: 2 }) },
+      '--lose db1',
+    )
     expect(says.filter(line => line.says.includes('shop')).map(({ status }) => status)).toEqual(['UNKNOWN'])
   })
 
   describe('beside two known datacenters', () => {
     const files = {
-      ...cluster({ east: 'abc', west: 'abc', db: '??' }),
-      'schema.cql': keyspace('shop', { east: 3, west: 3 }),
+      ...createCluster({ east: 'abc', west: 'abc', db: '??' }),
+      'schema.cql': createKeyspace('shop', { east: 3, west: 3 }),
     }
 
     test('a result holds wherever the nodes are, or is unknown', async () => {
-      expect(await verdicts(files, '--lose db1 --level LOCAL_QUORUM')).toEqual(['survives'])
-      expect(await verdicts(files, '--lose db1 --level ALL')).toEqual(['unknown'])
-      expect(await verdicts(files, '--lose db1 --lose db2 --level LOCAL_QUORUM')).toEqual(['unknown'])
-      expect(await verdicts(files, '--lose db1 --lose east1 --level LOCAL_QUORUM --client-dc east')).toEqual([
+      expect(await listVerdicts(files, '--lose db1 --level LOCAL_QUORUM')).toEqual(['survives'])
+      expect(await listVerdicts(files, '--lose db1 --level ALL')).toEqual(['unknown'])
+      expect(await listVerdicts(files, '--lose db1 --lose db2 --level LOCAL_QUORUM')).toEqual(['unknown'])
+      expect(await listVerdicts(files, '--lose db1 --lose east1 --level LOCAL_QUORUM --client-dc east')).toEqual([
         'unknown',
       ])
     })
 
     test('every node is restarted alone', async () => {
-      expect((await resilience(files)).restartBatches).toHaveLength(8)
+      expect((await runResilience(files)).restartBatches).toHaveLength(8)
     })
   })
 })

@@ -1,20 +1,26 @@
 /** Percentages of unavailable data when the tokens are unknown. */
 import { expect, test } from 'vitest'
-import { cluster, keyspace, simulate, text } from './workspace.ts'
+import { createCluster, createKeyspace, runText, simulate } from './workspace.ts'
 
-const allocated = 'allocate_tokens_for_local_replication_factor: 3'
+const allocationSetting = 'allocate_tokens_for_local_replication_factor: 3'
 const quorumReads = '--level QUORUM --operation read --client-dc east'
 
-test.each(['', allocated])('two of 12 nodes in different racks make about 6 %% unavailable (%s)', async settings => {
-  const files = { ...cluster({ east: 'abcabcabcabc' }, settings), 'schema.cql': keyspace('shop', { east: 3 }) }
-  const output = await text(files, 'simulate --lose east1 --lose east2')
-  expect(output).toContain('FAIL  Keyspace shop: about 6 % of the data is unavailable for LOCAL_QUORUM and QUORUM')
-  expect(output).toMatch(/LOCAL_QUORUM +2 +1 +about 6 % unavailable/)
-  expect(output).toMatch(/ALL +3 of 3 +1 +about 44 % unavailable/)
-})
+test.each(['', allocationSetting])(
+  'two of 12 nodes in different racks make about 6 %% unavailable (%s)',
+  async settings => {
+    const files = {
+      ...createCluster({ east: 'abcabcabcabc' }, settings),
+      'schema.cql': createKeyspace('shop', { east: 3 }),
+    }
+    const output = await runText(files, 'simulate --lose east1 --lose east2')
+    expect(output).toContain('FAIL  Keyspace shop: about 6 % of the data is unavailable for LOCAL_QUORUM and QUORUM')
+    expect(output).toMatch(/LOCAL_QUORUM +2 +1 +about 6 % unavailable/)
+    expect(output).toMatch(/ALL +3 of 3 +1 +about 44 % unavailable/)
+  },
+)
 
-test.each(['', allocated])('identical nodes get identical estimates (%s)', async settings => {
-  const files = { ...cluster({ east: 'abc' }, settings), 'schema.cql': keyspace('shop', { east: 2 }) }
+test.each(['', allocationSetting])('identical nodes get identical estimates (%s)', async settings => {
+  const files = { ...createCluster({ east: 'abc' }, settings), 'schema.cql': createKeyspace('shop', { east: 2 }) }
   const rings = []
   for (const node of ['east1', 'east2', 'east3'])
     rings.push((await simulate(files, `--lose ${node} ${quorumReads}`)).outcomes[0]!.ring)
@@ -42,7 +48,7 @@ test.each<[Record<string, string>, Record<string, number> | number, string]>([
 ])(
   'the estimate for %j with %j and %s down matches a ring with many random tokens',
   async (racks, replication, down) => {
-    const files = { ...cluster(racks), 'schema.cql': keyspace('shop', replication) }
+    const files = { ...createCluster(racks), 'schema.cql': createKeyspace('shop', replication) }
     const options = `${down.replace(/\w+/g, '--lose $&')} ${quorumReads}`
     const estimate = (await simulate(files, options)).outcomes[0]!.ring
     const exact = (await simulate(withRandomTokens(files), options)).outcomes[0]!.ring

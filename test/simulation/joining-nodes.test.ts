@@ -1,9 +1,9 @@
 /** What foretell.yaml declares as joining or new holds nothing yet, and every face knows it. */
 
 import { describe, expect, test } from 'vitest'
-import { failureReport } from '../../server/src/core/reports/failure-report.ts'
-import { resilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { findingsOf, snapshotOf } from '../check.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { buildSnapshot, getFindings } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { unwrap } from '../unwrap.ts'
 
@@ -19,10 +19,10 @@ assertions:
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `
 
-const verdicts = (text: string, lose: readonly string[], operation: string) =>
+const simulateVerdicts = (text: string, lose: readonly string[], operation: string) =>
   new Map(
     unwrap(
-      failureReport(snapshotOf(parseFixture(text)), {
+      buildFailureReport(buildSnapshot(parseFixture(text)), {
         lose,
         operation,
         keyspace: 'shop',
@@ -35,57 +35,57 @@ const verdicts = (text: string, lose: readonly string[], operation: string) =>
 
 describe('a joining datacenter', () => {
   test('takes writes', () => {
-    const found = verdicts(joining, ['dc:dc1'], 'write')
-    expect(found.get('LOCAL_QUORUM from dc2')?.verdict).toBe('survives')
+    const outcomes = simulateVerdicts(joining, ['dc:dc1'], 'write')
+    expect(outcomes.get('LOCAL_QUORUM from dc2')?.verdict).toBe('survives')
   })
 
   test('answers no reads, and says why', () => {
-    const found = verdicts(joining, [], 'read')
-    expect(found.get('LOCAL_QUORUM from dc2')).toEqual({
+    const outcomes = simulateVerdicts(joining, [], 'read')
+    expect(outcomes.get('LOCAL_QUORUM from dc2')).toEqual({
       verdict: 'fails',
       because: 'dc2 is joining, so its replicas respond but have no data until nodetool rebuild has finished',
     })
     // The nearest copies answer, and they are empty.
-    expect(found.get('ONE from dc2')?.verdict).toBe('fails')
-    expect(found.get('LOCAL_QUORUM from dc1')?.verdict).toBe('survives')
-    expect(found.get('QUORUM from dc1')?.verdict).toBe('fails')
+    expect(outcomes.get('ONE from dc2')?.verdict).toBe('fails')
+    expect(outcomes.get('LOCAL_QUORUM from dc1')?.verdict).toBe('survives')
+    expect(outcomes.get('QUORUM from dc1')?.verdict).toBe('fails')
   })
 
   test('may answer reads of others that are not confined to their datacenter', () => {
-    const found = verdicts(joining, [], 'read')
-    expect(found.get('LOCAL_ONE from dc1')?.verdict).toBe('survives')
-    expect(found.get('ONE from dc1')).toEqual({
+    const outcomes = simulateVerdicts(joining, [], 'read')
+    expect(outcomes.get('LOCAL_ONE from dc1')?.verdict).toBe('survives')
+    expect(outcomes.get('ONE from dc1')).toEqual({
       verdict: 'unknown',
       because:
         'only reads at LOCAL_ levels are certain to stay in dc1; dc2 is joining and has no data until nodetool rebuild has finished',
     })
-    expect(verdicts(joining, ['dc:dc2'], 'read').get('ONE from dc1')?.verdict).toBe('survives')
-    const promise = joining.replace('shop survives datacenter dc1', 'shop read ONE from dc1 survives any 1 node')
-    expect(findingsOf('assertions/undecidable', promise).map(({ message }) => message)).toEqual([
+    expect(simulateVerdicts(joining, ['dc:dc2'], 'read').get('ONE from dc1')?.verdict).toBe('survives')
+    const withAssertion = joining.replace('shop survives datacenter dc1', 'shop read ONE from dc1 survives any 1 node')
+    expect(getFindings('assertions/undecidable', withAssertion).map(({ message }) => message)).toEqual([
       expect.stringContaining('dc2 is joining and may answer, and holds no data until nodetool rebuild has ended'),
     ])
   })
 
   test('is no failover', () => {
-    const lost = verdicts(joining, ['dc:dc1'], 'read').get('LOCAL_QUORUM from dc1')!
-    expect(lost.because).toBe(
+    const outcome = simulateVerdicts(joining, ['dc:dc1'], 'read').get('LOCAL_QUORUM from dc1')!
+    expect(outcome.because).toBe(
       'no node is up in dc1 to coordinate; after a failover to dc2 it would also fail; dc2 is joining and has no data until nodetool rebuild has finished',
     )
-    expect(findingsOf('assertions/failed', joining)).toHaveLength(1)
-    expect(findingsOf('assertions/failed', joining.replace('state: joining', 'role: operational'))).toEqual([])
+    expect(getFindings('assertions/failed', joining)).toHaveLength(1)
+    expect(getFindings('assertions/failed', joining.replace('state: joining', 'role: operational'))).toEqual([])
   })
 
   test('is told where the clients go when theirs is lost', () => {
-    const unpromised = joining.replace(/assertions:\n.*\n/, '')
-    const found = findingsOf('failure/lost-with-one-datacenter', unpromised)
-    expect(found.map(({ message }) => message)).toEqual([
+    const withoutAssertions = joining.replace(/assertions:\n.*\n/, '')
+    const findings = getFindings('failure/lost-with-one-datacenter', withoutAssertions)
+    expect(findings.map(({ message }) => message)).toEqual([
       expect.stringContaining('also after failover: dc2 is joining and holds no data yet'),
     ])
   })
 
   test('is as ordinary as the others where the whole cluster is new', () => {
-    const all = joining.replace('dc2: { state: joining }', 'dc1: { state: new }, dc2: { state: new }')
-    expect(verdicts(all, [], 'read').get('QUORUM from dc2')?.verdict).toBe('survives')
+    const newCluster = joining.replace('dc2: { state: joining }', 'dc1: { state: new }, dc2: { state: new }')
+    expect(simulateVerdicts(newCluster, [], 'read').get('QUORUM from dc2')?.verdict).toBe('survives')
   })
 })
 
@@ -93,12 +93,12 @@ test('a new node of a datacenter with data is neither counted nor asked', () => 
   const text = joining
     .replace('dc2: { state: joining }', '')
     .replace('datacenters:', 'nodes: { db3: { state: new } }\ndatacenters:')
-  const snapshot = snapshotOf(parseFixture(text))
+  const snapshot = buildSnapshot(parseFixture(text))
   const [row] = unwrap(
-    resilienceReport(snapshot, { level: 'LOCAL_QUORUM', operation: 'read', clientDatacenter: 'dc1' }),
+    buildResilienceReport(snapshot, { level: 'LOCAL_QUORUM', operation: 'read', clientDatacenter: 'dc1' }),
   ).report.clusters[0]!.rows
   expect(row!.smallestFatal.nodes).toMatchObject({ size: 1 })
-  const { outcomes } = unwrap(failureReport(snapshot, { lose: [], level: 'LOCAL_QUORUM', operation: 'read' })).report
-    .clusters[0]!
+  const { outcomes } = unwrap(buildFailureReport(snapshot, { lose: [], level: 'LOCAL_QUORUM', operation: 'read' }))
+    .report.clusters[0]!
   expect(outcomes[0]!.assuming).toContain('db3 is new and has no data yet.')
 })

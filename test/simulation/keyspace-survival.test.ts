@@ -5,26 +5,26 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { keyspaceMarkdown, survivalInOneLine } from '../../server/src/core/reports/keyspace-hover.ts'
-import { losableThingsOf } from '../../server/src/core/reports/losable-things.ts'
+import { renderKeyspaceHover, summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
+import { listFailureTargets } from '../../server/src/core/reports/losable-things.ts'
 import { projectCluster } from '../../server/src/core/simulation/cluster-projection.ts'
-import { keyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
-import { readLoss } from '../../server/src/core/simulation/loss-names.ts'
-import { simulateLoss } from '../../server/src/core/simulation/simulated-loss.ts'
+import { computeKeyspaceSurvival } from '../../server/src/core/simulation/keyspace-survival.ts'
+import { parseFailure } from '../../server/src/core/simulation/loss-names.ts'
+import { simulateFailure } from '../../server/src/core/simulation/simulated-loss.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { gateways } from '../model-check/random-mesh.ts'
-import { filesOf } from '../model-check/written-files.ts'
+import { createGatewayMesh } from '../model-check/random-mesh.ts'
+import { renderClusterFiles } from '../model-check/written-files.ts'
 import { unwrap } from '../unwrap.ts'
 
-interface Shape {
+interface Layout {
   /** Racks of each datacenter, as numbers of nodes. */
   readonly datacenters: readonly (readonly number[])[]
   /** Factors by datacenter; one number for SimpleStrategy. */
   readonly factors: readonly number[] | number
 }
 
-function workspaceOf({ datacenters, factors }: Shape): Snapshot {
+function createSnapshot({ datacenters, factors }: Layout): Snapshot {
   const set: { path: string; text: string }[] = []
   datacenters.forEach((racks, d) => {
     let n = 0
@@ -50,7 +50,7 @@ function workspaceOf({ datacenters, factors }: Shape): Snapshot {
 }
 
 const racks = fc.array(fc.integer({ min: 1, max: 2 }), { minLength: 1, maxLength: 3 })
-const shapes: fc.Arbitrary<Shape> = fc
+const layouts: fc.Arbitrary<Layout> = fc
   .array(racks, { minLength: 1, maxLength: 3 })
   .chain(datacenters =>
     fc
@@ -63,24 +63,24 @@ const shapes: fc.Arbitrary<Shape> = fc
 
 test('the table agrees with the simulator', () => {
   fc.assert(
-    fc.property(shapes, shape => {
-      const snapshot = workspaceOf(shape)
+    fc.property(layouts, layout => {
+      const snapshot = createSnapshot(layout)
       const keyspace = snapshot.keyspaces[0]!
-      const survival = unwrap(keyspaceSurvival(keyspace))
-      const things = losableThingsOf(snapshot)
-      const racksOf = (name: string) =>
+      const survival = unwrap(computeKeyspaceSurvival(keyspace))
+      const targets = listFailureTargets(snapshot)
+      const getRacks = (name: string) =>
         snapshot.clusters[0]!.datacenters.find(datacenter => datacenter.name === name)?.racks ?? []
       const units = {
-        node: things.filter(thing => thing.kind === 'node').map(thing => [thing.id]),
+        node: targets.filter(target => target.kind === 'node').map(target => [target.id]),
         rack: snapshot.clusters[0]!.datacenters.flatMap(({ name }) =>
-          racksOf(name).map(rack => [`rack:${name}/${rack.name}`]),
+          getRacks(name).map(rack => [`rack:${name}/${rack.name}`]),
         ),
-        datacenter: things.filter(thing => thing.kind === 'datacenter').map(thing => [thing.id]),
+        datacenter: targets.filter(target => target.kind === 'datacenter').map(target => [target.id]),
       }
       const outcomes = new Map(
         Object.values(units)
           .flat()
-          .map(lose => [lose[0]!, readsAfter(snapshot, lose)]),
+          .map(lose => [lose[0]!, simulateReads(snapshot, lose)]),
       )
       for (const row of survival.levels) {
         const clients =
@@ -88,8 +88,8 @@ test('the table agrees with the simulator', () => {
             ? snapshot.clusters[0]!.datacenters.map(datacenter => datacenter.name as string)
             : [row.clientDatacenter]
         for (const kind of ['node', 'rack', 'datacenter'] as const) {
-          const told = row[kind]
-          if (told !== 'survives' && told !== 'fails') continue
+          const cell = row[kind]
+          if (cell !== 'survives' && cell !== 'fails') continue
           for (const client of clients) {
             // Replicas are the table's matter; a client datacenter without a coordinator left is not, and fails anyway.
             const ids = units[kind].map(([id]) => id!).filter(id => id !== `dc:${client}`)
@@ -100,16 +100,16 @@ test('the table agrees with the simulator', () => {
                 : 'no coordinator',
             )
             if (verdicts.includes('unknown')) continue
-            const what = `${JSON.stringify(shape)} ${row.level} from ${client} without a ${kind}: ${told}, ${verdicts}`
-            if (told === 'survives')
+            const message = `${JSON.stringify(layout)} ${row.level} from ${client} without a ${kind}: ${cell}, ${verdicts}`
+            if (cell === 'survives')
               expect(
                 verdicts.filter(verdict => verdict === 'fails' || verdict === 'partial'),
-                what,
+                message,
               ).toEqual([])
             else if (row.clientDatacenter !== null)
               expect(
                 verdicts.some(verdict => verdict !== 'survives'),
-                what,
+                message,
               ).toBe(true)
           }
         }
@@ -119,23 +119,23 @@ test('the table agrees with the simulator', () => {
   )
 })
 
-function readsAfter(snapshot: Snapshot, lose: readonly string[]) {
+function simulateReads(snapshot: Snapshot, lose: readonly string[]) {
   const projection = projectCluster(snapshot.clusters[0]!)
-  const { loss } = readLoss(lose, projection).named
-  return simulateLoss(projection.view, projection.keyspaces, loss, { operations: ['read'] }).outcomes
+  const { failure } = parseFailure(lose, projection).named
+  return simulateFailure(projection.simulated, projection.keyspaces, failure, { operations: ['read'] }).outcomes
 }
 
 function leavesCoordinator(snapshot: Snapshot, client: string, id: string): boolean {
-  const datacenter = snapshot.clusters[0]!.datacenters.find(each => each.name === client)!
+  const datacenter = snapshot.clusters[0]!.datacenters.find(candidate => candidate.name === client)!
   if (id === `dc:${client}`) return false
   if (id.startsWith(`rack:${client}/`)) return datacenter.racks.length > 1
   return !(id.startsWith('node:') && datacenter.nodes.length === 1 && id === `node:${datacenter.nodes[0]!.name}`)
 }
 
 test('a lens says the worst of all datacenters in one line', () => {
-  const line = (shape: Shape) => survivalInOneLine(workspaceOf(shape).keyspaces[0]!)
+  const getLens = (layout: Layout) => summarizeKeyspaceTolerance(createSnapshot(layout).keyspaces[0]!)
   expect(
-    line({
+    getLens({
       datacenters: [
         [1, 1, 1],
         [1, 1, 1],
@@ -144,7 +144,7 @@ test('a lens says the worst of all datacenters in one line', () => {
     }),
   ).toBe('LOCAL_QUORUM tolerates one node, rack or remote datacenter down')
   expect(
-    line({
+    getLens({
       datacenters: [
         [1, 1, 1],
         [2, 1],
@@ -152,8 +152,10 @@ test('a lens says the worst of all datacenters in one line', () => {
       factors: [3, 3],
     }),
   ).toBe('LOCAL_QUORUM fails with one rack down, but tolerates one node or remote datacenter down')
-  expect(line({ datacenters: [[1, 1, 1]], factors: [2] })).toBe('LOCAL_QUORUM fails with one node down')
-  expect(line({ datacenters: [[1], [1, 1]], factors: [3, 2] })).toBe('LOCAL_QUORUM fails in dc0 even with all nodes up')
+  expect(getLens({ datacenters: [[1, 1, 1]], factors: [2] })).toBe('LOCAL_QUORUM fails with one node down')
+  expect(getLens({ datacenters: [[1], [1, 1]], factors: [3, 2] })).toBe(
+    'LOCAL_QUORUM fails in dc0 even with all nodes up',
+  )
 })
 
 test('the table knows the gateways between datacenters', () => {
@@ -166,22 +168,22 @@ test('the table knows the gateways between datacenters', () => {
   }))
   const workspace = createWorkspace()
   workspace.apply({
-    set: filesOf({
-      release: '5.0',
+    set: renderClusterFiles({
+      version: '5.0',
       partitioner: 'Murmur3Partitioner',
       paxos: 'v1',
-      tokensWritten: true,
+      tokensKnown: true,
       nodes,
       keyspaces: [{ name: 'k', strategy: 'NetworkTopologyStrategy', options: { dc1: '2', dc2: '2' } }],
-      tunnelEnds: gateways(nodes),
+      interfaces: createGatewayMesh(nodes),
       workloads: [],
-      promises: [],
+      assertions: [],
     }),
   })
-  const table = keyspaceMarkdown(workspace.snapshot().keyspaces[0]!)
+  const table = renderKeyspaceHover(workspace.snapshot().keyspaces[0]!)
   expect(table).toContain('Gateway down')
-  const row = (level: string) => table.split('\n').find(line => line.startsWith(`| ${level} `))
+  const findRow = (level: string) => table.split('\n').find(line => line.startsWith(`| ${level} `))
   // Three of four copies must answer, and a gateway less leaves two on each side.
-  expect(row('QUORUM')).toMatch(/✗ \*\*fails\*\* \|$/)
-  expect(row('LOCAL_QUORUM')).toMatch(/✓ ok \|$/)
+  expect(findRow('QUORUM')).toMatch(/✗ \*\*fails\*\* \|$/)
+  expect(findRow('LOCAL_QUORUM')).toMatch(/✓ ok \|$/)
 })

@@ -1,12 +1,12 @@
 /** Logins are a workload of `simulate`, `resilience` and the restart batches. */
 import { expect, test } from 'vitest'
-import { cluster, keyspace, resilience, simulate, text } from './workspace.ts'
+import { createCluster, createKeyspace, runResilience, runText, simulate } from './workspace.ts'
 
 const authentication = 'authenticator: PasswordAuthenticator'
-const shop = keyspace('shop', { east: 3 })
+const shop = createKeyspace('shop', { east: 3 })
 const withAuthKeyspace = (replication: Record<string, number> | number, version = '5.0') => ({
-  ...cluster({ east: 'abc' }, authentication, version),
-  'schema.cql': shop + keyspace('system_auth', replication),
+  ...createCluster({ east: 'abc' }, authentication, version),
+  'schema.cql': shop + createKeyspace('system_auth', replication),
 })
 
 test('there is no all-clear while some users cannot log in', async () => {
@@ -43,7 +43,7 @@ test.each([
 })
 
 test('the default replication is assumed if no file states one, and that is said', async () => {
-  const files = { ...cluster({ east: 'abc' }, authentication), 'schema.cql': shop }
+  const files = { ...createCluster({ east: 'abc' }, authentication), 'schema.cql': shop }
   const { workloads, says, assuming } = await simulate(files, '--lose east1')
   expect(workloads).toMatchObject([{ keyspace: 'system_auth', after: 'partial' }])
   expect(says[0]).toMatchObject({
@@ -51,56 +51,57 @@ test('the default replication is assumed if no file states one, and that is said
     says: expect.stringMatching(/^If system_auth still has its default/),
   })
   expect(assuming.join()).toContain('the default is assumed (SimpleStrategy, RF 1)')
-  expect(await text(files, 'resilience')).toContain('Logins (system_auth, assumed SimpleStrategy, RF 1)')
-  const tried = await simulate(files, '--lose east1 --keyspace system_auth --replication east:3')
-  expect(tried.workloads).toMatchObject([{ after: 'survives' }])
+  expect(await runText(files, 'resilience')).toContain('Logins (system_auth, assumed SimpleStrategy, RF 1)')
+  const overridden = await simulate(files, '--lose east1 --keyspace system_auth --replication east:3')
+  expect(overridden.workloads).toMatchObject([{ after: 'survives' }])
 })
 
 test('without authentication, system_auth is not a workload', async () => {
-  const files = { ...cluster({ east: 'abc' }), 'schema.cql': shop + keyspace('system_auth', 1) }
+  const files = { ...createCluster({ east: 'abc' }), 'schema.cql': shop + createKeyspace('system_auth', 1) }
   expect((await simulate(files, '--lose east1')).workloads).toEqual([])
-  expect(await text(files, 'resilience')).not.toContain('WARN')
+  expect(await runText(files, 'resilience')).not.toContain('WARN')
 })
 
 test('an authenticator that a template fills in leaves logins unknown', async () => {
-  const files = { ...cluster({ east: 'abc' }, 'authenticator: ${AUTHENTICATOR}'), 'schema.cql': shop }
-  expect(await text(files, 'simulate --lose east1')).toContain('UNKNOWN  Logins: not simulated')
+  const files = { ...createCluster({ east: 'abc' }, 'authenticator: ${AUTHENTICATOR}'), 'schema.cql': shop }
+  expect(await runText(files, 'simulate --lose east1')).toContain('UNKNOWN  Logins: not simulated')
 })
 
 test('the default superuser needs a quorum of all datacenters', async () => {
   const replication = { east: 3, west: 3 }
-  const schema = keyspace('shop', replication) + keyspace('system_auth', replication)
-  const files = { ...cluster({ east: 'abc', west: 'abc' }, authentication), 'schema.cql': schema }
-  expect(await text(files, 'simulate --lose east')).toContain(
+  const schema = createKeyspace('shop', replication) + createKeyspace('system_auth', replication)
+  const files = { ...createCluster({ east: 'abc', west: 'abc' }, authentication), 'schema.cql': schema }
+  expect(await runText(files, 'simulate --lose east')).toContain(
     'Logins in west succeed, except for the default superuser',
   )
 })
 
 test('logins are checked where the clients end up, and do not fail over by themselves', async () => {
   const files = {
-    ...cluster({ east: 'abc', west: 'abc' }, authentication),
-    'schema.cql': keyspace('shop', { east: 3, west: 3 }) + keyspace('system_auth', { east: 1, west: 3 }),
+    ...createCluster({ east: 'abc', west: 'abc' }, authentication),
+    'schema.cql': createKeyspace('shop', { east: 3, west: 3 }) + createKeyspace('system_auth', { east: 1, west: 3 }),
     'foretell.yaml': 'workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, clients: [east], failover: [west] }\n',
   }
-  const logins = async (down: string) => (await simulate(files, `--lose ${down}`)).workloads.filter(each => each.login)
-  expect(await logins('east1')).toMatchObject([{ clients: ['east'], after: 'partial' }])
-  expect(await logins('east')).toMatchObject([{ clients: ['west'], after: 'survives' }])
+  const simulateLogins = async (down: string) =>
+    (await simulate(files, `--lose ${down}`)).workloads.filter(workload => workload.login)
+  expect(await simulateLogins('east1')).toMatchObject([{ clients: ['east'], after: 'partial' }])
+  expect(await simulateLogins('east')).toMatchObject([{ clients: ['west'], after: 'survives' }])
 })
 
 test('resilience warns when one node blocks logins', async () => {
   const files = withAuthKeyspace({ east: 2 })
-  expect(await text(files, 'resilience')).toContain('WARN  Logins can fail while a single node is down')
-  expect((await resilience(files)).workloads).toMatchObject([{ keyspace: 'system_auth', tolerates: { nodes: 0 } }])
+  expect(await runText(files, 'resilience')).toContain('WARN  Logins can fail while a single node is down')
+  expect((await runResilience(files)).workloads).toMatchObject([{ keyspace: 'system_auth', tolerates: { nodes: 0 } }])
 })
 
 test('logins limit the restart batches', async () => {
-  const batches = async (settings: string) => {
+  const countBatches = async (settings: string) => {
     const files = {
-      ...cluster({ east: 'abcde' }, `${settings}\ndefault_keyspace_rf: 3`),
-      'schema.cql': keyspace('shop', { east: 5 }),
+      ...createCluster({ east: 'abcde' }, `${settings}\ndefault_keyspace_rf: 3`),
+      'schema.cql': createKeyspace('shop', { east: 5 }),
     }
-    return (await resilience(files)).restartBatches.length
+    return (await runResilience(files)).restartBatches.length
   }
-  expect(await batches('')).toBe(3)
-  expect(await batches(authentication)).toBe(5)
+  expect(await countBatches('')).toBe(3)
+  expect(await countBatches(authentication)).toBe(5)
 })

@@ -1,21 +1,21 @@
 /** What `simulate` tells the operator to do after an outage. */
 import { expect, test } from 'vitest'
-import { cluster, keyspace, text } from './workspace.ts'
+import { createCluster, createKeyspace, runText } from './workspace.ts'
 
 const twoDatacenters = (settings = '') => ({
-  ...cluster({ east: 'abca', west: 'abc' }, settings),
-  'schema.cql': keyspace('shop', { east: 3, west: 3 }),
+  ...createCluster({ east: 'abca', west: 'abc' }, settings),
+  'schema.cql': createKeyspace('shop', { east: 3, west: 3 }),
 })
 
-async function advice(files: Record<string, string>, options: string) {
-  return /What to do\n(.*?)\n\n/s.exec(`${await text(files, `simulate ${options}`)}\n`)![1]!
+async function getAdvice(files: Record<string, string>, options: string) {
+  return /What to do\n(.*?)\n\n/s.exec(`${await runText(files, `simulate ${options}`)}\n`)![1]!
 }
 
 test('a crash with periodic commit log sync needs a repair inside the hint window', async () => {
-  const periodic = await advice(twoDatacenters(), '--lose east2 --for 1h')
+  const periodic = await getAdvice(twoDatacenters(), '--lose east2 --for 1h')
   expect(periodic).toContain('after a clean shutdown no repair is needed')
   expect(periodic).toContain('After a crash or power loss, repair anyway, because the last 10 s of writes')
-  const batch = await advice(twoDatacenters('commitlog_sync: batch'), '--lose east2 --for 1h')
+  const batch = await getAdvice(twoDatacenters('commitlog_sync: batch'), '--lose east2 --for 1h')
   expect(batch).toContain('Hints are stored for 3 h, so no repair is needed.')
   expect(batch).not.toContain('crash')
 })
@@ -23,25 +23,27 @@ test('a crash with periodic commit log sync needs a repair inside the hint windo
 test('a repair has its deadline', async () => {
   const files = twoDatacenters()
   files['schema.cql'] += 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 259200;'
-  const output = await advice(files, '--lose east2 --for 2d')
+  const output = await getAdvice(files, '--lose east2 --for 2d')
   expect(output).toContain('Run `nodetool repair --full` on east2.')
   expect(output).toContain('Finish the repair within 3 d of the start of the outage')
 })
 
 test('a datacenter is repaired before its clients return, and rebuilt after gc_grace_seconds', async () => {
-  expect(await advice(twoDatacenters(), '--lose west --for 6h')).toContain('before you send clients back to west')
-  expect(await advice(twoDatacenters(), '--lose west --for 11d')).toContain('`nodetool rebuild -- east`')
+  expect(await getAdvice(twoDatacenters(), '--lose west --for 6h')).toContain('before you send clients back to west')
+  expect(await getAdvice(twoDatacenters(), '--lose west --for 11d')).toContain('`nodetool rebuild -- east`')
 })
 
 test('the replace flag has the address, and only a seed needs the extra step', async () => {
-  const other = await advice(twoDatacenters(), '--lose east2 --for 11d')
-  expect(other).toContain('`-Dcassandra.replace_address_first_boot=10.0.0.2`')
-  expect(other).not.toContain('seed')
-  expect(await advice(twoDatacenters(), '--lose east1 --for 11d')).toContain('First remove east1 from the seed lists')
+  const nonSeed = await getAdvice(twoDatacenters(), '--lose east2 --for 11d')
+  expect(nonSeed).toContain('`-Dcassandra.replace_address_first_boot=10.0.0.2`')
+  expect(nonSeed).not.toContain('seed')
+  expect(await getAdvice(twoDatacenters(), '--lose east1 --for 11d')).toContain(
+    'First remove east1 from the seed lists',
+  )
 })
 
 test('several nodes are replaced with the address of each', async () => {
-  expect(await advice(twoDatacenters(), '--lose east2 --lose west1 --for 11d')).toContain(
+  expect(await getAdvice(twoDatacenters(), '--lose east2 --lose west1 --for 11d')).toContain(
     'ADDRESS is 10.0.0.2 for east2 and 10.0.1.1 for west1.',
   )
 })
@@ -51,11 +53,14 @@ test.each<[string, Record<string, number> | number]>([
   ['--lose east1', 1],
   ['--lose east1 --lose east2', { east: 2 }],
 ])('%s with replication %j: nodes that may hold the last replica are never replaced', async (down, replication) => {
-  const output = await advice({ ...twoDatacenters(), 'schema.cql': keyspace('shop', replication) }, `${down} --for 11d`)
+  const output = await getAdvice(
+    { ...twoDatacenters(), 'schema.cql': createKeyspace('shop', replication) },
+    `${down} --for 11d`,
+  )
   expect(output).toContain('Keyspace shop may have data with no other replica.')
   expect(output).not.toMatch(/replace_address|rebuild/)
 })
 
 test('without a schema the old disks are kept', async () => {
-  expect(await advice(cluster({ east: 'abc' }), '--lose east2 --for 11d')).toContain('Keep the disks')
+  expect(await getAdvice(createCluster({ east: 'abc' }), '--lose east2 --for 11d')).toContain('Keep the disks')
 })

@@ -2,19 +2,19 @@
  * The layout of `simulate` and `resilience`: order, labels, merged rows, and reasons that agree with their verdicts.
  */
 import { expect, test } from 'vitest'
-import { matrixRows } from '../../client/panel/matrix-rows.ts'
+import { buildMatrixRows } from '../../client/panel/matrix-rows.ts'
 import { exampleMesh } from '../example-mesh.ts'
 import { parseFixture } from '../fixture.ts'
 import { readFolder } from '../read-corpus.ts'
-import { cluster, keyspace, simulate, text } from './workspace.ts'
+import { createCluster, createKeyspace, runText, simulate } from './workspace.ts'
 
 const twoKeyspaces = {
-  ...cluster({ east: 'abc' }),
-  'schema.cql': keyspace('payments', { east: 3 }) + keyspace('sessions', { east: 2 }),
+  ...createCluster({ east: 'abc' }),
+  'schema.cql': createKeyspace('payments', { east: 3 }) + createKeyspace('sessions', { east: 2 }),
 }
 
 test('failures come first, and a percentage counts unavailable data', async () => {
-  const lines = (await text(twoKeyspaces, 'simulate --lose east1')).split('\n')
+  const lines = (await runText(twoKeyspaces, 'simulate --lose east1')).split('\n')
   expect(lines[2]).toMatch(/^FAIL {2}Keyspace sessions: about 67 % of the data is unavailable/)
   expect(lines[3]).toMatch(/^OK {4}Keyspace payments: /)
   expect(lines[5]).toBe('Keyspace sessions (RF east: 2)')
@@ -22,11 +22,11 @@ test('failures come first, and a percentage counts unavailable data', async () =
 })
 
 test('keyspaces with different replication never share numbers or an explanation', async () => {
-  const output = await text(twoKeyspaces, 'simulate')
+  const output = await runText(twoKeyspaces, 'simulate')
   expect(output).toContain('Keyspaces payments and sessions: LOCAL_QUORUM and QUORUM reads and writes succeed.\n')
   expect(output).toContain('Keyspace payments (RF east: 3)')
   const { outcomes } = await simulate(twoKeyspaces, '--operation read --level LOCAL_QUORUM')
-  expect(matrixRows(outcomes).groups.map(({ keyspaces }) => keyspaces)).toEqual([['payments'], ['sessions']])
+  expect(buildMatrixRows(outcomes).groups.map(({ keyspaces }) => keyspaces)).toEqual([['payments'], ['sessions']])
 })
 
 test.each(['simulate', 'resilience'])(
@@ -36,10 +36,12 @@ test.each(['simulate', 'resilience'])(
       ...twoKeyspaces,
       'foretell.yaml': 'workloads:\n  - { keyspace: payments, read: TWO, clients: [east] }\n',
     }
-    const levels = async (options: string) =>
-      (await text(files, `${command} --keyspace payments${options}`)).match(/(?<=^ {2})[A-Z_]{3,}( \(\w+\))?( \*)?/gm)
-    expect(await levels('')).toEqual(['LOCAL_ONE', 'TWO *', 'LOCAL_QUORUM', 'QUORUM', 'ALL'])
-    expect(await levels(' --verbose')).toEqual(expect.arrayContaining(['ANY (writes)', 'ONE', 'THREE', 'SERIAL']))
+    const listLevels = async (options: string) =>
+      (await runText(files, `${command} --keyspace payments${options}`)).match(
+        /(?<=^ {2})[A-Z_]{3,}( \(\w+\))?( \*)?/gm,
+      )
+    expect(await listLevels('')).toEqual(['LOCAL_ONE', 'TWO *', 'LOCAL_QUORUM', 'QUORUM', 'ALL'])
+    expect(await listLevels(' --verbose')).toEqual(expect.arrayContaining(['ANY (writes)', 'ONE', 'THREE', 'SERIAL']))
   },
 )
 
@@ -47,26 +49,26 @@ const meshFiles = Object.fromEntries(parseFixture(exampleMesh(4, {}, true)).file
 
 test('rows of one level that differ say which is for reads and which for writes', async () => {
   const sample = Object.fromEntries(readFolder('samples/two-datacenters').map(({ path, text }) => [path, text]))
-  const output = await text(sample, 'resilience --level QUORUM --verbose')
+  const output = await runText(sample, 'resilience --level QUORUM --verbose')
   expect(output).toMatch(/QUORUM \(reads\) +2 +2 +fails +5 .*\n +QUORUM \(writes\) +2 +2 +fails +4 /)
 })
 
 test.each(['counter', 'scan', 'batch', 'write'])(
   'the reason of a %s outcome agrees with its verdict',
   async operation => {
-    const files: Record<string, string> = { ...meshFiles, 'schema.cql': keyspace('shop', { dc1: 2 }) }
+    const files: Record<string, string> = { ...meshFiles, 'schema.cql': createKeyspace('shop', { dc1: 2 }) }
     for (const [index, path] of Object.keys(files)
-      .filter(each => each.endsWith('cassandra.yaml'))
+      .filter(path => path.endsWith('cassandra.yaml'))
       .entries())
       files[path] = `${files[path]!.replace(/num_tokens.*\n/, '')}initial_token: ${index}000000000000000000\n`
-    const seen = new Set<string>()
+    const seenVerdicts = new Set<string>()
     for (const tunnels of ['db1/db2', 'db1/db2 db3/db4', 'db1/db3 db2/db4']) {
       const { outcomes } = await simulate(
         files,
         `${tunnels.replace(/\S+/g, '--lose tunnel:$&')} --operation ${operation}`,
       )
       for (const { verdict, required, because } of outcomes) {
-        seen.add(verdict)
+        seenVerdicts.add(verdict)
         expect(
           required.some(({ needed, alive }) => alive < needed),
           because,
@@ -76,6 +78,6 @@ test.each(['counter', 'scan', 'batch', 'write'])(
         )
       }
     }
-    expect(seen.size).toBeGreaterThan(1)
+    expect(seenVerdicts.size).toBeGreaterThan(1)
   },
 )

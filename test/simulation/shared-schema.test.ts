@@ -1,32 +1,32 @@
 /** A schema beside a one-node development cluster and the real one, and a schema that fits neither. */
 import { expect, test } from 'vitest'
-import { codeLensesOf } from '../../server/src/core/editor/code-lens.ts'
-import { hoverAt } from '../../server/src/core/editor/hover.ts'
+import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
+import { getHover } from '../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { cluster, keyspace, text } from './workspace.ts'
+import { createCluster, createKeyspace, runText } from './workspace.ts'
 
 const files = {
   'compose.yaml': 'services:\n  db:\n    image: cassandra:5.0\n    environment: { CASSANDRA_CLUSTER_NAME: dev }\n',
-  ...cluster({ east: 'abc' }),
-  'db/schema.cql': keyspace('shop', 3),
+  ...createCluster({ east: 'abc' }),
+  'db/schema.cql': createKeyspace('shop', 3),
 }
 
 test('the real cluster comes first', async () => {
-  expect((await text(files, 'resilience')).match(/^Cluster \w+/gm)).toEqual(['Cluster prod', 'Cluster dev'])
+  expect((await runText(files, 'resilience')).match(/^Cluster \w+/gm)).toEqual(['Cluster prod', 'Cluster dev'])
 })
 
 test('the hover and the lenses are those of the real cluster', () => {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: Object.entries(files).map(([path, text]) => ({ path, text })) })
   const snapshot = workspace.snapshot()
-  expect(codeLensesOf(snapshot, 'db/schema.cql').map(({ title }) => title)).toEqual([
+  expect(getCodeLenses(snapshot, 'db/schema.cql').map(({ title }) => title)).toEqual([
     'prod: LOCAL_QUORUM tolerates one node or rack down',
     'Simulate failure…',
   ])
-  expect(hoverAt(snapshot, 'db/schema.cql', 'CREATE KEYSPACE s'.length)?.markdown).toContain('in cluster **prod**')
+  expect(getHover(snapshot, 'db/schema.cql', 'CREATE KEYSPACE s'.length)?.markdown).toContain('in cluster **prod**')
 })
 
 test.each(['simulate --lose east1', 'resilience'])('%s names a keyspace that fits no cluster', async command => {
-  const output = await text({ ...files, 'db/reports.cql': keyspace('reports', { asia: 3 }) }, command)
+  const output = await runText({ ...files, 'db/reports.cql': createKeyspace('reports', { asia: 3 }) }, command)
   expect(output).toContain('UNKNOWN  Keyspace reports: not simulated, because db/reports.cql fits no cluster')
 })

@@ -10,7 +10,7 @@ export type Files = Record<string, string>
  * `topology` gives the rack of each node by datacenter: `{ east: 'abc' }` makes east1, east2 and east3 in racks a, b
  * and c. The first node is the only seed. A rack of `?` means that the node has no rackdc file.
  */
-export function cluster(topology: Record<string, string>, settings = '', version = '5.0'): Files {
+export function createCluster(topology: Record<string, string>, settings = '', version = '5.0'): Files {
   const files: Files = { 'foretell.yaml': `cassandra: "${version}"\n` }
   for (const [index, [datacenter, racks]] of Object.entries(topology).entries())
     for (const [position, rack] of [...racks].entries()) {
@@ -32,7 +32,7 @@ ${settings.includes('commitlog_sync') ? '' : 'commitlog_sync: periodic\ncommitlo
 }
 
 /** A number stands for SimpleStrategy. */
-export function keyspace(name: string, replication: Record<string, number> | number): string {
+export function createKeyspace(name: string, replication: Record<string, number> | number): string {
   const options =
     typeof replication === 'number'
       ? `'SimpleStrategy', 'replication_factor': ${replication}`
@@ -41,26 +41,26 @@ export function keyspace(name: string, replication: Record<string, number> | num
 }
 
 /** The output of a command, with wrapped lines joined again. */
-export async function text(files: Files, command: string): Promise<string> {
-  const { output, complaint } = await runCommand(command.split(' '), Object.entries(files), { columns: 100 })
-  expect(complaint).toBe('')
+export async function runText(files: Files, command: string): Promise<string> {
+  const { output, errorOutput } = await runCommand(command.split(' '), Object.entries(files), { columns: 100 })
+  expect(errorOutput).toBe('')
   return output.replace(/\n {4,}/g, ' ')
 }
 
-async function json<T>(files: Files, command: string): Promise<T> {
-  return JSON.parse(await text(files, `${command.trim()} --format json`))
+async function runJson<T>(files: Files, command: string): Promise<T> {
+  return JSON.parse(await runText(files, `${command.trim()} --format json`))
 }
 
 export const simulate = async (files: Files, options: string) =>
-  (await json<{ clusters: ClusterFailure[] }>(files, `simulate ${options}`)).clusters[0]!
+  (await runJson<{ clusters: ClusterFailure[] }>(files, `simulate ${options}`)).clusters[0]!
 
-export const resilience = async (files: Files, options = '') =>
-  (await json<{ clusters: ClusterResilience[] }>(files, `resilience ${options}`)).clusters[0]!
+export const runResilience = async (files: Files, options = '') =>
+  (await runJson<{ clusters: ClusterResilience[] }>(files, `resilience ${options}`)).clusters[0]!
 
-export const findings = async (files: Files) =>
-  (await json<{ findings: { rule: string; severity: string; message: string }[] }>(files, 'check')).findings
+export const runCheck = async (files: Files) =>
+  (await runJson<{ findings: { rule: string; severity: string; message: string }[] }>(files, 'check')).findings
 
 /** The distinct verdicts of a simulation. */
-export async function verdicts(files: Files, options: string): Promise<string[]> {
+export async function listVerdicts(files: Files, options: string): Promise<string[]> {
   return [...new Set((await simulate(files, options)).outcomes.map(({ verdict }) => verdict))]
 }

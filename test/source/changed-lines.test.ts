@@ -1,14 +1,14 @@
 /** The line diff reproduces the new text and leaves unchanged lines alone. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { editsTo, findReplacements } from '../../server/src/core/source/changed-lines.ts'
+import { computeLineEdits, findReplacements } from '../../server/src/core/source/changed-lines.ts'
 
 test('applying the edits gives the new text', () => {
   const texts = fc.string({ unit: fc.constantFrom('a', 'b\n', 'c\r\n', '\n'), maxLength: 12 })
   fc.assert(
     fc.property(texts, texts, (before, after) => {
-      const edited = editsTo({ path: 'file', text: before }, after).reduceRight(
-        (text, { at, newText }) => text.slice(0, at.start) + newText + text.slice(at.end),
+      const edited = computeLineEdits({ path: 'file', text: before }, after).reduceRight(
+        (text, { span, newText }) => text.slice(0, span.start) + newText + text.slice(span.end),
         before,
       )
       expect(edited).toBe(after)

@@ -1,10 +1,6 @@
 /** No line that is shown holds a secret. */
 import { expect, test } from 'vitest'
-import {
-  lineWithoutSecrets,
-  sentenceWithoutSecrets,
-  withoutSecrets,
-} from '../../server/src/core/source/hidden-secret.ts'
+import { redactLine, redactLineInContext, redactMessage } from '../../server/src/core/source/hidden-secret.ts'
 
 const key = 'yAnz5TF+lXXJte14tji3zlMNq+hd2rYUIgJBgB3fBmk='
 
@@ -58,9 +54,9 @@ test.each([
   ['keystore_password: 12345678', '12345678'],
   [`x${'y'.repeat(30000)} PrivateKey = ${key}`, key],
 ])('%.60s', (line, secret) => {
-  const shown = withoutSecrets(line)
-  expect(shown).not.toContain(secret)
-  expect(shown).toHaveLength(line.length)
+  const redacted = redactLine(line)
+  expect(redacted).not.toContain(secret)
+  expect(redacted).toHaveLength(line.length)
 })
 
 test.each([
@@ -78,7 +74,7 @@ test.each([
   ['SELECT token(id) FROM shop.orders WHERE id = 3;'],
   ['seeds: "10.0.0.1,10.0.0.2" # ask ops@example.org'],
 ])('%s is shown as it is', line => {
-  expect(withoutSecrets(line)).toBe(line)
+  expect(redactLine(line)).toBe(line)
 })
 
 test.each([
@@ -87,8 +83,8 @@ test.each([
   ['"https://admin:hunter2@vault.example/x" is no number', 'hunter2'],
   ['sshpass -p hunter2 is run as root', 'hunter2'],
 ])('of the sentence %s the secret is hidden', (sentence, secret) => {
-  expect(sentenceWithoutSecrets(sentence)).not.toContain(secret)
-  expect(sentenceWithoutSecrets(sentence)).toHaveLength(sentence.length)
+  expect(redactMessage(sentence)).not.toContain(secret)
+  expect(redactMessage(sentence)).toHaveLength(sentence.length)
 })
 
 test.each([
@@ -98,12 +94,12 @@ test.each([
   ['Give -pw a file and --password none'],
   ['dc=dc1 and rack=r1 are missing'],
 ])('the sentence %s stays as it is', sentence => {
-  expect(sentenceWithoutSecrets(sentence)).toBe(sentence)
+  expect(redactMessage(sentence)).toBe(sentence)
 })
 
 /** Beginnings of every pattern, repeated without what they wait for: nothing is tried again and again. */
 test('no line makes a pattern slow', () => {
-  const starts = [
+  const prefixes = [
     'p',
     'pa',
     'pas',
@@ -118,30 +114,30 @@ test('no line makes a pattern slow', () => {
     'secret"',
     '-pw ',
   ]
-  for (const start of starts) {
-    const line = start.repeat(2000 / start.length)
-    expect(withoutSecrets(line)).toHaveLength(line.length)
-    const long = start.repeat(100_000)
-    expect(sentenceWithoutSecrets(long)).toHaveLength(long.length)
+  for (const prefix of prefixes) {
+    const line = prefix.repeat(2000 / prefix.length)
+    expect(redactLine(line)).toHaveLength(line.length)
+    const longText = prefix.repeat(100_000)
+    expect(redactMessage(longText)).toHaveLength(longText.length)
   }
 })
 
 test('of a public key the first letters are shown', () => {
-  expect(withoutSecrets('PublicKey = HIgo9xNzJMWLKASShiTqIybxZ0U3wGLiUeJ1PKf8ykw=')).toBe(
+  expect(redactLine('PublicKey = HIgo9xNzJMWLKASShiTqIybxZ0U3wGLiUeJ1PKf8ykw=')).toBe(
     `PublicKey = HIgo${'•'.repeat(40)}`,
   )
 })
 
 test('a long line costs no more than its length', () => {
-  const shown = withoutSecrets(`password${'x'.repeat(1_000_000)}`)
-  expect(shown).toHaveLength(1_000_008)
-  expect(withoutSecrets(`a = 1, password = hunter2${'x'.repeat(5000)}`)).not.toContain('hunter2')
+  const redacted = redactLine(`password${'x'.repeat(1_000_000)}`)
+  expect(redacted).toHaveLength(1_000_008)
+  expect(redactLine(`a = 1, password = hunter2${'x'.repeat(5000)}`)).not.toContain('hunter2')
 })
 
 test('a value behind a colon on the line below its name is hidden', () => {
   const lines = ['? truststore_password', ': hunter2', '? note', ': words']
-  const shown = lines.map((_, line) => lineWithoutSecrets(at => lines[at]!, line))
-  expect(shown).toEqual([lines[0], ': •••••••', lines[2], lines[3]])
+  const redacted = lines.map((_, line) => redactLineInContext(index => lines[index]!, line))
+  expect(redacted).toEqual([lines[0], ': •••••••', lines[2], lines[3]])
 })
 
 test('a value below its name is hidden with its name', () => {
@@ -155,8 +151,8 @@ test('a value below its name is hidden with its name', () => {
     '    note:',
     '        words',
   ]
-  const shown = lines.map((_, line) => lineWithoutSecrets(at => lines[at]!, line))
-  expect(shown).toEqual([
+  const redacted = lines.map((_, line) => redactLineInContext(index => lines[index]!, line))
+  expect(redacted).toEqual([
     lines[0],
     lines[1],
     '        •••••••',

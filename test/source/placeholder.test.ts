@@ -1,6 +1,6 @@
 /** What counts as a placeholder of a template, and what only looks like one. */
 import { expect, test } from 'vitest'
-import { holdsControlStructure, holdsPlaceholder } from '../../server/src/core/source/placeholder.ts'
+import { containsControlStructure, containsPlaceholder } from '../../server/src/core/source/placeholder.ts'
 
 test.each([
   ['{{ dc }}', true],
@@ -26,7 +26,7 @@ test.each([
   [`{{${' '.repeat(1000)}}}`, false],
   [`{{${' '.repeat(1000)}{{ dc }}`, true],
 ])('%j holds a placeholder: %s', (text, expected) => {
-  expect(holdsPlaceholder(text)).toBe(expected)
+  expect(containsPlaceholder(text)).toBe(expected)
 })
 
 test.each([
@@ -39,5 +39,5 @@ test.each([
   ['a\n  % if x', true],
   ['50 % if', false],
 ])('%j is steered: %s', (text, expected) => {
-  expect(holdsControlStructure(text)).toBe(expected)
+  expect(containsControlStructure(text)).toBe(expected)
 })

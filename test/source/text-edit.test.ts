@@ -2,12 +2,12 @@
  * Edits are applied in the order of their places, whatever order they come in; of two that overlap the first counts.
  */
 import { expect, test } from 'vitest'
-import { spanOf } from '../../server/src/core/source/span.ts'
+import { createSpan } from '../../server/src/core/source/span.ts'
 import { applyEdits, type TextEdit } from '../../server/src/core/source/text-edit.ts'
 
 const file = { path: 'cassandra.yaml', text: 'abcdefgh' }
-const edit = (start: number, end: number, newText: string, at = file): TextEdit => ({
-  at: spanOf(at, start, end),
+const edit = (start: number, end: number, newText: string, target = file): TextEdit => ({
+  span: createSpan(target, start, end),
   newText,
 })
 

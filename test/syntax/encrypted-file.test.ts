@@ -1,10 +1,10 @@
 /** Encrypted files and pointers: their kind is that of their name, their content is unknown, and one info says so. */
 import { describe, expect, test } from 'vitest'
 import { parseFile } from '../../server/src/core/syntax/file-kind.ts'
-import { check, snapshotOf } from '../check.ts'
+import { buildSnapshot, check } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 
-const pointer = `version https://git-lfs.github.com/spec/v1
+const lfsPointer = `version https://git-lfs.github.com/spec/v1
 oid sha256:4d7a214614ab2935c943f9e0ff69d22eadbb8f32b1258daaa5e2ca24d17e2393
 size 12345
 `
@@ -13,7 +13,7 @@ describe('what a file begins with', () => {
   test.each([
     ['ansible-vault', '$ANSIBLE_VAULT;1.1;AES256\n3832\n'],
     ['git-crypt', '\0GITCRYPT\0\x01\x02'],
-    ['git-lfs', pointer],
+    ['git-lfs', lfsPointer],
     ['git-annex', '/annex/objects/SHA256E-s12--abc.conf\n'],
     ['sops', '{\n\t"data": "ENC[AES256_GCM,data:Zm9v,iv:YWJj,tag:ZGVm,type:str]",\n\t"sops": {}\n}'],
     ['pgp', '-----BEGIN PGP MESSAGE-----\n\nhQIMA\n'],
@@ -35,11 +35,11 @@ test('its node counts, and everything about it is unknown', () => {
   const fixture = parseFixture(`
 #- cluster: 1x3
 #- dc1/db2/cassandra.yaml
-${pointer}`)
-  const { nodes, findings } = snapshotOf(fixture)
+${lfsPointer}`)
+  const { nodes, findings } = buildSnapshot(fixture)
   expect(nodes).toHaveLength(3)
-  const usual = new Set(snapshotOf(parseFixture('#- cluster: 1x3')).findings.map(({ rule }) => rule))
-  expect(findings.map(({ rule }) => rule).filter(rule => !usual.has(rule))).toEqual(['syntax/encrypted-file'])
+  const baselineRules = new Set(buildSnapshot(parseFixture('#- cluster: 1x3')).findings.map(({ rule }) => rule))
+  expect(findings.map(({ rule }) => rule).filter(rule => !baselineRules.has(rule))).toEqual(['syntax/encrypted-file'])
 })
 
 test('values that SOPS encrypted are unknown, and its block is nobody’s setting', () => {

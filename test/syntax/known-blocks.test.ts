@@ -2,24 +2,26 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { createBlockCache, readByBlocks } from '../../server/src/core/syntax/yaml/known-blocks.ts'
+import { createBlockCache, parseWithBlockCache } from '../../server/src/core/syntax/yaml/known-blocks.ts'
 import { readCorpus } from '../read-corpus.ts'
 
-const yamls = readCorpus('.').filter(({ path }) => /cassandra[\w-]*\.ya?ml/.test(path))
-const plain = (value: unknown) =>
-  JSON.stringify(value, (key, inner) => (key === 'file' && inner ? (inner as { path: string }).path : inner))
+const yamlFiles = readCorpus('.').filter(({ path }) => /cassandra[\w-]*\.ya?ml/.test(path))
+const serialize = (value: unknown) =>
+  JSON.stringify(value, (key, child) => (key === 'file' && child ? (child as { path: string }).path : child))
 
 test('real files are the same read by blocks', () => {
-  const known = createBlockCache(100)
-  const different = yamls.filter(file => plain(parseCassandraYaml(file, known)) !== plain(parseCassandraYaml(file)))
-  expect(different.map(({ path }) => path)).toEqual([])
-  expect(yamls.length).toBeGreaterThan(20)
+  const cache = createBlockCache(100)
+  const mismatches = yamlFiles.filter(
+    file => serialize(parseCassandraYaml(file, cache)) !== serialize(parseCassandraYaml(file)),
+  )
+  expect(mismatches.map(({ path }) => path)).toEqual([])
+  expect(yamlFiles.length).toBeGreaterThan(20)
 })
 
 test('the files of releases are read by blocks', () => {
-  const stock = readCorpus('stock').filter(({ path }) => path.endsWith('cassandra.yaml'))
-  const known = createBlockCache(100)
-  expect(stock.filter(file => !readByBlocks(file, known)).map(({ path }) => path)).toEqual([])
+  const defaultFiles = readCorpus('stock').filter(({ path }) => path.endsWith('cassandra.yaml'))
+  const cache = createBlockCache(100)
+  expect(defaultFiles.filter(file => !parseWithBlockCache(file, cache)).map(({ path }) => path)).toEqual([])
 })
 
 test('so are lines in any order', () => {
@@ -66,12 +68,12 @@ test('so are lines in any order', () => {
     '{% if x %}',
     '{% endif %}',
   ]
-  const known = createBlockCache(100)
-  const texts = fc.array(fc.constantFrom(...lines), { maxLength: 9 }).map(some => some.join('\n'))
+  const cache = createBlockCache(100)
+  const texts = fc.array(fc.constantFrom(...lines), { maxLength: 9 }).map(chosenLines => chosenLines.join('\n'))
   fc.assert(
-    fc.property(texts, fc.boolean(), (written, ends) => {
-      const file = { path: 'db1/cassandra.yaml', text: ends ? `${written}\n` : written }
-      expect(plain(parseCassandraYaml(file, known))).toBe(plain(parseCassandraYaml(file)))
+    fc.property(texts, fc.boolean(), (text, hasFinalNewline) => {
+      const file = { path: 'db1/cassandra.yaml', text: hasFinalNewline ? `${text}\n` : text }
+      expect(serialize(parseCassandraYaml(file, cache))).toBe(serialize(parseCassandraYaml(file)))
     }),
     { numRuns: 3000 },
   )

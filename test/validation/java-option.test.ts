@@ -1,10 +1,10 @@
 /** What java says to an option. Every answer was given by OpenJDK 11.0.13, 17.0.15 and 21.0.8 themselves. */
 import { expect, test } from 'vitest'
-import { refusalOfOption } from '../../server/src/core/validation/java/java-option.ts'
+import { validateJavaOption } from '../../server/src/core/validation/java/java-option.ts'
 
-const nothingBefore = { ignoresUnknown: false, unlocked: new Set<never>() }
-const answers = (option: string): readonly string[] =>
-  [11, 17, 21].map(java => refusalOfOption(option, [java], nothingBefore)?.kind ?? 'taken')
+const initialState = { ignoresUnknown: false, unlocked: new Set<never>() }
+const resultsByJava = (option: string): readonly string[] =>
+  [11, 17, 21].map(java => validateJavaOption(option, [java], initialState)?.kind ?? 'taken')
 
 test.each([
   ['-XX:+UseG1GC', 'taken', 'taken', 'taken'],
@@ -38,19 +38,19 @@ test.each([
   ['-mx256m', 'taken', 'taken', 'taken'],
   ['-d64', 'gone', 'gone', 'gone'],
   ['-Dfoo', 'taken', 'taken', 'taken'],
-])('%s', (option, ...expected) => expect(answers(option)).toEqual(expected))
+])('%s', (option, ...expected) => expect(resultsByJava(option)).toEqual(expected))
 
 test('a Java between two that were asked: what both refuse', () => {
-  expect(refusalOfOption('-XX:+UseConcMarkSweepGC', [13], nothingBefore)).toBeUndefined()
-  expect(refusalOfOption('-XX:+PrintGCDateStamps', [13], nothingBefore)?.kind).toBe('gone')
+  expect(validateJavaOption('-XX:+UseConcMarkSweepGC', [13], initialState)).toBeUndefined()
+  expect(validateJavaOption('-XX:+PrintGCDateStamps', [13], initialState)?.kind).toBe('gone')
 })
 
 test('a file for several Javas: what all of them refuse', () => {
-  expect(refusalOfOption('-XX:+PrintGCDateStamps', [8, 11], nothingBefore)).toBeUndefined()
-  expect(refusalOfOption('-XX:+UseG1GC=true', [8, 11], nothingBefore)?.kind).toBe('sign-and-value')
+  expect(validateJavaOption('-XX:+PrintGCDateStamps', [8, 11], initialState)).toBeUndefined()
+  expect(validateJavaOption('-XX:+UseG1GC=true', [8, 11], initialState)?.kind).toBe('sign-and-value')
 })
 
 test('options behind the one that unlocks them', () => {
-  const unlocked = { ignoresUnknown: false, unlocked: new Set(['experimental'] as const) }
-  expect(refusalOfOption('-XX:G1NewSizePercent=5', [17], unlocked)).toBeUndefined()
+  const unlockedState = { ignoresUnknown: false, unlocked: new Set(['experimental'] as const) }
+  expect(validateJavaOption('-XX:G1NewSizePercent=5', [17], unlockedState)).toBeUndefined()
 })

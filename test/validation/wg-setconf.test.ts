@@ -4,11 +4,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { holdsPlaceholder } from '../../server/src/core/source/placeholder.ts'
+import { containsPlaceholder } from '../../server/src/core/source/placeholder.ts'
 import { parseWireGuard } from '../../server/src/core/syntax/wireguard/parser.ts'
-import { judgeWireGuard } from '../../server/src/core/validation/wireguard/wg-setconf.ts'
+import { validateWgSetconf } from '../../server/src/core/validation/wireguard/wg-setconf.ts'
 
-interface Golden {
+interface GoldenCase {
   readonly id: number
   readonly why: string
   readonly text: string
@@ -19,11 +19,11 @@ interface Golden {
 const goldens = readFileSync(join(import.meta.dirname, '../conformance/wireguard/inputs.jsonl'), 'utf8')
   .trim()
   .split('\n')
-  .map(line => JSON.parse(line) as Golden)
-  .filter(({ text }) => !holdsPlaceholder(text))
+  .map(line => JSON.parse(line) as GoldenCase)
+  .filter(({ text }) => !containsPlaceholder(text))
 
 /** The beginning of wg's message for each kind of refusal. */
-const words: Readonly<Record<string, RegExp>> = {
+const messagePatterns: Readonly<Record<string, RegExp>> = {
   'key-format': /^Key is not the correct length/,
   'listen-port': /^(?:Servname not supported|Name or service)/,
   fwmark: /^Fwmark is neither/,
@@ -41,36 +41,36 @@ const words: Readonly<Record<string, RegExp>> = {
 
 describe('verdicts of wg', () => {
   test('every input gets the verdict of the real tools', () => {
-    const wrong = goldens.flatMap(golden => {
-      const { accepted } = judgeWireGuard(parseWireGuard({ path: 'wgt0.conf', text: golden.text }), '1.0.20210914')
+    const mismatches = goldens.flatMap(golden => {
+      const { accepted } = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: golden.text }), '1.0.20210914')
       return accepted === (golden.verdict === 'accepted')
         ? []
         : [`${golden.id} ${golden.why}: ${golden.verdict} ${golden.message}`]
     })
     expect(goldens.length).toBeGreaterThan(1900)
-    expect(wrong).toEqual([])
+    expect(mismatches).toEqual([])
   })
 
   test('the first refusal is the one that wg names', () => {
-    const wrong = goldens.flatMap(golden => {
-      const { refusals } = judgeWireGuard(parseWireGuard({ path: 'wgt0.conf', text: golden.text }), '1.0.20210914')
+    const mismatches = goldens.flatMap(golden => {
+      const { errors } = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: golden.text }), '1.0.20210914')
       const message = golden.message.replace(/^(?:Warning: [^|]*\| )+/, '')
-      const expected = refusals[0] && (words[refusals[0].kind] ?? /^Line unrecognized/)
+      const expected = errors[0] && (messagePatterns[errors[0].kind] ?? /^Line unrecognized/)
       return !expected || expected.test(message)
         ? []
-        : [`${golden.id} ${golden.why}: ${refusals[0]!.kind}, but ${golden.message}`]
+        : [`${golden.id} ${golden.why}: ${errors[0]!.kind}, but ${golden.message}`]
     })
-    expect(wrong).toEqual([])
+    expect(mismatches).toEqual([])
   })
 
   test('host bits are warned of where wg warns', () => {
-    const wrong = goldens.filter(golden => {
-      const { accepted, warnings } = judgeWireGuard(
+    const mismatches = goldens.filter(golden => {
+      const { accepted, warnings } = validateWgSetconf(
         parseWireGuard({ path: 'wgt0.conf', text: golden.text }),
         '1.0.20210914',
       )
       return accepted && warnings.length > 0 !== golden.message.includes('Warning: AllowedIP has nonzero host part')
     })
-    expect(wrong.map(({ id }) => id)).toEqual([])
+    expect(mismatches.map(({ id }) => id)).toEqual([])
   })
 })

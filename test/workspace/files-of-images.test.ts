@@ -1,6 +1,6 @@
 /** What goes into a container image: the settings that its scripts name are unknown, all others are judged as ever. */
 import { describe, expect, test } from 'vitest'
-import { check, findingsOf } from '../check.ts'
+import { check, getFindings } from '../check.ts'
 
 const yaml = `cluster_name: shop
 num_tokens: 16
@@ -21,10 +21,10 @@ for key in broadcast_rpc_address cluster_name; do
   sed -ri "s/^(# )?($key:).*/\\2 \${!key}/" "$CASSANDRA_CONFIG/cassandra.yaml"
 done
 `
-const conflicts = (text: string) => findingsOf('settings/startup-conflict', text).length
+const countConflicts = (text: string) => getFindings('settings/startup-conflict', text).length
 
 test('without an image Cassandra refuses the file', () => {
-  expect(conflicts(`#- conf/cassandra.yaml\n${yaml}`)).toBe(1)
+  expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}`)).toBe(1)
 })
 
 describe('a script of the image writes the missing address', () => {
@@ -33,21 +33,21 @@ describe('a script of the image writes the missing address', () => {
     ['in the folder of the Dockerfile that copies it', 'bin/start.sh', 'COPY conf/cassandra.yaml /etc/cassandra/\n'],
     ['copied with its folder', 'bin/start.sh', 'COPY ["conf", "/etc/cassandra"]\n'],
     ['copied by a pattern', 'bin/start.sh', 'ADD --chown=cassandra conf/*.yaml /etc/cassandra/\n'],
-  ])('%s', (_, path, copy) => {
-    const dockerfile = copy && `#- Dockerfile\nFROM debian:12\n${copy}`
-    expect(conflicts(`#- conf/cassandra.yaml\n${yaml}#- ${path}\n${script}${dockerfile}`)).toBe(0)
+  ])('%s', (_, path, copyInstruction) => {
+    const dockerfile = copyInstruction && `#- Dockerfile\nFROM debian:12\n${copyInstruction}`
+    expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}#- ${path}\n${script}${dockerfile}`)).toBe(0)
   })
 
   test('which goes into another image', () => {
     const dockerfile = '#- proxy/Dockerfile\nFROM debian:12\nCOPY proxy.yaml /etc/cassandra-proxy\n'
-    expect(conflicts(`#- conf/cassandra.yaml\n${yaml}#- proxy/start.sh\n${script}${dockerfile}`)).toBe(1)
+    expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}#- proxy/start.sh\n${script}${dockerfile}`)).toBe(1)
   })
 })
 
 test('the official image writes addresses, whatever lies beside it', () => {
   const dockerfile = '#- Dockerfile\nFROM cassandra:4.1\nCOPY conf/cassandra.yaml /etc/cassandra/\n'
-  expect(conflicts(`#- conf/cassandra.yaml\n${yaml}${dockerfile}`)).toBe(0)
-  expect(conflicts(`#- conf/cassandra.yaml\n${yaml}${dockerfile}ENTRYPOINT ["cassandra", "-f"]\n`)).toBe(1)
+  expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}${dockerfile}`)).toBe(0)
+  expect(countConflicts(`#- conf/cassandra.yaml\n${yaml}${dockerfile}ENTRYPOINT ["cassandra", "-f"]\n`)).toBe(1)
 })
 
 test('what no script names is judged', () => {

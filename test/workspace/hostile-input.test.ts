@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { safeFixesOf } from '../../server/src/core/editor/quick-fix.ts'
+import { collectSafeFixEdits } from '../../server/src/core/editor/quick-fix.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Span } from '../../server/src/core/source/span.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
@@ -41,27 +41,32 @@ const cluster: readonly SourceFile[] = [
   },
 ]
 
-type Mutation = (text: string, at: number, other: number) => string
+type Mutation = (text: string, offset: number, secondOffset: number) => string
 const insert =
-  (what: string): Mutation =>
-  (text, at) =>
-    text.slice(0, at) + what + text.slice(at)
+  (inserted: string): Mutation =>
+  (text, offset) =>
+    text.slice(0, offset) + inserted + text.slice(offset)
 
 const mutations: readonly Mutation[] = [
-  (text, at) => text.slice(0, at),
-  (text, at) => text.slice(at),
-  (text, at, other) => text.slice(0, Math.min(at, other)) + text.slice(Math.max(at, other)),
-  (text, at, other) => text + text.slice(Math.min(at, other), Math.max(at, other)),
-  (text, at) => {
+  (text, offset) => text.slice(0, offset),
+  (text, offset) => text.slice(offset),
+  (text, offset, secondOffset) =>
+    text.slice(0, Math.min(offset, secondOffset)) + text.slice(Math.max(offset, secondOffset)),
+  (text, offset, secondOffset) => text + text.slice(Math.min(offset, secondOffset), Math.max(offset, secondOffset)),
+  (text, offset) => {
     const lines = text.split('\n')
-    const line = at % lines.length
+    const line = offset % lines.length
     return [...lines.slice(0, line), lines[line]!, ...lines.slice(line)].join('\n')
   },
   text => text.replaceAll('\n', '\r\n'),
   text => text.replaceAll('\n', '\r'),
   text => `\ufeff${text}`,
-  (text, at, other) =>
-    insert('<<<<<<< ours\na: 1\n=======\na: 2\n>>>>>>> theirs\n')(text, text.lastIndexOf('\n', at) + 1, other),
+  (text, offset, secondOffset) =>
+    insert('<<<<<<< ours\na: 1\n=======\na: 2\n>>>>>>> theirs\n')(
+      text,
+      text.lastIndexOf('\n', offset) + 1,
+      secondOffset,
+    ),
   ...[
     '\0',
     '\x07',
@@ -90,7 +95,7 @@ const mutations: readonly Mutation[] = [
   insert(`\na: &a [x]\nb: &b [${'*a,'.repeat(9)}]\nc: &c [${'*b,'.repeat(9)}]\nd: [${'*c,'.repeat(9)}]\n`),
 ]
 
-const hostile = fc.record({
+const corruptionArbitrary = fc.record({
   file: fc.nat(cluster.length - 1),
   steps: fc.array(fc.record({ mutation: fc.constantFrom(...mutations), at: fc.nat(), other: fc.nat() }), {
     minLength: 1,
@@ -98,45 +103,45 @@ const hostile = fc.record({
   }),
 })
 
-function findingsIn(files: readonly SourceFile[]) {
+function getAllFindings(files: readonly SourceFile[]) {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: files })
   return workspace.snapshot().findings
 }
 
-function isInside({ file, start, end }: Span): boolean {
+function isWithinFile({ file, start, end }: Span): boolean {
   return start >= 0 && start <= end && end <= file.text.length
 }
 
 test('a mutilated file gives places inside the texts and fixes that settle', () => {
   fc.assert(
-    fc.property(hostile, ({ file, steps }) => {
+    fc.property(corruptionArbitrary, ({ file, steps }) => {
       let { text } = cluster[file]!
       for (const { mutation, at, other } of steps)
         text = mutation(text, at % (text.length + 1), other % (text.length + 1))
-      let files = cluster.map((one, i) => (i === file ? { path: one.path, text } : one))
-      let findings = findingsIn(files)
+      let files = cluster.map((source, i) => (i === file ? { path: source.path, text } : source))
+      let findings = getAllFindings(files)
       for (const finding of findings) {
-        expect(isInside(finding.span), finding.rule).toBe(true)
+        expect(isWithinFile(finding.span), finding.rule).toBe(true)
         expect(
-          finding.related.every(({ at }) => isInside(at)),
+          finding.related.every(({ span }) => isWithinFile(span)),
           finding.rule,
         ).toBe(true)
         expect(finding.message).not.toMatch(/undefined|NaN|\[object/)
         for (const fix of finding.fixes())
           expect(
-            fix.edits.every(({ at }) => isInside(at)),
+            fix.edits.every(({ span }) => isWithinFile(span)),
             `${finding.rule}: ${fix.title}`,
           ).toBe(true)
       }
       // As --fix does: again and again, until nothing more is offered.
       for (let round = 0; ; round++) {
-        const edits = safeFixesOf(findings)
-        const fixed = files.map(one => ({ path: one.path, text: applyEdits(one, edits) }))
-        if (fixed.every((one, i) => one.text === files[i]!.text)) break
+        const edits = collectSafeFixEdits(findings)
+        const fixed = files.map(source => ({ path: source.path, text: applyEdits(source, edits) }))
+        if (fixed.every((source, i) => source.text === files[i]!.text)) break
         expect(round, 'rounds of fixes').toBeLessThan(20)
         files = fixed
-        findings = findingsIn(files)
+        findings = getAllFindings(files)
       }
     }),
     { numRuns: 60 },

@@ -54,14 +54,14 @@ const variants: Readonly<Record<string, readonly string[]>> = {
 }
 const paths = Object.keys(variants)
 
-const plain = (finding: Finding) => [
+const toComparable = (finding: Finding) => [
   finding.rule,
   finding.severity,
   finding.message,
   finding.span.file.path,
   finding.span.start,
   finding.span.end,
-  finding.related.map(place => [place.at.file.path, place.at.start, place.message]),
+  finding.related.map(location => [location.span.file.path, location.span.start, location.message]),
 ]
 
 describe('workspace', () => {
@@ -69,25 +69,27 @@ describe('workspace', () => {
     const edit = fc.record({ path: fc.constantFrom(...paths), variant: fc.nat(4) })
     fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 25 }), edits => {
-        const lived = createWorkspace()
+        const longLived = createWorkspace()
         const files = new Map<string, SourceFile>()
         for (const { path, variant } of edits) {
           const text = variants[path]![variant]
           if (text === undefined) {
             files.delete(path)
-            lived.apply({ remove: [path] })
+            longLived.apply({ remove: [path] })
           } else {
             const file = { path, text }
             files.set(path, file)
-            lived.apply({ set: [file] })
+            longLived.apply({ set: [file] })
           }
           // Asked at once or not: it changes nothing of what is found later.
-          if (variant % 2 === 0) lived.judgeEdits()
-          if (variant < 3) void lived.snapshot().findings
+          if (variant % 2 === 0) longLived.checkEdits()
+          if (variant < 3) void longLived.snapshot().findings
         }
-        const scratch = createWorkspace()
-        scratch.apply({ set: [...files.values()].map(({ path, text }) => ({ path, text })) })
-        expect(lived.snapshot().findings.map(plain)).toEqual(scratch.snapshot().findings.map(plain))
+        const fromScratch = createWorkspace()
+        fromScratch.apply({ set: [...files.values()].map(({ path, text }) => ({ path, text })) })
+        expect(longLived.snapshot().findings.map(toComparable)).toEqual(
+          fromScratch.snapshot().findings.map(toComparable),
+        )
       }),
       { numRuns: 60 },
     )
@@ -97,8 +99,15 @@ describe('workspace', () => {
     const lines = ['# a comment', '', 'num_token: 3', 'concurrent_reads: 32x', 'saved_caches_directory: [a]']
     const edit = fc.record({ at: fc.nat(12), line: fc.constantFrom(...lines), node: fc.constantFrom('db1', 'db2') })
     const files = Object.entries(variants).map(([path, texts]) => ({ path, text: texts[0]! }))
-    const seen = ({ rule, severity, message, span, related }: Finding) =>
-      JSON.stringify([rule, severity, message, span.start, span.end, related.map(({ at }) => [at.file.path, at.start])])
+    const serialize = ({ rule, severity, message, span, related }: Finding) =>
+      JSON.stringify([
+        rule,
+        severity,
+        message,
+        span.start,
+        span.end,
+        related.map(({ span }) => [span.file.path, span.start]),
+      ])
     fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 6 }), edits => {
         const workspace = createWorkspace()
@@ -107,15 +116,15 @@ describe('workspace', () => {
         const texts = new Map(files.map(({ path, text }) => [path, text]))
         for (const { at, line, node } of edits) {
           const path = `${node}/cassandra.yaml`
-          const written = texts.get(path)!.split('\n')
+          const currentLines = texts.get(path)!.split('\n')
           // Between two settings: the list of seeds is one of them.
-          const place = at > 4 && at < 9 ? 4 : at
-          const text = [...written.slice(0, place), line, ...written.slice(place)].join('\n')
+          const lineIndex = at > 4 && at < 9 ? 4 : at
+          const text = [...currentLines.slice(0, lineIndex), line, ...currentLines.slice(lineIndex)].join('\n')
           texts.set(path, text)
           workspace.apply({ set: [{ path, text }] })
-          const atOnce = workspace.judgeEdits()?.get(path)
-          const later = workspace.snapshot().findingsOf(path)
-          expect(atOnce?.map(seen).sort()).toEqual(later.map(seen).sort())
+          const immediate = workspace.checkEdits()?.get(path)
+          const complete = workspace.snapshot().getFileFindings(path)
+          expect(immediate?.map(serialize).sort()).toEqual(complete.map(serialize).sort())
         }
       }),
       { numRuns: 60 },
@@ -131,24 +140,26 @@ suppress:
 `
     const workspace = createWorkspace()
     workspace.apply({ set: [...paths.map(path => ({ path, text: variants[path]![0]! })), { path, text }] })
-    expect(workspace.snapshot().findingsOf(path)).toHaveLength(1)
+    expect(workspace.snapshot().getFileFindings(path)).toHaveLength(1)
     workspace.apply({ set: [{ path, text: `exlude: []\n${text}` }] })
-    const atOnce = workspace.judgeEdits()?.get(path)
-    expect(atOnce).toHaveLength(2)
-    expect(atOnce?.map(plain).sort()).toEqual(workspace.snapshot().findingsOf(path).map(plain).sort())
+    const immediate = workspace.checkEdits()?.get(path)
+    expect(immediate).toHaveLength(2)
+    expect(immediate?.map(toComparable).sort()).toEqual(
+      workspace.snapshot().getFileFindings(path).map(toComparable).sort(),
+    )
   })
 
   test.each(['cassandra: "4.1"', 'java: 11'])('with %s what an edit does not touch stays the same object', text => {
     const workspace = createWorkspace()
-    const set = Object.entries(variants).map(([path, texts]) => ({ path, text: texts[0]! }))
-    workspace.apply({ set: [...set, { path: 'foretell.yaml', text }] })
+    const files = Object.entries(variants).map(([path, texts]) => ({ path, text: texts[0]! }))
+    workspace.apply({ set: [...files, { path: 'foretell.yaml', text }] })
     const before = workspace.snapshot()
     workspace.apply({
       set: [{ path: 'db3/cassandra.yaml', text: variants['db3/cassandra.yaml']![0]!.replace('16', '17') }],
     })
     const after = workspace.snapshot()
-    const byName = (nodes: typeof before.nodes) => new Map(nodes.map(node => [node.name as string, node]))
-    expect(byName(after.nodes).get('db1')).toBe(byName(before.nodes).get('db1'))
-    expect(byName(after.nodes).get('db3')).not.toBe(byName(before.nodes).get('db3'))
+    const indexByName = (nodes: typeof before.nodes) => new Map(nodes.map(node => [node.name as string, node]))
+    expect(indexByName(after.nodes).get('db1')).toBe(indexByName(before.nodes).get('db1'))
+    expect(indexByName(after.nodes).get('db3')).not.toBe(indexByName(before.nodes).get('db3'))
   })
 })

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
-import { positionAt } from '../../server/src/core/source/line-index.ts'
+import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { baseName, type SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { readFolder } from '../read-corpus.ts'
@@ -11,53 +11,56 @@ import { readFolder } from '../read-corpus.ts'
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
-const edits = 40
+const editCount = 40
 /** The last few may be at hand, and what was read of the first serves as long as its lines stay. */
-const isLongAgo = (edit: number) => edit >= 5 && edit < 20
+const shouldBeReleased = (edit: number) => edit >= 5 && edit < 20
 
 /** Of files that came long ago and went with the next edit, those that something still holds. */
-async function stillHeld(filesAt: (edit: number) => readonly SourceFile[]): Promise<readonly string[]> {
+async function findRetainedFiles(getFiles: (edit: number) => readonly SourceFile[]): Promise<readonly string[]> {
   const workspace = createWorkspace({}, true)
   const watched: WeakRef<SourceFile>[] = []
-  let before: readonly SourceFile[] = []
-  for (let edit = 0; edit < edits; edit++) {
-    const files = filesAt(edit)
-    const set = files.filter(file => !before.includes(file))
-    const remove = before.map(({ path }) => path).filter(path => !files.some(file => file.path === path))
+  let previousFiles: readonly SourceFile[] = []
+  for (let edit = 0; edit < editCount; edit++) {
+    const files = getFiles(edit)
+    const set = files.filter(file => !previousFiles.includes(file))
+    const remove = previousFiles.map(({ path }) => path).filter(path => !files.some(file => file.path === path))
     workspace.apply({ set, remove })
-    workspace.judgeEdits()
-    Array.from(workspace.judge())
-    for (const file of set) positionAt(file, 0)
-    if (isLongAgo(edit)) watched.push(...set.map(file => new WeakRef(file)))
-    before = files
+    workspace.checkEdits()
+    Array.from(workspace.check())
+    for (const file of set) offsetToPosition(file, 0)
+    if (shouldBeReleased(edit)) watched.push(...set.map(file => new WeakRef(file)))
+    previousFiles = files
   }
-  const held = () => watched.flatMap(file => file.deref()?.path ?? [])
+  const listRetained = () => watched.flatMap(file => file.deref()?.path ?? [])
   // A weak reference holds until the task ends, and the compiler holds what it is working on.
-  for (let attempt = 0; attempt < 10 && held().length > 0; attempt++) {
+  for (let attempt = 0; attempt < 10 && listRetained().length > 0; attempt++) {
     await setImmediate()
     collectGarbage()
   }
   expect(workspace.snapshot().parsed.size).toBeGreaterThan(0)
-  return held()
+  return listRetained()
 }
 
-const names = /(?<=cluster_?name["']?[:=] ?["']?|^dc=|KEYSPACE (?!IF)|\bname: )\w+/gim
+const namePattern = /(?<=cluster_?name["']?[:=] ?["']?|^dc=|KEYSPACE (?!IF)|\bname: )\w+/gim
 
 describe.each(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-two-datacenters', 'ansible-mesh'])(
   '%s',
   name => {
     const files = readFolder(`samples/${name}`).filter(({ path }) => !/\.md$|expected/.test(path))
-    const oneOfEachName = [...new Map(files.map(file => [baseName(file.path), file])).values()]
+    const filePerBaseName = [...new Map(files.map(file => [baseName(file.path), file])).values()]
 
-    test.each(oneOfEachName)('names that were typed in $path are forgotten', async file => {
-      const typed = (edit: number) => ({ ...file, text: file.text.replace(names, `$&${edit}`) + '\n'.repeat(edit) })
-      expect(await stillHeld(edit => files.map(one => (one === file ? typed(edit) : one)))).toEqual([])
+    test.each(filePerBaseName)('names that were typed in $path are forgotten', async file => {
+      const editFile = (edit: number) => ({
+        ...file,
+        text: file.text.replace(namePattern, `$&${edit}`) + '\n'.repeat(edit),
+      })
+      expect(await findRetainedFiles(edit => files.map(other => (other === file ? editFile(edit) : other)))).toEqual([])
     })
 
     test('folders that were moved are forgotten', async () => {
-      expect(await stillHeld(edit => files.map(({ path, text }) => ({ path: `take${edit}/${path}`, text })))).toEqual(
-        [],
-      )
+      expect(
+        await findRetainedFiles(edit => files.map(({ path, text }) => ({ path: `take${edit}/${path}`, text }))),
+      ).toEqual([])
     })
   },
 )

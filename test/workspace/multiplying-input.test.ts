@@ -8,17 +8,18 @@ import { runCommand } from '../cli/run-command.ts'
 
 type Files = Readonly<Record<string, string>>
 
-function judged(files: Files) {
+function analyze(files: Files) {
   const workspace = createWorkspace()
   workspace.apply({ set: Object.entries(files).map(([path, text]) => ({ path, text })) })
   return workspace.snapshot()
 }
 
-const lines = (count: number, line: (i: number) => string) => Array.from({ length: count }, (_, i) => line(i)).join('')
+const repeatLines = (count: number, line: (i: number) => string) =>
+  Array.from({ length: count }, (_, i) => line(i)).join('')
 /** As many aliases as SnakeYAML takes. */
-const doubling = (first: string, next: (before: string) => string, key = (i: number) => `x${i}:`) =>
-  lines(25, i => `${key(i)} &a${i} ${i === 0 ? first : next(`*a${i - 1}`)}\n`)
-const blocks = doubling('{ a: 1 }', before => `{ l: ${before}, r: ${before} }`)
+const createAliasChain = (first: string, next: (alias: string) => string, key = (i: number) => `x${i}:`) =>
+  repeatLines(25, i => `${key(i)} &a${i} ${i === 0 ? first : next(`*a${i - 1}`)}\n`)
+const nestedAliases = createAliasChain('{ a: 1 }', alias => `{ l: ${alias}, r: ${alias} }`)
 
 const settings = 'cluster_name: shop\nlisten_address: 10.0.0.1\nnum_tokens: 16\n'
 const compose = (datacenter: string) =>
@@ -43,26 +44,29 @@ const overlays = Array.from({ length: 8 }, (_, i) => [
 ])
 
 test.each<[string, Files]>([
-  ['aliases in cassandra.yaml', { 'cassandra.yaml': `${settings}${blocks}audit_logging_options: *a24\n` }],
-  ['aliases in foretell.yaml', { 'cassandra.yaml': settings, 'foretell.yaml': blocks }],
+  ['aliases in cassandra.yaml', { 'cassandra.yaml': `${settings}${nestedAliases}audit_logging_options: *a24\n` }],
+  ['aliases in foretell.yaml', { 'cassandra.yaml': settings, 'foretell.yaml': nestedAliases }],
   [
     'aliases in an inventory',
-    { ...ansible, 'hosts.yml': ansible['hosts.yml'] + doubling('{}', one => `{ children: { l: ${one}, r: ${one} } }`) },
+    {
+      ...ansible,
+      'hosts.yml': ansible['hosts.yml'] + createAliasChain('{}', alias => `{ children: { l: ${alias}, r: ${alias} } }`),
+    },
   ],
   [
     'aliases in a playbook',
     {
       ...ansible,
-      'site.yml': `- hosts: all\n  tasks:\n${doubling(
+      'site.yml': `- hosts: all\n  tasks:\n${createAliasChain(
         '{ debug: x }',
-        one => `{ block: [${one}, ${one}] }`,
+        alias => `{ block: [${alias}, ${alias}] }`,
         () => '  -',
       )}`,
     },
   ],
   ['variables of .env', { '.env': `A=x\n${'A=$A$A\n'.repeat(40)}`, 'compose.yaml': compose('$A') }],
   ['a long variable many times', { '.env': `A=${'x'.repeat(30_000)}`, 'compose.yaml': compose('$A'.repeat(30_000)) }],
-  ['many variables', { '.env': lines(50_000, i => `A${i}=1\n`), 'compose.yaml': compose('$A1') }],
+  ['many variables', { '.env': repeatLines(50_000, i => `A${i}=1\n`), 'compose.yaml': compose('$A1') }],
   ['defaults that never close', { 'compose.yaml': compose('${a:-'.repeat(150_000)) }],
   [
     'variables of a Dockerfile',
@@ -78,29 +82,29 @@ test.each<[string, Files]>([
   ],
   [
     'one line of unknown keys',
-    { 'cassandra.yaml': `${settings}audit_logging_options: { ${lines(60_000, i => `k${i}: 1, `)}}` },
+    { 'cassandra.yaml': `${settings}audit_logging_options: { ${repeatLines(60_000, i => `k${i}: 1, `)}}` },
   ],
 ])('%s', (_, files) => {
-  const snapshot = judged(files)
+  const snapshot = analyze(files)
   for (const finding of snapshot.findings) finding.fixes()
   expect([...snapshot.failedRules, ...snapshot.failedFixes]).toEqual([])
   expect(snapshot.nodes).toHaveLength(1)
 })
 
 test('hundreds of services that share one large block all have it', () => {
-  const shared = `x-node: &node\n  image: cassandra:5.0\n  labels:\n${lines(50, i => `    label${i}: x\n`)}`
+  const shared = `x-node: &node\n  image: cassandra:5.0\n  labels:\n${repeatLines(50, i => `    label${i}: x\n`)}`
   expect(
-    judged({ 'compose.yaml': `${shared}services:\n${lines(200, i => `  db${i}:\n    <<: *node\n`)}` }).nodes,
+    analyze({ 'compose.yaml': `${shared}services:\n${repeatLines(200, i => `  db${i}:\n    <<: *node\n`)}` }).nodes,
   ).toHaveLength(200)
 })
 
 test('too many nodes are said, and are no good news', async () => {
-  const services = lines(5000, i => `  db${i}: { image: cassandra, scale: 200 }\n`)
-  const { output, complaint, status } = await runCommand(
+  const services = repeatLines(5000, i => `  db${i}: { image: cassandra, scale: 200 }\n`)
+  const { output, errorOutput, status } = await runCommand(
     ['check', '--format', 'concise', '.'],
     [['compose.yaml', `services:\n${services}`]],
   )
   expect(output).toMatch(/compose.yaml:52:3: .* The compose files declare more than 10000 nodes/)
-  expect(output + complaint).not.toMatch(/nothing/i)
+  expect(output + errorOutput).not.toMatch(/nothing/i)
   expect(status).toBe(2)
 })

@@ -1,9 +1,9 @@
 /** Parses and validates a command's arguments against the command table. Invalid arguments throw a UsageError. */
 import { parseArgs } from 'node:util'
-import { parseRelease, type Release } from '../core/catalog/release.ts'
-import { newestVersions, releaseLines } from '../core/catalog/releases/release-lines.ts'
+import { type CassandraVersion, parseVersion } from '../core/catalog/release.ts'
+import { allVersionSeries, latestVersionBySeries } from '../core/catalog/releases/release-lines.ts'
 import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
-import { nearestName } from '../core/strings/nearest-name.ts'
+import { findClosestName } from '../core/strings/nearest-name.ts'
 import type { CommandSpec, OptionSpec, OptionValues, ValueOptionSpec } from './command-spec.ts'
 import { type Command, commandTable } from './command-table.ts'
 import { formatUsage } from './help.ts'
@@ -43,8 +43,10 @@ function validateOptionToken(command: Command, { name, rawName, value, inlineVal
   const { options }: CommandSpec = commandTable[command]
   const spec = Object.hasOwn(options, name) ? options[name] : undefined
   if (!spec) {
-    const nearest = nearestName(name, Object.keys(options))
-    const hint = nearest ? `Did you mean "--${nearest}"?` : `Run "foretell ${command} --help" to list the options.`
+    const closestName = findClosestName(name, Object.keys(options))
+    const hint = closestName
+      ? `Did you mean "--${closestName}"?`
+      : `Run "foretell ${command} --help" to list the options.`
     throw new UsageError(`Unknown option "${rawName}". ${hint}`)
   }
   if (spec.type === 'boolean' && value !== undefined) throw new UsageError(`Option ${rawName} does not take a value.`)
@@ -63,15 +65,15 @@ function convertOption(name: string, spec: OptionSpec, parsed: unknown): unknown
 }
 
 function convertValue(name: string, { choices, range }: ValueOptionSpec, text: string): string | number {
-  if (choices && !choices.includes(text)) throw invalidValue(name, text, `one of ${choices.join(', ')}`)
+  if (choices && !choices.includes(text)) throw createInvalidValueError(name, text, `one of ${choices.join(', ')}`)
   if (!range) return text
   const number = Number(text)
   if (!/^\d+$/.test(text) || number < range.min || number > range.max)
-    throw invalidValue(name, text, `an integer from ${range.min} to ${range.max}`)
+    throw createInvalidValueError(name, text, `an integer from ${range.min} to ${range.max}`)
   return number
 }
 
-export function invalidValue(option: string, text: string, expected: string): UsageError {
+export function createInvalidValueError(option: string, text: string, expected: string): UsageError {
   return new UsageError(`Invalid value "${text}" for --${option}. Expected ${expected}.`)
 }
 
@@ -80,24 +82,38 @@ export function toScenarioRequest(values: CommandOptions<'resilience'>): Scenari
   return { cluster, keyspace, level, operation, replication, clientDatacenter: values['client-dc'] }
 }
 
-export function parseCassandraOption(text: string | undefined): Release | undefined {
+export function parseCassandraOption(text: string | undefined): CassandraVersion | undefined {
   if (text === undefined) return undefined
-  const release = parseRelease(text)
-  if (!release)
-    throw invalidValue('cassandra', text, `one of ${releaseLines.join(', ')}, with an optional patch number`)
-  const newest = newestVersions[release.line]
+  const version = parseVersion(text)
+  if (!version)
+    throw createInvalidValueError(
+      'cassandra',
+      text,
+      `one of ${allVersionSeries.join(', ')}, with an optional patch number`,
+    )
+  const latest = latestVersionBySeries[version.series]
   // A version that is still in preview has no patch releases.
-  const newestPatch = Number(/^\d+\.\d+\.(\d+)$/.exec(newest)?.[1] ?? 0)
-  if ((release.patch ?? 0) > newestPatch)
-    throw new UsageError(`Unknown Cassandra version "${text}". The newest known ${release.line} version is ${newest}.`)
-  return release
+  const latestPatch = Number(/^\d+\.\d+\.(\d+)$/.exec(latest)?.[1] ?? 0)
+  if ((version.patch ?? 0) > latestPatch)
+    throw new UsageError(
+      `Unknown Cassandra version "${text}". The newest known ${version.series} version is ${latest}.`,
+    )
+  return version
 }
 
 /** Converts `90s`, `30m`, `6h` or `10d` to seconds. */
 export function parseDurationOption(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined
   const match = /^(\d+(?:\.\d+)?) ?(ms|s|m|min|h|d|w)$/.exec(text)
-  const unit: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, min: 60, h: 3600, d: 86400, w: 604800 }
-  if (!match) throw invalidValue(option, text, 'a duration such as 90s, 30m, 6h or 10d')
-  return Number(match[1]) * unit[match[2]!]!
+  const secondsPerUnit: Readonly<Record<string, number>> = {
+    ms: 0.001,
+    s: 1,
+    m: 60,
+    min: 60,
+    h: 3600,
+    d: 86400,
+    w: 604800,
+  }
+  if (!match) throw createInvalidValueError(option, text, 'a duration such as 90s, 30m, 6h or 10d')
+  return Number(match[1]) * secondsPerUnit[match[2]!]!
 }

@@ -1,9 +1,9 @@
 /** The options of `foretell check`, and the combinations of them that are invalid. */
-import { ruleTitles } from '../core/help/rule-page.ts'
+import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { type CommandOptions, parseArguments } from './arguments.ts'
-import { thresholds } from './command-table.ts'
-import { UsageError, unknownName } from './usage.ts'
+import { severityThresholds } from './command-table.ts'
+import { createUnknownNameError, UsageError } from './usage.ts'
 
 export interface CheckRequest {
   readonly paths: readonly string[]
@@ -29,7 +29,7 @@ export interface CheckRequest {
   readonly allowEmpty: boolean
 }
 
-export function readRequest(argv: readonly string[]): CheckRequest {
+export function parseCheckRequest(argv: readonly string[]): CheckRequest {
   const { values, positionals } = parseArguments('check', argv)
   const { stdin, isolated, fix, diff, 'stdin-filename': stdinFilename } = values
   if (stdin && stdinFilename === undefined)
@@ -52,8 +52,8 @@ export function readRequest(argv: readonly string[]): CheckRequest {
     isolated,
     baseline: values.baseline,
     updateBaseline: values['update-baseline'],
-    select: rulesNamed(values.select),
-    ignore: rulesNamed(values.ignore),
+    select: parseRuleSelectors(values.select),
+    ignore: parseRuleSelectors(values.ignore),
     quiet: values.quiet,
     outputFile: values['output-file'],
     allowEmpty: values['allow-empty'],
@@ -61,27 +61,28 @@ export function readRequest(argv: readonly string[]): CheckRequest {
 }
 
 /** `seeds,mtu/above-underlay`: rules, and groups with or without `/*`. */
-function rulesNamed(lists: readonly string[]): readonly string[] {
-  const ids = ruleTitles().map(({ id }) => id)
-  const known = new Set([...ids, ...ids.map(groupOf)])
+function parseRuleSelectors(lists: readonly string[]): readonly string[] {
+  const ids = listRuleTitles().map(({ id }) => id)
+  const validSelectors = new Set([...ids, ...ids.map(getRuleGroup)])
   return lists
     .flatMap(list => list.split(','))
-    .map(word => word.trim().replace(/\/\*$/, ''))
-    .filter(word => word !== '')
-    .map(word => {
-      if (!known.has(word)) throw unknownName(word.includes('/') ? 'rule' : 'group of rules', word, known)
-      return word
+    .map(selector => selector.trim().replace(/\/\*$/, ''))
+    .filter(selector => selector !== '')
+    .map(selector => {
+      if (!validSelectors.has(selector))
+        throw createUnknownNameError(selector.includes('/') ? 'rule' : 'group of rules', selector, validSelectors)
+      return selector
     })
 }
 
-const groupOf = (id: string) => id.slice(0, id.indexOf('/'))
+const getRuleGroup = (id: string) => id.slice(0, id.indexOf('/'))
 
 /** Whether a rule is one of those that are named, or in one of the groups. */
-export function isNamed(rule: string, names: readonly string[]): boolean {
-  return names.includes(rule) || names.includes(groupOf(rule))
+export function matchesRuleSelector(rule: string, selectors: readonly string[]): boolean {
+  return selectors.includes(rule) || selectors.includes(getRuleGroup(rule))
 }
 
 /** Whether a severity is at or above the threshold. */
-export function isSerious(severity: Severity, failOn: CheckRequest['failOn']): boolean {
-  return failOn !== 'never' && thresholds.indexOf(severity) <= thresholds.indexOf(failOn)
+export function meetsThreshold(severity: Severity, failOn: CheckRequest['failOn']): boolean {
+  return failOn !== 'never' && severityThresholds.indexOf(severity) <= severityThresholds.indexOf(failOn)
 }

@@ -12,7 +12,7 @@ export interface CheckRun {
   /** After fixes. */
   readonly snapshot: Snapshot
   /** Fixes that were applied. */
-  readonly fixed: number
+  readonly fixCount: number
   readonly host: Host
-  shownPath(path: string): string
+  formatPath(path: string): string
 }

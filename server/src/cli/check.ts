@@ -3,62 +3,62 @@
  * The whole workspace is judged, and what concerns the named paths is shown.
  */
 
-import { applyBaseline, baselineProblem, writeBaseline } from '../core/findings/baseline.ts'
+import { applyBaseline, serializeBaseline, validateBaseline } from '../core/findings/baseline.ts'
 import type { Finding } from '../core/findings/finding.ts'
-import { needlessBaselineFindings } from '../core/findings/suppressions.ts'
-import { textWithoutCommands } from '../core/format/names-as-data.ts'
-import { count } from '../core/format/words.ts'
-import { writtenAt } from '../core/source/rendered-file.ts'
-import { folderOf, type SourceFile } from '../core/source/source-file.ts'
+import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
+import { escapeCiCommands } from '../core/format/names-as-data.ts'
+import { pluralize } from '../core/format/words.ts'
+import { resolveOrigin } from '../core/source/rendered-file.ts'
+import { dirName, type SourceFile } from '../core/source/source-file.ts'
 import { failedRuleId } from '../core/workspace/failed-rule.ts'
-import { compareByPlace } from '../core/workspace/finding-order.ts'
-import { configurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
-import { type CheckRequest, isNamed, isSerious, readRequest } from './check-request.ts'
+import { compareByLocation } from '../core/workspace/finding-order.ts'
+import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
+import { type CheckRequest, matchesRuleSelector, meetsThreshold, parseCheckRequest } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
-import { defaultBaseline } from './command-table.ts'
-import { applySafeFixes, type Repair } from './fix-files.ts'
+import { defaultBaselinePath } from './command-table.ts'
+import { applySafeFixes, type FixResult } from './fix-files.ts'
 import type { Host } from './host.ts'
-import { clustersNamed, type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
+import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
 import { printDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
 
-export async function check(words: readonly string[], host: Host): Promise<number> {
-  const request = readRequest(words)
-  const workspace = await workspaceFor(request, host)
-  const isWanted = wantedIn(request, workspace)
-  const repair: Repair = request.fix
-    ? applySafeFixes(workspace, isWanted, host, !request.diff)
-    : { snapshot: workspace.snapshot, fixed: 0, unwritten: 0, changes: [] }
-  const shownPath = (path: string) => host.shownPath(workspace.root, path)
-  const snapshot = request.diff ? workspace.snapshot : repair.snapshot
-  const run: CheckRun = { request, workspace, snapshot, fixed: repair.fixed, host, shownPath }
-  const findings = findingsToShow(run, isWanted)
-  const text = request.diff ? textWithoutCommands(printDiff(repair.changes, shownPath)) : printFindings(findings, run)
-  const unwritten = repair.unwritten + (writeReport(text, request.outputFile, host) ? 1 : 0)
-  const empty = nothingToJudge(run)
-  if (empty !== undefined) host.complain(`foretell: ${empty}\n`)
-  const failed = complainOfFailures(findings, run)
-  if (workspace.incomplete || unwritten > 0 || empty !== undefined || failed) return 2
-  return findings.some(({ severity }) => isSerious(severity, request.failOn)) ? 1 : 0
+export async function runCheckCommand(argv: readonly string[], host: Host): Promise<number> {
+  const request = parseCheckRequest(argv)
+  const workspace = await loadCheckWorkspace(request, host)
+  const isSelected = createFindingFilter(request, workspace)
+  const fixResult: FixResult = request.fix
+    ? applySafeFixes(workspace, isSelected, host, !request.diff)
+    : { snapshot: workspace.snapshot, fixCount: 0, failedWrites: 0, changes: [] }
+  const formatPath = (path: string) => host.formatPath(workspace.root, path)
+  const snapshot = request.diff ? workspace.snapshot : fixResult.snapshot
+  const run: CheckRun = { request, workspace, snapshot, fixCount: fixResult.fixCount, host, formatPath }
+  const findings = selectFindings(run, isSelected)
+  const text = request.diff ? escapeCiCommands(printDiff(fixResult.changes, formatPath)) : printFindings(findings, run)
+  const failedWrites = fixResult.failedWrites + (writeReport(text, request.outputFile, host) ? 1 : 0)
+  const emptyError = checkForEmptyRun(run)
+  if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)
+  const hasInternalErrors = reportInternalErrors(findings, run)
+  if (workspace.incomplete || failedWrites > 0 || emptyError !== undefined || hasInternalErrors) return 2
+  return findings.some(({ severity }) => meetsThreshold(severity, request.failOn)) ? 1 : 0
 }
 
-async function workspaceFor(request: CheckRequest, host: Host): Promise<LoadedWorkspace> {
+async function loadCheckWorkspace(request: CheckRequest, host: Host): Promise<LoadedWorkspace> {
   const { paths, cassandra, config, isolated, stdinFilename } = request
   const overlay =
     stdinFilename === undefined
       ? undefined
-      : { path: host.pathFrom('', stdinFilename), text: await host.standardInput() }
-  const withoutBaseline = request.baseline !== undefined || request.updateBaseline
+      : { path: host.toRootRelativePath('', stdinFilename), text: await host.readStdin() }
+  const skipBaseline = request.baseline !== undefined || request.updateBaseline
   return loadWorkspace(
     {
       paths,
       cassandra,
       config,
       isolated,
-      withoutBaseline,
-      withSurroundings: !isolated,
+      skipBaseline,
+      includeWorkspace: !isolated,
       ...(overlay ? { overlay } : {}),
     },
     host,
@@ -66,111 +66,115 @@ async function workspaceFor(request: CheckRequest, host: Host): Promise<LoadedWo
 }
 
 /** Which findings the paths, `--cluster`, `--select` and `--ignore` leave. */
-function wantedIn(
+function createFindingFilter(
   { select, ignore, cluster }: CheckRequest,
   workspace: LoadedWorkspace,
 ): (finding: Finding) => boolean {
-  const ofCluster = cluster === undefined ? undefined : pathsOfClusters(workspace.snapshot, cluster)
-  return ({ rule, places, related }) => {
-    if (isNamed(rule, ignore) || (select.length > 0 && !isNamed(rule, select))) return false
-    if (!places.some(({ span }) => workspace.isNamed(span.file.path))) return false
+  const clusterPaths = cluster === undefined ? undefined : collectClusterPaths(workspace.snapshot, cluster)
+  return ({ rule, occurrences, related }) => {
+    if (matchesRuleSelector(rule, ignore) || (select.length > 0 && !matchesRuleSelector(rule, select))) return false
+    if (!occurrences.some(({ span }) => workspace.isRequested(span.file.path))) return false
     return (
-      !ofCluster ||
-      places.some(({ span }) => ofCluster.has(span.file.path)) ||
-      related.some(({ at }) => ofCluster.has(at.file.path))
+      !clusterPaths ||
+      occurrences.some(({ span }) => clusterPaths.has(span.file.path)) ||
+      related.some(({ span }) => clusterPaths.has(span.file.path))
     )
   }
 }
 
-function pathsOfClusters(snapshot: Snapshot, name: string): ReadonlySet<string> {
+function collectClusterPaths(snapshot: Snapshot, name: string): ReadonlySet<string> {
   return new Set(
-    clustersNamed(snapshot, name).flatMap(cluster => [
+    selectClusters(snapshot, name).flatMap(cluster => [
       ...cluster.nodes.flatMap(node => node.files.map(file => file.path)),
-      ...cluster.keyspaces.map(keyspace => writtenAt(keyspace.statement).file.path),
-      ...(cluster.mesh?.ends.map(end => end.file.file.path) ?? []),
+      ...cluster.keyspaces.map(keyspace => resolveOrigin(keyspace.statement).file.path),
+      ...(cluster.mesh?.interfaces.map(iface => iface.file.file.path) ?? []),
     ]),
   )
 }
 
 /** What is wanted, less what a baseline knows. */
-function findingsToShow(run: CheckRun, isWanted: (finding: Finding) => boolean): readonly Finding[] {
-  const { request, snapshot, host, shownPath } = run
+function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean): readonly Finding[] {
+  const { request, snapshot, host, formatPath } = run
   const { baseline } = request
   if (request.updateBaseline) {
-    updateBaseline(snapshot.findings, isWanted, run)
+    updateBaseline(snapshot.findings, isSelected, run)
     return []
   }
-  if (baseline === undefined) return sortedAsShown(snapshot.findings.filter(isWanted), shownPath)
-  const known = applyBaseline(snapshot.findings, openBaseline(baseline, host))
-  const isPart = !run.workspace.isNamed('') || request.cluster !== undefined || request.select.length > 0
-  const needless = isPart ? [] : needlessBaselineFindings(known.needless)
-  return sortedAsShown([...known.shown.filter(isWanted), ...needless], shownPath)
+  if (baseline === undefined) return sortByDisplayPath(snapshot.findings.filter(isSelected), formatPath)
+  const baselineResult = applyBaseline(snapshot.findings, readBaseline(baseline, host))
+  const isPartialRun = !run.workspace.isRequested('') || request.cluster !== undefined || request.select.length > 0
+  const unusedEntries = isPartialRun ? [] : reportUnusedBaselineEntries(baselineResult.unused)
+  return sortByDisplayPath([...baselineResult.shown.filter(isSelected), ...unusedEntries], formatPath)
 }
 
 /** What is not wanted stays as the baseline has it. */
 function updateBaseline(
   findings: readonly Finding[],
-  isWanted: (finding: Finding) => boolean,
+  isSelected: (finding: Finding) => boolean,
   { request, workspace, host }: CheckRun,
 ): void {
-  const path = request.baseline ?? declaredBaseline(workspace) ?? defaultBaseline
+  const path = request.baseline ?? findConfiguredBaseline(workspace) ?? defaultBaselinePath
   const root = request.baseline === undefined ? workspace.root : ''
-  const refused = request.baseline === undefined ? whyNoBaseline(path, workspace, host) : undefined
-  if (refused !== undefined) throw new UsageError(`nothing is written, ${path}: ${refused}`)
-  const before = host.readFile(root, path)
-  const unknown = before.ok ? applyBaseline(findings, before.value).shown : findings
-  const kept = findings.filter(finding => isWanted(finding) || !unknown.includes(finding))
-  const failed = host.writeFile(root, path, writeBaseline(kept))
-  if (failed) throw new UsageError(`${path}: ${failed.why}`)
-  host.complain(`${path} knows ${count(kept.length, 'finding')} now.\n`)
+  const rejection = request.baseline === undefined ? validateBaselinePath(path, workspace, host) : undefined
+  if (rejection !== undefined) throw new UsageError(`nothing is written, ${path}: ${rejection}`)
+  const existing = host.readFile(root, path)
+  const newFindings = existing.ok ? applyBaseline(findings, existing.value).shown : findings
+  const recorded = findings.filter(finding => isSelected(finding) || !newFindings.includes(finding))
+  const writeError = host.writeFile(root, path, serializeBaseline(recorded))
+  if (writeError) throw new UsageError(`${path}: ${writeError.reason}`)
+  host.writeStderr(`${path} knows ${pluralize(recorded.length, 'finding')} now.\n`)
 }
 
 /** What a repository names may lead out of it; what the command line names is the operator's. */
-function whyNoBaseline(path: string, { root, snapshot }: LoadedWorkspace, host: Host): string | undefined {
-  const problems = snapshot.declared.all.flatMap(declared => declared.problems)
-  const wrong = problems.find(problem => 'setting' in problem && problem.setting === 'baseline')
-  const of = declaredBaselines(snapshot).find(one => one.path === path)
-  return wrong && 'detail' in wrong ? wrong.detail : host.whyNotTaken(root, of ? folderOf(of.span.file.path) : '', path)
+function validateBaselinePath(path: string, { root, snapshot }: LoadedWorkspace, host: Host): string | undefined {
+  const problems = snapshot.configs.all.flatMap(config => config.problems)
+  const baselineError = problems.find(problem => 'setting' in problem && problem.setting === 'baseline')
+  const reference = listConfiguredBaselines(snapshot).find(file => file.path === path)
+  return baselineError && 'detail' in baselineError
+    ? baselineError.detail
+    : host.validateConfiguredPath(root, reference ? dirName(reference.span.file.path) : '', path)
 }
 
 /** A job that judges nothing would be green for ever. */
-function nothingToJudge({ request, workspace, snapshot }: CheckRun): string | undefined {
+function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
-  if (configurationPaths(snapshot).some(workspace.isNamed)) return undefined
-  const where = request.paths.length === 0 ? 'here' : `in ${request.paths.slice(0, 5).join(', ')}`
-  return `nothing to judge ${where}: no configuration of Cassandra or WireGuard (--allow-empty accepts that)`
+  if (listConfigurationPaths(snapshot).some(workspace.isRequested)) return undefined
+  const location = request.paths.length === 0 ? 'here' : `in ${request.paths.slice(0, 5).join(', ')}`
+  return `nothing to judge ${location}: no configuration of Cassandra or WireGuard (--allow-empty accepts that)`
 }
 
 /** Whether a rule or a fix failed; said here where no finding that is shown says it. */
-function complainOfFailures(findings: readonly Finding[], { snapshot, workspace, host }: CheckRun): boolean {
+function reportInternalErrors(findings: readonly Finding[], { snapshot, workspace, host }: CheckRun): boolean {
   const { failedRules } = snapshot
   const failedFixes = [...new Set([...workspace.snapshot.failedFixes, ...snapshot.failedFixes])]
   if (failedRules.length > 0 && !findings.some(({ rule }) => rule === failedRuleId))
-    host.complain(`foretell: ${failedRuleId}: ${failedRules.join(', ')}\n`)
+    host.writeStderr(`foretell: ${failedRuleId}: ${failedRules.join(', ')}\n`)
   if (failedFixes.length > 0)
-    host.complain(`foretell: internal/fix-failed: no fixes of ${failedFixes.join(', ')}: a fault of Foretell itself\n`)
+    host.writeStderr(
+      `foretell: internal/fix-failed: no fixes of ${failedFixes.join(', ')}: a fault of Foretell itself\n`,
+    )
   return failedRules.length + failedFixes.length > 0
 }
 
-const declaredBaselines = ({ declared }: Snapshot) =>
-  declared.all.flatMap(({ files }) => files.filter(({ use }) => use === 'baseline'))
+const listConfiguredBaselines = ({ configs }: Snapshot) =>
+  configs.all.flatMap(({ files }) => files.filter(({ purpose }) => purpose === 'baseline'))
 
-function declaredBaseline({ snapshot }: LoadedWorkspace): string | undefined {
-  const named = declaredBaselines(snapshot)
-  return named.length === 1 ? named[0]!.path : undefined
+function findConfiguredBaseline({ snapshot }: LoadedWorkspace): string | undefined {
+  const baselines = listConfiguredBaselines(snapshot)
+  return baselines.length === 1 ? baselines[0]!.path : undefined
 }
 
-function openBaseline(path: string, host: Host): SourceFile {
-  const read = host.readFile('', path)
-  if (!read.ok) throw new UsageError(`--baseline ${path}: ${read.error.why}; --update-baseline writes it`)
-  const problem = baselineProblem(read.value.text)
+function readBaseline(path: string, host: Host): SourceFile {
+  const result = host.readFile('', path)
+  if (!result.ok) throw new UsageError(`--baseline ${path}: ${result.error.reason}; --update-baseline writes it`)
+  const problem = validateBaseline(result.value.text)
   if (problem) throw new UsageError(`--baseline ${path} ${problem}`)
-  return read.value
+  return result.value
 }
 
 /** In the order of the paths that are shown. */
-function sortedAsShown(findings: readonly Finding[], shownPath: (path: string) => string): readonly Finding[] {
+function sortByDisplayPath(findings: readonly Finding[], formatPath: (path: string) => string): readonly Finding[] {
   const paths = new Set(findings.map(({ span }) => span.file.path))
-  const shown = new Map([...paths].map(path => [path, shownPath(path)] as const))
-  return [...findings].sort((a, b) => compareByPlace(a, b, path => shown.get(path)!))
+  const displayPaths = new Map([...paths].map(path => [path, formatPath(path)] as const))
+  return [...findings].sort((a, b) => compareByLocation(a, b, path => displayPaths.get(path)!))
 }

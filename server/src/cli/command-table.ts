@@ -1,14 +1,14 @@
 /** Every command and its options. Argument parsing, `--help` and shell completion are all derived from this table. */
 import { calculationNames, describeCalculations } from '../core/calculator/calculate.ts'
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { ruleEntries } from '../core/help/rule-list.ts'
+import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
+import { listRuleEntries } from '../core/help/rule-list.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import type { CommandSpec, HelpSection, OptionSpecs } from './command-spec.ts'
 
 /** Severities from most to least severe, then `never`. */
-export const thresholds = ['error', 'warning', 'info', 'hint', 'never'] as const
+export const severityThresholds = ['error', 'warning', 'info', 'hint', 'never'] as const
 export const shells = ['bash', 'zsh', 'fish'] as const
-export const defaultBaseline = '.foretell-baseline.json'
+export const defaultBaselinePath = '.foretell-baseline.json'
 
 const flag = (description: string) => ({ type: 'boolean', description }) as const
 
@@ -28,7 +28,7 @@ const outputFile = value('FILE', 'Write to this file instead of standard output'
 const workspaceOptions = {
   cassandra: {
     ...value('VERSION', 'Cassandra version to assume, with an optional patch number'),
-    suggestions: releaseLines,
+    suggestions: allVersionSeries,
   },
   config: value('FILE', 'Use this foretell.yaml instead of searching for one'),
   cluster: value('NAME', 'Only this cluster'),
@@ -97,11 +97,11 @@ export const commandTable = {
       quiet: { ...flag('Print findings without the summary'), short: 'q' },
       select: { ...value('RULE,…', 'Only these rules or groups, such as seeds,mtu/left-to-chance'), multiple: true },
       ignore: { ...value('RULE,…', 'Skip these rules or groups'), multiple: true },
-      'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', thresholds),
+      'fail-on': choice('SEVERITY', 'Lowest severity that causes exit status 1', severityThresholds),
       fix: flag('Apply safe fixes, then report the remaining findings'),
       diff: flag('With --fix, print a patch instead of changing files'),
       baseline: value('FILE', 'Hide the findings recorded in this file'),
-      'update-baseline': flag(`Record all findings in the baseline file, which is ${defaultBaseline} by default`),
+      'update-baseline': flag(`Record all findings in the baseline file, which is ${defaultBaselinePath} by default`),
       ...workspaceOptions,
       stdin: flag('Read one file from standard input'),
       'stdin-filename': value('NAME', 'Path of the file that --stdin reads'),
@@ -231,7 +231,7 @@ export const commandTable = {
       base: { ...value('REF|DIR', 'Branch, tag, commit or directory to compare PATH with'), required: true },
       format: format('pretty', 'json', 'markdown', 'sarif', 'github'),
       'output-file': outputFile,
-      'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', thresholds),
+      'fail-on': choice('SEVERITY', 'Lowest severity of a new finding that causes exit status 1', severityThresholds),
       ...workspaceOptions,
       cluster: value('NAME', 'Has no effect, because all clusters are compared'),
     },
@@ -277,7 +277,7 @@ export const commandTable = {
       'Shows why a rule matters, how to fix its findings, and its examples and sources. ' +
       'If RULE is not a rule id, lists the rules that contain that word.',
     maxPositionals: 1,
-    listFirstArguments: () => ruleEntries().map(({ id }) => id),
+    listFirstArguments: () => listRuleEntries().map(({ id }) => id),
     options: {},
     examples: ['foretell explain seeds/too-few', 'foretell explain keepalive'],
   },
@@ -296,7 +296,7 @@ export const commandTable = {
       'Prints the JSON Schema of cassandra.yaml for a Cassandra version. ' +
       'Without a version, prints the schema of foretell.yaml.',
     maxPositionals: 1,
-    listFirstArguments: () => releaseLines,
+    listFirstArguments: () => allVersionSeries,
     options: {},
     examples: ['foretell schema 5.0 > cassandra.schema.json'],
   },

@@ -3,12 +3,12 @@ import { parseArguments } from './arguments.ts'
 import { type CommandSpec, listOptionValues, type OptionSpec } from './command-spec.ts'
 import { commands, commandTable, shells } from './command-table.ts'
 import type { Host } from './host.ts'
-import { unknownName } from './usage.ts'
+import { createUnknownNameError } from './usage.ts'
 
-export async function completion(argv: readonly string[], host: Host): Promise<number> {
+export async function runCompletionCommand(argv: readonly string[], host: Host): Promise<number> {
   const [name = ''] = parseArguments('completion', argv).positionals
   const shell = shells.find(shell => shell === name)
-  if (!shell) throw unknownName('shell', name, shells)
+  if (!shell) throw createUnknownNameError('shell', name, shells)
   const generate = { bash: generateBash, zsh: generateZsh, fish: generateFish }[shell]
   host.write(`${generate(Object.entries(commandTable))}\n`)
   return 0

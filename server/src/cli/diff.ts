@@ -1,79 +1,83 @@
 /** `foretell diff`: what an edit does to running clusters, for a person, a review or a program. */
 
-import { changeMarkdown } from '../core/change-review/change-markdown.ts'
-import { type ChangeReport, changeReport } from '../core/change-review/change-report.ts'
-import { isUnnoticed, verdictOf } from '../core/change-review/change-rows.ts'
-import { jsonForPrograms, textWithoutCommands } from '../core/format/names-as-data.ts'
+import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
+import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
+import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-review/change-rows.ts'
+import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/names-as-data.ts'
 import { type CommandOptions, parseArguments } from './arguments.ts'
-import { isSerious } from './check-request.ts'
+import { meetsThreshold } from './check-request.ts'
 import type { Host } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
-import { harmless, layoutFor } from './paint.ts'
+import { createLayout, sanitize } from './paint.ts'
 import { printChanges } from './print-changes.ts'
-import { changesAsJson, type ShownChanges } from './print-changes-json.ts'
+import { type ChangeOutputContext, changeReportToJson } from './print-changes-json.ts'
 import { printGithub } from './print-for-review.ts'
 import { printSarif } from './print-sarif.ts'
 import { UsageError } from './usage.ts'
 import { writeReport } from './write-report.ts'
 
-export async function diff(argv: readonly string[], host: Host): Promise<number> {
+export async function runDiffCommand(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('diff', argv)
   const { base, format, 'fail-on': failOn } = values
-  const { report, shownPath, missing, incomplete } = comparedWith(base, positionals[0], values, host)
+  const { report, formatPath, missing, incomplete } = compareWithBase(base, positionals[0], values, host)
   // Nothing is no comment on a pull request; a person is told where programs do not read.
-  const isSilent = isUnnoticed(report) && (format === 'pretty' || format === 'markdown')
-  if (isSilent) host.complain(`${verdictOf(report)}\n`)
-  const text = isSilent ? '' : printed({ report, base, missing, format }, shownPath, host)
-  const unwritten = writeReport(text, values['output-file'], host)
-  if (incomplete || unwritten) return 2
-  return report.added.some(({ severity }) => isSerious(severity, failOn)) ? 1 : 0
+  const isSilent = isEmptyChangeReport(report) && (format === 'pretty' || format === 'markdown')
+  if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
+  const text = isSilent ? '' : printInFormat({ report, base, missing, format }, formatPath, host)
+  const writeFailed = writeReport(text, values['output-file'], host)
+  if (incomplete || writeFailed) return 2
+  return report.added.some(({ severity }) => meetsThreshold(severity, failOn)) ? 1 : 0
 }
 
 /** What the edits of a folder since `base` do. Throws a UsageError where one of the two cannot be opened. */
-export function comparedWith(
+export function compareWithBase(
   base: string,
-  folder: string | undefined,
+  directory: string | undefined,
   { cassandra, config }: { readonly cassandra?: string | undefined; readonly config?: string | undefined },
   host: Host,
 ) {
-  const compared = host.compare(base, folder ?? '.')
-  if (!compared.ok) throw new UsageError(`--base ${compared.error.path}: ${compared.error.why}`)
-  const hosts = compared.value
+  const comparison = host.openComparison(base, directory ?? '.')
+  if (!comparison.ok) throw new UsageError(`--base ${comparison.error.path}: ${comparison.error.reason}`)
+  const hosts = comparison.value
   const request = { paths: ['.'], cassandra, config }
   const before = loadWorkspace(request, hosts.before)
-  const after = loadWorkspace({ ...request, since: before }, hosts.after)
+  const after = loadWorkspace({ ...request, previous: before }, hosts.after)
   return {
     base,
-    report: changeReport(before.snapshot, after.snapshot, host.today()),
-    shownPath: (path: string) => hosts.after.shownPath(after.root, path),
+    report: buildChangeReport(before.snapshot, after.snapshot, host.today()),
+    formatPath: (path: string) => hosts.after.formatPath(after.root, path),
     missing: hosts.missing,
     incomplete: before.incomplete || after.incomplete,
   }
 }
 
-interface Printed extends Pick<ShownChanges, 'base' | 'missing'> {
+interface DiffOutput extends Pick<ChangeOutputContext, 'base' | 'missing'> {
   readonly report: ChangeReport
   readonly format: CommandOptions<'diff'>['format']
 }
 
-function printed({ report, base, missing, format }: Printed, shownPath: (path: string) => string, host: Host): string {
+function printInFormat(
+  { report, base, missing, format }: DiffOutput,
+  formatPath: (path: string) => string,
+  host: Host,
+): string {
   const findings = report.added
   switch (format) {
     case 'json':
-      return `${jsonForPrograms(changesAsJson(report, { base, missing, shownPath }))}\n`
+      return `${stringifyCiSafeJson(changeReportToJson(report, { base, missing, formatPath }))}\n`
     case 'markdown':
-      return textWithoutCommands(harmless(changeMarkdown(report, shownPath)))
+      return escapeCiCommands(sanitize(renderChangeMarkdown(report, formatPath)))
     case 'sarif':
       return printSarif({
         findings,
         suppressed: [],
         version: host.version,
         isComplete: missing.length === 0,
-        shownPath,
+        formatPath,
       })
     case 'github':
-      return printGithub(findings, shownPath)
+      return printGithub(findings, formatPath)
     case 'pretty':
-      return printChanges(report, shownPath, layoutFor(host.terminal))
+      return printChanges(report, formatPath, createLayout(host.terminal))
   }
 }

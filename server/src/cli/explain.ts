@@ -1,32 +1,32 @@
 /** `foretell explain RULE`: a rule's page. */
-import { ruleNamed, rulePage, ruleTitles } from '../core/help/rule-page.ts'
+import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { UsageError, unknownName } from './usage.ts'
+import { createUnknownNameError, UsageError } from './usage.ts'
 
-export async function explain(argv: readonly string[], host: Host): Promise<number> {
+export async function runExplainCommand(argv: readonly string[], host: Host): Promise<number> {
   const { positionals } = parseArguments('explain', argv)
   const [id] = positionals
   if (id === undefined) throw new UsageError('Missing rule. Example: foretell explain seeds/too-few')
-  const rule = ruleNamed(id)
-  if (!rule) throw unknownRule(id)
-  host.write(`${rulePage(rule)}\n`)
+  const rule = findRuleById(id)
+  if (!rule) throw createUnknownRuleError(id)
+  host.write(`${renderRulePage(rule)}\n`)
   return 0
 }
 
 /** The rules that hold the word, in their names or else in their titles; without any, the nearest name. */
-function unknownRule(word: string): UsageError {
-  const all = ruleTitles()
-  const holds = (text: string) => text.toLowerCase().includes(word.toLowerCase())
-  const byName = all.filter(({ id }) => holds(id))
-  const found = byName.length > 0 ? byName : all.filter(({ title }) => holds(title))
-  if (found.length === 0)
-    return unknownName(
+function createUnknownRuleError(word: string): UsageError {
+  const rules = listRuleTitles()
+  const containsWord = (text: string) => text.toLowerCase().includes(word.toLowerCase())
+  const idMatches = rules.filter(({ id }) => containsWord(id))
+  const matches = idMatches.length > 0 ? idMatches : rules.filter(({ title }) => containsWord(title))
+  if (matches.length === 0)
+    return createUnknownNameError(
       'rule',
       word,
-      all.map(({ id }) => id),
+      rules.map(({ id }) => id),
     )
-  const width = Math.max(...found.map(({ id }) => id.length))
-  const lines = found.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
+  const width = Math.max(...matches.map(({ id }) => id.length))
+  const lines = matches.map(({ id, title }) => `  ${id.padEnd(width)}  ${title}`)
   return new UsageError(`Unknown rule "${word}". These rules contain that word:\n${lines.join('\n')}`)
 }

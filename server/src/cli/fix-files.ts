@@ -1,6 +1,6 @@
 /** `--fix`: safe fixes of the findings that are wanted, written into the files that are named and into no others. */
-import { safeFixesOf } from '../core/editor/quick-fix.ts'
-import { type Finding, placeByPlace } from '../core/findings/finding.ts'
+import { collectSafeFixEdits } from '../core/editor/quick-fix.ts'
+import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { applyEdits } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -13,68 +13,69 @@ export interface FileChange {
   readonly after: SourceFile
 }
 
-export interface Repair {
+export interface FixResult {
   readonly snapshot: Snapshot
   /** Findings that went away. */
-  readonly fixed: number
+  readonly fixCount: number
   /** Files that could not be written: said already. */
-  readonly unwritten: number
+  readonly failedWrites: number
   readonly changes: readonly FileChange[]
 }
 
 /** Further rounds than these only undo one another. */
-const mostRounds = 20
+const maxPasses = 20
 
 /** Fixes again and again, as one may uncover another. Without `write` it is only worked out. */
 export function applySafeFixes(
   workspace: LoadedWorkspace,
-  isWanted: (finding: Finding) => boolean,
+  isSelected: (finding: Finding) => boolean,
   host: Host,
   write: boolean,
-): Repair {
+): FixResult {
   let { snapshot } = workspace
-  let fixed = 0
+  let fixCount = 0
   const originals = new Map(workspace.files.map(file => [file.path, file]))
   const changed = new Map<string, SourceFile>()
-  for (let round = 0; round < mostRounds; round++) {
-    const rewritten = rewrittenFiles(snapshot.findings.filter(isWanted), workspace)
+  for (let pass = 0; pass < maxPasses; pass++) {
+    const rewritten = computeFixedFiles(snapshot.findings.filter(isSelected), workspace)
     if (rewritten.length === 0) break
-    const before = placesIn(snapshot)
+    const countBefore = countOccurrences(snapshot)
     for (const file of rewritten) changed.set(file.path, file)
-    snapshot = workspace.withFiles(rewritten)
-    fixed += Math.max(1, before - placesIn(snapshot))
+    snapshot = workspace.updateFiles(rewritten)
+    fixCount += Math.max(1, countBefore - countOccurrences(snapshot))
   }
   const changes = [...changed.values()].flatMap(after => {
     const before = originals.get(after.path)
     return before && before.text !== after.text ? [{ before, after }] : []
   })
-  return { snapshot, fixed, unwritten: write ? writeAll(changes, workspace, host) : 0, changes }
+  return { snapshot, fixCount, failedWrites: write ? writeChanges(changes, workspace, host) : 0, changes }
 }
 
-const placesIn = ({ findings }: Snapshot) => findings.reduce((sum, { places }) => sum + places.length, 0)
+const countOccurrences = ({ findings }: Snapshot) =>
+  findings.reduce((sum, { occurrences }) => sum + occurrences.length, 0)
 
-function rewrittenFiles(findings: readonly Finding[], { isNamed }: LoadedWorkspace): readonly SourceFile[] {
+function computeFixedFiles(findings: readonly Finding[], { isRequested }: LoadedWorkspace): readonly SourceFile[] {
   // A file with bytes that are no UTF-8 is not written back: they would be lost.
-  const mayEdit = ({ path, text }: SourceFile) => isNamed(path) && !text.includes('\ufffd')
-  const mendable = findings.flatMap(placeByPlace).map(finding => ({
+  const canEdit = ({ path, text }: SourceFile) => isRequested(path) && !text.includes('\ufffd')
+  const fixable = findings.flatMap(expandOccurrences).map(finding => ({
     ...finding,
-    fixes: () => finding.fixes().filter(({ edits }) => edits.every(({ at }) => mayEdit(at.file))),
+    fixes: () => finding.fixes().filter(({ edits }) => edits.every(({ span }) => canEdit(span.file))),
   }))
-  const edits = safeFixesOf(mendable)
-  const files = [...new Set(edits.map(edit => edit.at.file))]
+  const edits = collectSafeFixEdits(fixable)
+  const files = [...new Set(edits.map(edit => edit.span.file))]
   return files
     .map(file => ({ path: file.path, text: applyEdits(file, edits) }))
     .filter((file, i) => file.text !== files[i]!.text)
 }
 
 /** What cannot be written is said, and the rest is written; how many could not. */
-function writeAll(changes: readonly FileChange[], { root }: LoadedWorkspace, host: Host): number {
-  let unwritten = 0
+function writeChanges(changes: readonly FileChange[], { root }: LoadedWorkspace, host: Host): number {
+  let failedWrites = 0
   for (const { before, after } of changes) {
-    const failed = host.writeFile(root, after.path, after.text, before.text)
-    if (!failed) continue
-    unwritten++
-    host.complain(`foretell: ${host.shownPath(root, after.path)} is not fixed: ${failed.why}\n`)
+    const writeError = host.writeFile(root, after.path, after.text, before.text)
+    if (!writeError) continue
+    failedWrites++
+    host.writeStderr(`foretell: ${host.formatPath(root, after.path)} is not fixed: ${writeError.reason}\n`)
   }
-  return unwritten
+  return failedWrites
 }

@@ -1,8 +1,8 @@
 /** The `--help` pages, generated from the command table. */
-import { documentationAddress } from '../core/help/documentation-address.ts'
+import { documentationUrl } from '../core/help/documentation-address.ts'
 import { type CommandSpec, type HelpSection, listOptionValues, type OptionSpec } from './command-spec.ts'
 import { type Command, commands, commandTable } from './command-table.ts'
-import { labelled, wrap } from './paint.ts'
+import { formatLabeled, wordWrap } from './paint.ts'
 
 const pageWidth = 80
 
@@ -13,7 +13,7 @@ const introduction =
 export function formatOverview(): string {
   const rows = commands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
   return joinParagraphs([
-    wrap(introduction, pageWidth),
+    wordWrap(introduction, pageWidth),
     formatSection({ title: 'Commands', rows }),
     formatSection({
       title: 'Options',
@@ -22,7 +22,7 @@ export function formatOverview(): string {
         ['-V, --version', 'Show the version of Foretell'],
       ],
     }),
-    ['To get started, run: foretell check', `Documentation: ${documentationAddress}`],
+    ['To get started, run: foretell check', `Documentation: ${documentationUrl}`],
   ])
 }
 
@@ -33,7 +33,7 @@ export function formatCommandHelp(command: Command): string {
   )
   return joinParagraphs([
     [formatUsage(command)],
-    wrap(description, pageWidth),
+    wordWrap(description, pageWidth),
     ...[{ title: 'Options', rows }, ...(listSections?.() ?? [])].map(formatSection),
     examples.length > 0 ? ['Examples:', ...examples.map(example => `  ${example}`)] : [],
   ])
@@ -62,9 +62,9 @@ function describeOption(spec: OptionSpec): string {
 
 function formatSection({ title, rows }: HelpSection): readonly string[] {
   if (rows.length === 0) return []
-  const labels = Math.max(...rows.map(([label]) => label.length)) + 2
-  const column = { width: pageWidth, labels, paint: (label: string) => label }
-  return [`${title}:`, ...rows.flatMap(([label, text]) => labelled(label, text, column))]
+  const labelWidth = Math.max(...rows.map(([label]) => label.length)) + 2
+  const column = { width: pageWidth, labelWidth, paint: (label: string) => label }
+  return [`${title}:`, ...rows.flatMap(([label, text]) => formatLabeled(label, text, column))]
 }
 
 function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {

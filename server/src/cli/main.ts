@@ -1,52 +1,53 @@
 /** The command line: which command is asked for, and what its exit status is. */
-import { textWithoutCommands } from '../core/format/names-as-data.ts'
+import { escapeCiCommands } from '../core/format/names-as-data.ts'
 import { parseArguments } from './arguments.ts'
-import { calculate } from './calculate.ts'
-import { check } from './check.ts'
+import { runCalculateCommand } from './calculate.ts'
+import { runCheckCommand } from './check.ts'
 import { type Command, commands, isCommand } from './command-table.ts'
-import { completion } from './completion.ts'
-import { diff } from './diff.ts'
-import { explain } from './explain.ts'
+import { runCompletionCommand } from './completion.ts'
+import { runDiffCommand } from './diff.ts'
+import { runExplainCommand } from './explain.ts'
 import { formatCommandHelp, formatOverview } from './help.ts'
 import type { Host } from './host.ts'
-import { init } from './init.ts'
-import { nodes } from './nodes.ts'
-import { harmless } from './paint.ts'
-import { plan } from './plan.ts'
-import { replicas } from './replicas.ts'
-import { report } from './report.ts'
-import { resilience } from './resilience.ts'
-import { rules } from './rules.ts'
-import { schema } from './schema.ts'
-import { simulate } from './simulate.ts'
-import { tokens } from './tokens.ts'
-import { UsageError, unknownName } from './usage.ts'
+import { runInitCommand } from './init.ts'
+import { runNodesCommand } from './nodes.ts'
+import { sanitize } from './paint.ts'
+import { runPlanCommand } from './plan.ts'
+import { runReplicasCommand } from './replicas.ts'
+import { runReportCommand } from './report.ts'
+import { runResilienceCommand } from './resilience.ts'
+import { runRulesCommand } from './rules.ts'
+import { runSchemaCommand } from './schema.ts'
+import { runSimulateCommand } from './simulate.ts'
+import { runTokensCommand } from './tokens.ts'
+import { createUnknownNameError, UsageError } from './usage.ts'
 
-const runners: { readonly [C in Command]: (words: readonly string[], host: Host) => Promise<number> } = {
-  check,
-  nodes,
-  simulate,
-  resilience,
-  replicas,
-  plan,
-  tokens,
-  diff,
-  calculate,
-  report,
-  explain,
-  rules,
-  schema,
-  init,
-  completion,
+const commandHandlers: { readonly [C in Command]: (argv: readonly string[], host: Host) => Promise<number> } = {
+  check: runCheckCommand,
+  nodes: runNodesCommand,
+  simulate: runSimulateCommand,
+  resilience: runResilienceCommand,
+  replicas: runReplicasCommand,
+  plan: runPlanCommand,
+  tokens: runTokensCommand,
+  diff: runDiffCommand,
+  calculate: runCalculateCommand,
+  report: runReportCommand,
+  explain: runExplainCommand,
+  rules: runRulesCommand,
+  schema: runSchemaCommand,
+  init: runInitCommand,
+  completion: runCompletionCommand,
   // Editors append arguments of their own, such as --clientProcessId, so these are not validated.
   lsp: async (_, host) => {
     await host.startLanguageServer()
     return 0
   },
   mcp: async (argv, host) => {
-    const [folder = '.'] = parseArguments('mcp', argv).positionals
-    if (host.readPaths('', [folder], () => true).unopened.length > 0) throw new UsageError(`${folder} cannot be opened`)
-    await host.startToolServer(folder)
+    const [directory = '.'] = parseArguments('mcp', argv).positionals
+    if (host.readPaths('', [directory], () => true).openErrors.length > 0)
+      throw new UsageError(`${directory} cannot be opened`)
+    await host.startMcpServer(directory)
     return 0
   },
 }
@@ -55,9 +56,9 @@ const runners: { readonly [C in Command]: (words: readonly string[], host: Host)
  * Runs one command. Exit status 2: wrong usage, an unknown name, or a path that cannot be opened, with the reason on
  * standard error.
  */
-export async function run(words: readonly string[], machine: Host): Promise<number> {
-  const host: Host = { ...machine, complain: text => machine.complain(harmless(textWithoutCommands(text))) }
-  const [first, ...rest] = words
+export async function runCommandLine(argv: readonly string[], baseHost: Host): Promise<number> {
+  const host: Host = { ...baseHost, writeStderr: text => baseHost.writeStderr(sanitize(escapeCiCommands(text))) }
+  const [first, ...rest] = argv
   try {
     if (first === undefined || first === '--help' || first === '-h' || first === 'help') {
       host.write(`${rest[0] !== undefined && isCommand(rest[0]) ? formatCommandHelp(rest[0]) : formatOverview()}\n`)
@@ -70,17 +71,17 @@ export async function run(words: readonly string[], machine: Host): Promise<numb
     if (!isCommand(first))
       throw first.startsWith('-')
         ? new UsageError(`Unknown option "${first}". Run "foretell --help" to list the commands.`)
-        : unknownName('command', first, commands)
+        : createUnknownNameError('command', first, commands)
     if (rest.includes('--help') || rest.includes('-h')) {
       host.write(`${formatCommandHelp(first)}\n`)
       return 0
     }
     // Only `check` writes commands for a runner, and sees to its own text.
-    const write = (text: string) => machine.write(textWithoutCommands(text))
-    return await runners[first](rest, first === 'check' ? host : { ...host, write })
+    const write = (text: string) => baseHost.write(escapeCiCommands(text))
+    return await commandHandlers[first](rest, first === 'check' ? host : { ...host, write })
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    host.complain(`foretell: ${error.message}\n`)
+    host.writeStderr(`foretell: ${error.message}\n`)
     return 2
   }
 }

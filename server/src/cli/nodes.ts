@@ -1,44 +1,46 @@
 /** `foretell nodes`: the clusters, nodes and keyspaces that were found, and where each value comes from. */
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { linesAccepting, topKeys } from '../core/catalog/settings-catalogue.ts'
-import { jsonForPrograms } from '../core/format/names-as-data.ts'
+import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
+import { listSeriesWithSetting, listTopLevelSettings } from '../core/catalog/settings-catalogue.ts'
+import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
-import { nodesReport, withShownPaths } from '../core/reports/nodes-report.ts'
+import { buildNodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { clustersNamed, loadWorkspace } from './load-workspace.ts'
-import { layoutFor } from './paint.ts'
+import { loadWorkspace, selectClusters } from './load-workspace.ts'
+import { createLayout } from './paint.ts'
 import { printDocument } from './print-document.ts'
-import { unknownName } from './usage.ts'
+import { createUnknownNameError } from './usage.ts'
 
-export async function nodes(argv: readonly string[], host: Host): Promise<number> {
+export async function runNodesCommand(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('nodes', argv)
   const { format } = values
-  const settings = settingsNamed(values.settings)
+  const settings = parseSettingNames(values.settings)
   const { snapshot, skipped, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const found = nodesReport(snapshot, clustersNamed(snapshot, values.cluster), settings)
-  const unread = skipped.map(({ path, why }) => ({ file: path, why }))
-  const report = withShownPaths({ ...found, skipped: [...found.skipped, ...unread] }, path =>
-    host.shownPath(root, path),
+  const baseReport = buildNodesReport(snapshot, selectClusters(snapshot, values.cluster), settings)
+  const unreadFiles = skipped.map(({ path, reason }) => ({ file: path, why: reason }))
+  const report = prepareNodesReportForOutput(
+    { ...baseReport, skipped: [...baseReport.skipped, ...unreadFiles] },
+    path => host.formatPath(root, path),
   )
-  if (format === 'json') host.write(`${jsonForPrograms(report)}\n`)
+  if (format === 'json') host.write(`${stringifyCiSafeJson(report)}\n`)
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
     const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount })
-    host.write(printDocument(document, layoutFor(host.terminal)))
+    host.write(printDocument(document, createLayout(host.terminal)))
   }
   return incomplete ? 2 : 0
 }
 
 /** Names of any release; of nested ones the first part is looked at. */
-function settingsNamed(lists: readonly string[]): readonly string[] {
+function parseSettingNames(lists: readonly string[]): readonly string[] {
   const names = lists.flatMap(list => list.split(',')).flatMap(name => name.trim() || [])
   for (const name of names) {
-    const top = name.split('.')[0]!
-    if (linesAccepting(top).length === 0) throw unknownName('setting', top, new Set(releaseLines.flatMap(topKeys)))
+    const topLevelName = name.split('.')[0]!
+    if (listSeriesWithSetting(topLevelName).length === 0)
+      throw createUnknownNameError('setting', topLevelName, new Set(allVersionSeries.flatMap(listTopLevelSettings)))
   }
   return names
 }

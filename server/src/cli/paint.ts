@@ -1,7 +1,7 @@
 /** Colours for a terminal, and text that fits it: nothing here knows what it prints. */
 import { eastAsianWidth } from 'get-east-asian-width'
 
-export interface Paint {
+export interface Painter {
   bold(text: string): string
   faint(text: string): string
   red(text: string): string
@@ -11,25 +11,26 @@ export interface Paint {
   green(text: string): string
 }
 
-const code = (on: number, off: number) => (text: string) => (text === '' ? '' : `\u001b[${on}m${text}\u001b[${off}m`)
+const ansiStyle = (on: number, off: number) => (text: string) =>
+  text === '' ? '' : `\u001b[${on}m${text}\u001b[${off}m`
 const plain = (text: string) => text
 
-export function paintFor(colours: boolean): Paint {
-  return colours
+export function createPainter(colors: boolean): Painter {
+  return colors
     ? {
-        bold: code(1, 22),
-        faint: code(2, 22),
-        red: code(31, 39),
-        yellow: code(33, 39),
-        blue: code(34, 39),
-        cyan: code(36, 39),
-        green: code(32, 39),
+        bold: ansiStyle(1, 22),
+        faint: ansiStyle(2, 22),
+        red: ansiStyle(31, 39),
+        yellow: ansiStyle(33, 39),
+        blue: ansiStyle(34, 39),
+        cyan: ansiStyle(36, 39),
+        green: ansiStyle(32, 39),
       }
     : { bold: plain, faint: plain, red: plain, yellow: plain, blue: plain, cyan: plain, green: plain }
 }
 
 /** Text that moves no cursor: control characters, which a file may hold to deceive a reader, become visible signs. */
-export function harmless(text: string): string {
+export function sanitize(text: string): string {
   return text.replace(
     /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g,
     '\ufffd',
@@ -46,7 +47,7 @@ const zeroWidthCharacter = /[\p{Mn}\p{Me}\p{Cf}]/u
  * `string-width` itself sets up a grapheme segmenter and an emoji regex on import, which cost every command about 60 ms
  * of CPU time (version 8.3, Node 20).
  */
-export function textWidth(text: string): number {
+export function getTextWidth(text: string): number {
   let width = 0
   for (const character of text) {
     const codePoint = character.codePointAt(0)!
@@ -57,7 +58,7 @@ export function textWidth(text: string): number {
 }
 
 /** Lines of at most `width` columns, broken at blanks. A longer word is cut, but for paths, which people copy. */
-export function wrap(text: string, width: number): string[] {
+export function wordWrap(text: string, width: number): string[] {
   return text.split('\n').flatMap(paragraph => wrapParagraph(paragraph, width))
 }
 
@@ -66,14 +67,14 @@ function wrapParagraph(paragraph: string, width: number): string[] {
   let line = ''
   for (const word of paragraph.split(/\s+/)) {
     if (word === '') continue
-    const pieces = piecesOf(word, width)
-    const last = pieces.pop()!
-    if (pieces.length > 0) {
+    const chunks = splitLongWord(word, width)
+    const last = chunks.pop()!
+    if (chunks.length > 0) {
       if (line !== '') lines.push(line)
-      for (const piece of pieces) lines.push(piece)
+      for (const chunk of chunks) lines.push(chunk)
       line = last
     } else if (line === '') line = last
-    else if (textWidth(line) + 1 + textWidth(last) <= width) line += ` ${last}`
+    else if (getTextWidth(line) + 1 + getTextWidth(last) <= width) line += ` ${last}`
     else {
       lines.push(line)
       line = last
@@ -83,18 +84,18 @@ function wrapParagraph(paragraph: string, width: number): string[] {
   return lines
 }
 
-const longestPath = 1000
+const maxPathLength = 1000
 
 /** A word that is too long for a line in as many pieces as it needs; others whole. */
-function piecesOf(word: string, width: number): string[] {
-  if (word.length <= longestPath && /[\w.-][/\\][\w.-]|:\d+:\d+$/.test(word)) return [word]
-  const pieces: string[] = []
+function splitLongWord(word: string, width: number): string[] {
+  if (word.length <= maxPathLength && /[\w.-][/\\][\w.-]|:\d+:\d+$/.test(word)) return [word]
+  const chunks: string[] = []
   let rest = word
-  while (rest.length > width && textWidth(rest) > width) {
-    pieces.push(rest.slice(0, width))
+  while (rest.length > width && getTextWidth(rest) > width) {
+    chunks.push(rest.slice(0, width))
     rest = rest.slice(width)
   }
-  return [...pieces, rest]
+  return [...chunks, rest]
 }
 
 /** A column of labels on a page, and what stands beside it. */
@@ -102,7 +103,7 @@ export interface LabelColumn {
   /** Columns of the whole page. */
   readonly width: number
   /** Columns of the labels, with the blanks behind them. */
-  readonly labels: number
+  readonly labelWidth: number
   readonly paint: (label: string) => string
 }
 
@@ -110,23 +111,23 @@ export interface LabelColumn {
 const indent = 2
 
 /** A label in a column of its own, the text wrapped beside it. */
-export function labelled(label: string, text: string, { width, labels, paint }: LabelColumn): string[] {
-  const head = paint(label) + ' '.repeat(Math.max(1, labels - textWidth(label)))
-  const below = ' '.repeat(labels)
-  return wrap(text, Math.max(20, width - indent - labels)).map((line, i) =>
-    `${' '.repeat(indent)}${i === 0 ? head : below}${line}`.trimEnd(),
+export function formatLabeled(label: string, text: string, { width, labelWidth, paint }: LabelColumn): string[] {
+  const paddedLabel = paint(label) + ' '.repeat(Math.max(1, labelWidth - getTextWidth(label)))
+  const padding = ' '.repeat(labelWidth)
+  return wordWrap(text, Math.max(20, width - indent - labelWidth)).map((line, i) =>
+    `${' '.repeat(indent)}${i === 0 ? paddedLabel : padding}${line}`.trimEnd(),
   )
 }
 
 /** How a page is laid out: in which colours, and how wide. */
-export interface Layout {
-  readonly paint: Paint
+export interface TerminalLayout {
+  readonly paint: Painter
   readonly width: number
 }
 
 /** Longer lines are hard to read, however wide the terminal is. */
-const widest = 100
+const maxLineWidth = 100
 
-export function layoutFor(terminal: { readonly colours: boolean; readonly columns: number }): Layout {
-  return { paint: paintFor(terminal.colours), width: Math.min(terminal.columns, widest) }
+export function createLayout(terminal: { readonly colors: boolean; readonly columns: number }): TerminalLayout {
+  return { paint: createPainter(terminal.colors), width: Math.min(terminal.columns, maxLineWidth) }
 }

@@ -2,48 +2,48 @@
 
 import type { ChangeReport } from '../core/change-review/change-report.ts'
 import type { Change } from '../core/changes/change.ts'
-import { rangeOf } from '../core/source/range-from-one.ts'
-import type { Unopened } from './host.ts'
-import { findingAsJson } from './print-json.ts'
+import { toOneBasedRange } from '../core/source/range-from-one.ts'
+import type { PathError } from './host.ts'
+import { findingToJson } from './print-json.ts'
 
-export interface ShownChanges {
+export interface ChangeOutputContext {
   /** As it was asked for. */
   readonly base: string
   /** Files of the base that cannot be read. */
-  readonly missing: readonly Unopened[]
-  shownPath(path: string): string
+  readonly missing: readonly PathError[]
+  formatPath(path: string): string
 }
 
-export function changesAsJson(report: ChangeReport, { base, missing, shownPath }: ShownChanges) {
-  const findings = (of: ChangeReport['added']) => of.map(finding => findingAsJson(finding, shownPath))
+export function changeReportToJson(report: ChangeReport, { base, missing, formatPath }: ChangeOutputContext) {
+  const toJson = (findings: ChangeReport['added']) => findings.map(finding => findingToJson(finding, formatPath))
   return {
     version: 1,
     base,
-    changes: report.changes.map(change => changeAsJson(change, shownPath)),
-    findings: { new: findings(report.added), fixed: findings(report.fixed) },
+    changes: report.changes.map(change => changeToJson(change, formatPath)),
+    findings: { new: toJson(report.added), fixed: toJson(report.fixed) },
     resilience: report.resilience.flatMap(({ isExact, ...row }) => (isExact ? [row] : [])),
     moved: report.moved,
-    procedures: report.procedures.map(({ name, title, why, isOutOfOrder, steps }) => ({
+    procedures: report.procedures.map(({ name, title, explanation, isOutOfOrder, steps }) => ({
       name,
       title,
-      why,
+      why: explanation,
       isOutOfOrder,
-      steps: steps.map(({ do: title, state, files, holds, survives }) => ({
+      steps: steps.map(({ title, state, files, preconditions, tolerance }) => ({
         do: title,
         state,
-        files: files.map(shownPath),
-        holds,
+        files: files.map(formatPath),
+        holds: preconditions,
         // Of other steps `foretell plan` tells it.
         // biome-ignore lint/suspicious/noThenProperty: the stable JSON has this name, and nobody awaits it.
-        then: survives,
+        then: tolerance,
       })),
     })),
-    unknown: [...report.unknown, ...missing.map(({ path, why }) => ({ fact: path, why }))],
+    unknown: [...report.unknown, ...missing.map(({ path, reason }) => ({ fact: path, why: reason }))],
   }
 }
 
-function changeAsJson(change: Change, shownPath: ShownChanges['shownPath']) {
-  const { kind, nodes, key, before = null, after = null, takesEffect, command, override, at, side } = change
+function changeToJson(change: Change, formatPath: ChangeOutputContext['formatPath']) {
+  const { kind, nodes, key, before = null, after = null, takesEffect, command, override, span, side } = change
   return {
     kind,
     nodes: nodes.map(({ name }) => name),
@@ -53,8 +53,8 @@ function changeAsJson(change: Change, shownPath: ShownChanges['shownPath']) {
     takesEffect,
     ...(command === undefined ? {} : { command }),
     ...(override === undefined ? {} : { override }),
-    file: shownPath(at.file.path),
-    range: rangeOf(at),
+    file: formatPath(span.file.path),
+    range: toOneBasedRange(span),
     ...(side === 'before' ? { side: 'base' } : {}),
   }
 }

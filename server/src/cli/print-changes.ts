@@ -4,58 +4,76 @@ import type { ChangeReport } from '../core/change-review/change-report.ts'
 import {
   type ChangeGroup,
   type ChangeRow,
-  changeGroups,
-  streamingText,
-  verdictOf,
+  describeStreamedAmount,
+  groupChanges,
+  summarizeChangeReport,
 } from '../core/change-review/change-rows.ts'
-import { count } from '../core/format/words.ts'
-import { toleranceLines, toleranceText } from '../core/reports/resilience-change-table.ts'
-import { positionAt } from '../core/source/line-index.ts'
+import { pluralize } from '../core/format/words.ts'
+import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/resilience-change-table.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
-import { harmless, type Layout, labelled, wrap } from './paint.ts'
+import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './paint.ts'
 
-export function printChanges(report: ChangeReport, shownPath: (path: string) => string, layout: Layout): string {
+export function printChanges(
+  report: ChangeReport,
+  formatPath: (path: string) => string,
+  layout: TerminalLayout,
+): string {
   const { paint } = layout
-  const place = (at: Span) => harmless(`${shownPath(at.file.path)}:${positionAt(at.file, at.start).line + 1}`)
+  const formatLocation = (span: Span) =>
+    sanitize(`${formatPath(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}`)
   const lines = [
-    paint.bold(harmless(verdictOf(report))),
-    ...changeGroups(report).flatMap(group => ['', ...groupLines(group, place, layout)]),
-    ...endOf(report, layout),
+    paint.bold(sanitize(summarizeChangeReport(report))),
+    ...groupChanges(report).flatMap(group => ['', ...printGroup(group, formatLocation, layout)]),
+    ...printFooter(report, layout),
   ]
   return `${lines.join('\n')}\n`
 }
 
-type Place = (at: Span) => string
+type LocationFormatter = (span: Span) => string
 
-function groupLines({ title, rows }: ChangeGroup, place: Place, layout: Layout): string[] {
-  return [layout.paint.bold(title), ...rows.flatMap(row => rowLines(row, place, layout))]
+function printGroup({ title, rows }: ChangeGroup, formatLocation: LocationFormatter, layout: TerminalLayout): string[] {
+  return [layout.paint.bold(title), ...rows.flatMap(row => printRow(row, formatLocation, layout))]
 }
 
-function rowLines({ finding, text, at }: ChangeRow, place: Place, { paint, width }: Layout): string[] {
-  const words = wrap(harmless(text), width - 4).map(line => `    ${line}`)
-  if (!finding) return [`  ${paint.faint(place(at))}`, ...words]
-  const { severity, rule, places } = finding
-  const colour = { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
-  const more = places.length > 1 ? ` and ${count(places.length - 1, 'more place')}` : ''
-  return [`  ${colour(severity)} ${rule}  ${paint.faint(place(at) + more)}`, ...words]
+function printRow(
+  { finding, text, span }: ChangeRow,
+  formatLocation: LocationFormatter,
+  { paint, width }: TerminalLayout,
+): string[] {
+  const textLines = wordWrap(sanitize(text), width - 4).map(line => `    ${line}`)
+  if (!finding) return [`  ${paint.faint(formatLocation(span))}`, ...textLines]
+  const { severity, rule, occurrences } = finding
+  const color = { error: paint.red, warning: paint.yellow, info: paint.blue, hint: paint.cyan }[severity]
+  const moreLocations = occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more place')}` : ''
+  return [`  ${color(severity)} ${rule}  ${paint.faint(formatLocation(span) + moreLocations)}`, ...textLines]
 }
 
-function endOf({ fixed, moved, resilience, procedures }: ChangeReport, { paint, width }: Layout): string[] {
-  const column = { width, labels: 9, paint: paint.faint }
-  const told = toleranceLines(resilience)
+function printFooter(
+  { fixed, moved, resilience, procedures }: ChangeReport,
+  { paint, width }: TerminalLayout,
+): string[] {
+  const column = { width, labelWidth: 9, paint: paint.faint }
+  const toleranceChanges = summarizeToleranceChanges(resilience)
   const lines = [
-    ...procedures.flatMap(({ title, why }) => labelled('step', harmless(`${title}. ${why}`), column)),
-    ...told
-      .slice(0, mostTolerances)
-      .flatMap(line => labelled(line.isLoss ? 'loses' : 'gains', harmless(toleranceText(line)), column)),
-    ...(told.length > mostTolerances ? labelled('', `… and ${told.length - mostTolerances} more`, column) : []),
-    ...moved.flatMap(one => {
-      const amount = streamingText(one)
-      return amount === undefined ? [] : labelled('streams', harmless(`${one.keyspace}: ${amount}`), column)
+    ...procedures.flatMap(({ title, explanation }) =>
+      formatLabeled('step', sanitize(`${title}. ${explanation}`), column),
+    ),
+    ...toleranceChanges
+      .slice(0, maxToleranceLines)
+      .flatMap(line =>
+        formatLabeled(line.isRegression ? 'loses' : 'gains', sanitize(describeToleranceChange(line)), column),
+      ),
+    ...(toleranceChanges.length > maxToleranceLines
+      ? formatLabeled('', `… and ${toleranceChanges.length - maxToleranceLines} more`, column)
+      : []),
+    ...moved.flatMap(movement => {
+      const amount = describeStreamedAmount(movement)
+      return amount === undefined ? [] : formatLabeled('streams', sanitize(`${movement.keyspace}: ${amount}`), column)
     }),
-    ...(fixed.length > 0 ? labelled('mends', count(fixed.length, 'finding'), column) : []),
+    ...(fixed.length > 0 ? formatLabeled('mends', pluralize(fixed.length, 'finding'), column) : []),
   ]
   return lines.length === 0 ? [] : ['', ...lines]
 }
 
-const mostTolerances = 12
+const maxToleranceLines = 12

@@ -1,60 +1,60 @@
 /** Findings in the format that is asked for. */
 import type { Finding } from '../core/findings/finding.ts'
-import { nameOnOneLine, textWithoutCommands } from '../core/format/names-as-data.ts'
-import { configurationPaths } from '../core/workspace/snapshot.ts'
+import { escapeCiCommands, escapeControlCharacters } from '../core/format/names-as-data.ts'
+import { listConfigurationPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
-import { clustersNamed } from './load-workspace.ts'
+import { selectClusters } from './load-workspace.ts'
 import { printConcise, printGitlab, printJunit } from './print-for-pipelines.ts'
 import { printGithub, printMarkdown } from './print-for-review.ts'
-import { printJson, type Summary } from './print-json.ts'
+import { type CheckSummary, printJson } from './print-json.ts'
 import { printPretty } from './print-pretty.ts'
 import { printSarif } from './print-sarif.ts'
 
 export function printFindings(findings: readonly Finding[], run: CheckRun): string {
   const { format } = run.request
-  if (format === 'json' || format === 'sarif' || format === 'gitlab') return printed(findings, run)
+  if (format === 'json' || format === 'sarif' || format === 'gitlab') return printInFormat(findings, run)
   // Programs get paths as they are, people on one line.
-  const text = printed(findings, { ...run, shownPath: path => nameOnOneLine(run.shownPath(path)) })
-  return format === 'github' ? text : textWithoutCommands(text)
+  const text = printInFormat(findings, { ...run, formatPath: path => escapeControlCharacters(run.formatPath(path)) })
+  return format === 'github' ? text : escapeCiCommands(text)
 }
 
-function printed(findings: readonly Finding[], run: CheckRun): string {
-  const { request, snapshot, fixed, host, shownPath, workspace } = run
-  const summary = summaryOf(run)
+function printInFormat(findings: readonly Finding[], run: CheckRun): string {
+  const { request, snapshot, fixCount, host, formatPath, workspace } = run
+  const summary = buildSummary(run)
   switch (request.format) {
     case 'json':
-      return printJson(findings, summary, host.version, shownPath)
+      return printJson(findings, summary, host.version, formatPath)
     case 'sarif':
       return printSarif({
         findings,
-        suppressed: snapshot.suppressed.filter(({ finding }) => workspace.isNamed(finding.span.file.path)),
+        suppressed: snapshot.suppressed.filter(({ finding }) => workspace.isRequested(finding.span.file.path)),
         version: host.version,
         isComplete: !workspace.incomplete && snapshot.failedRules.length === 0,
-        shownPath,
+        formatPath,
       })
     case 'github':
-      return printGithub(findings, shownPath)
+      return printGithub(findings, formatPath)
     case 'gitlab':
-      return printGitlab(findings, shownPath)
+      return printGitlab(findings, formatPath)
     case 'junit':
-      return printJunit(findings, request.failOn, shownPath)
+      return printJunit(findings, request.failOn, formatPath)
     case 'concise':
-      return printConcise(findings, shownPath)
+      return printConcise(findings, formatPath)
     case 'markdown':
-      return printMarkdown(findings, summary, shownPath)
+      return printMarkdown(findings, summary, formatPath)
     case 'pretty': {
-      const terminal = request.outputFile === undefined ? host.terminal : { colours: false, columns: 100 }
-      return printPretty({ findings, ...summary, fixed, ...terminal, quiet: request.quiet, shownPath })
+      const terminal = request.outputFile === undefined ? host.terminal : { colors: false, columns: 100 }
+      return printPretty({ findings, ...summary, fixCount, ...terminal, quiet: request.quiet, formatPath })
     }
   }
 }
 
-function summaryOf({ snapshot, request, workspace }: CheckRun): Summary {
-  const clusters = clustersNamed(snapshot, request.cluster)
-  const judged = configurationPaths(snapshot)
+function buildSummary({ snapshot, request, workspace }: CheckRun): CheckSummary {
+  const clusters = selectClusters(snapshot, request.cluster)
+  const checkedPaths = listConfigurationPaths(snapshot)
   return {
-    files: judged.length,
-    named: judged.filter(path => workspace.isNamed(path)).length,
+    files: checkedPaths.length,
+    requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,
     nodes: request.isolated ? 0 : clusters.reduce((sum, cluster) => sum + cluster.nodes.length, 0),
     clusters: request.isolated ? 0 : clusters.length,
   }

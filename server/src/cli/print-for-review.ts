@@ -1,15 +1,20 @@
 /** Findings where a change is reviewed: workflow commands of GitHub Actions, and Markdown for a comment. */
 
 import type { Finding } from '../core/findings/finding.ts'
-import { markdownCode, markdownWords, workflowData, workflowProperty } from '../core/format/names-as-data.ts'
-import { count } from '../core/format/words.ts'
-import { docsOf } from '../core/help/documentation-address.ts'
+import {
+  escapeMarkdownText,
+  escapeWorkflowData,
+  escapeWorkflowProperty,
+  formatCodeSpan,
+} from '../core/format/names-as-data.ts'
+import { pluralize } from '../core/format/words.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
 import type { Severity } from '../core/rules/rule.ts'
-import { rangeOf } from '../core/source/range-from-one.ts'
-import { harmless } from './paint.ts'
-import { judgedWords, type Summary } from './print-json.ts'
+import { toOneBasedRange } from '../core/source/range-from-one.ts'
+import { sanitize } from './paint.ts'
+import { type CheckSummary, describeCheckScope } from './print-json.ts'
 
-const commandOf: { readonly [S in Severity]: string } = {
+const workflowCommands: { readonly [S in Severity]: string } = {
   error: 'error',
   warning: 'warning',
   info: 'notice',
@@ -17,45 +22,45 @@ const commandOf: { readonly [S in Severity]: string } = {
 }
 
 /** One workflow command per finding. */
-export function printGithub(findings: readonly Finding[], shownPath: (path: string) => string): string {
+export function printGithub(findings: readonly Finding[], formatPath: (path: string) => string): string {
   return findings
     .map(({ span, severity, rule, message }) => {
-      const { start, end } = rangeOf(span)
+      const { start, end } = toOneBasedRange(span)
       const properties = [
-        `file=${workflowProperty(shownPath(span.file.path))}`,
+        `file=${escapeWorkflowProperty(formatPath(span.file.path))}`,
         `line=${start.line}`,
         `endLine=${end.line}`,
         // A column of the end counts only on the line of the start.
         ...(start.line === end.line ? [`col=${start.column}`, `endColumn=${end.column}`] : []),
-        `title=${workflowProperty(rule)}`,
+        `title=${escapeWorkflowProperty(rule)}`,
       ]
-      return `::${commandOf[severity]} ${properties.join(',')}::${workflowData(harmless(message))}\n`
+      return `::${workflowCommands[severity]} ${properties.join(',')}::${escapeWorkflowData(sanitize(message))}\n`
     })
     .join('')
 }
 
 export function printMarkdown(
   findings: readonly Finding[],
-  summary: Summary,
-  shownPath: (path: string) => string,
+  summary: CheckSummary,
+  formatPath: (path: string) => string,
 ): string {
-  const cell = (text: string) => markdownWords(harmless(text))
-  const read = judgedWords(summary)
-  if (findings.length === 0) return `### Foretell\n\nNothing found in ${read}.\n`
+  const escapeCell = (text: string) => escapeMarkdownText(sanitize(text))
+  const scope = describeCheckScope(summary)
+  if (findings.length === 0) return `### Foretell\n\nNothing found in ${scope}.\n`
   const severities: readonly Severity[] = ['error', 'warning', 'info', 'hint']
-  const numbers = severities.map(
+  const counts = severities.map(
     severity => [severity, findings.filter(finding => finding.severity === severity).length] as const,
   )
-  const total = numbers.flatMap(([severity, number]) => (number > 0 ? [count(number, severity)] : [])).join(', ')
+  const total = counts.flatMap(([severity, number]) => (number > 0 ? [pluralize(number, severity)] : [])).join(', ')
   const rows = severities.flatMap(severity => findings.filter(finding => finding.severity === severity))
-  const most = 200
-  const table = rows.slice(0, most).map(finding => {
-    const { start } = rangeOf(finding.span)
-    const where = markdownCode(`${shownPath(finding.span.file.path)}:${start.line}`)
-    const rule = `[${finding.rule}](${docsOf(finding.rule)})`
-    return `| ${finding.severity} | ${where} | ${cell(finding.message)} | ${rule} |`
+  const maxRows = 200
+  const table = rows.slice(0, maxRows).map(finding => {
+    const { start } = toOneBasedRange(finding.span)
+    const location = formatCodeSpan(`${formatPath(finding.span.file.path)}:${start.line}`)
+    const rule = `[${finding.rule}](${getRuleDocsUrl(finding.rule)})`
+    return `| ${finding.severity} | ${location} | ${escapeCell(finding.message)} | ${rule} |`
   })
-  const more = rows.length > most ? `\n… and ${count(rows.length - most, 'more finding')}.\n` : ''
-  const head = `### Foretell\n\n${total} in ${read}.\n\n| | where | what | rule |\n|---|---|---|---|`
-  return `${head}\n${table.join('\n')}\n${more}`
+  const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
+  const header = `### Foretell\n\n${total} in ${scope}.\n\n| | where | what | rule |\n|---|---|---|---|`
+  return `${header}\n${table.join('\n')}\n${omittedNote}`
 }

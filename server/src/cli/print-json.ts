@@ -1,43 +1,43 @@
 /** Findings as JSON, version 1: the contract that scripts rely on. A change of it is a new version. */
 
 import type { Finding } from '../core/findings/finding.ts'
-import { jsonForPrograms } from '../core/format/names-as-data.ts'
-import { count } from '../core/format/words.ts'
-import { docsOf } from '../core/help/documentation-address.ts'
+import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
+import { pluralize } from '../core/format/words.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
 import type { Fix } from '../core/rules/rule.ts'
-import { withoutSecrets } from '../core/source/hidden-secret.ts'
-import { rangeOf } from '../core/source/range-from-one.ts'
+import { redactLine } from '../core/source/hidden-secret.ts'
+import { toOneBasedRange } from '../core/source/range-from-one.ts'
 import type { Span } from '../core/source/span.ts'
 
-export interface Summary {
+export interface CheckSummary {
   /** Judged, and how many of them were named. */
   readonly files: number
-  readonly named: number
+  readonly requestedFiles: number
   readonly nodes: number
   readonly clusters: number
 }
 
-type ShownPath = (path: string) => string
+type PathFormatter = (path: string) => string
 
 export function printJson(
   findings: readonly Finding[],
-  summary: Summary,
+  summary: CheckSummary,
   version: string,
-  shownPath: ShownPath,
+  formatPath: PathFormatter,
 ): string {
-  return `${jsonForPrograms(checkReport(findings, summary, version, shownPath))}\n`
+  return `${stringifyCiSafeJson(buildCheckReport(findings, summary, version, formatPath))}\n`
 }
 
-export type CheckReport = ReturnType<typeof checkReport>
+export type CheckReport = ReturnType<typeof buildCheckReport>
 
 /** What `foretell check --format json` prints, as an object. */
-export function checkReport(
+export function buildCheckReport(
   findings: readonly Finding[],
-  { files, nodes, clusters }: Omit<Summary, 'named'>,
+  { files, nodes, clusters }: Omit<CheckSummary, 'requestedFiles'>,
   version: string,
-  shownPath: ShownPath,
+  formatPath: PathFormatter,
 ) {
-  const countOf = (severity: string) => findings.filter(finding => finding.severity === severity).length
+  const countSeverity = (severity: string) => findings.filter(finding => finding.severity === severity).length
   return {
     version: 1 as const,
     tool: { name: 'foretell', version },
@@ -45,49 +45,55 @@ export function checkReport(
       files,
       nodes,
       clusters,
-      errors: countOf('error'),
-      warnings: countOf('warning'),
-      infos: countOf('info'),
-      hints: countOf('hint'),
+      errors: countSeverity('error'),
+      warnings: countSeverity('warning'),
+      infos: countSeverity('info'),
+      hints: countSeverity('hint'),
     },
-    findings: findings.map(finding => findingAsJson(finding, shownPath)),
+    findings: findings.map(finding => findingToJson(finding, formatPath)),
   }
 }
 
-export function findingAsJson(finding: Finding, shownPath: ShownPath) {
-  const placeIn = (span: Span) => ({ file: shownPath(span.file.path), range: rangeOf(span) })
+export function findingToJson(finding: Finding, formatPath: PathFormatter) {
+  const toLocation = (span: Span) => ({ file: formatPath(span.file.path), range: toOneBasedRange(span) })
   return {
     rule: finding.rule,
     severity: finding.severity,
     effect: finding.effect,
     certainty: finding.certainty,
     message: finding.message,
-    ...placeIn(finding.span),
-    ...(finding.places.length > 1 ? { places: finding.places.slice(1).map(({ span }) => placeIn(span)) } : {}),
-    related: finding.related.map(({ at, message }) => ({
-      ...placeIn(at),
+    ...toLocation(finding.span),
+    ...(finding.occurrences.length > 1
+      ? { places: finding.occurrences.slice(1).map(({ span }) => toLocation(span)) }
+      : {}),
+    related: finding.related.map(({ span, message }) => ({
+      ...toLocation(span),
       message,
     })),
-    docs: docsOf(finding.rule),
+    docs: getRuleDocsUrl(finding.rule),
     id: finding.id,
     about: finding.names(),
-    fixes: fixesToShow(finding).map(({ title, safe, edits }) => ({
+    fixes: listPrintableFixes(finding).map(({ title, safe, edits }) => ({
       title,
       safe,
-      edits: edits.map(({ at, newText }) => ({ ...placeIn(at), newText })),
+      edits: edits.map(({ span, newText }) => ({ ...toLocation(span), newText })),
     })),
   }
 }
 
 /** Programs get the text of a fix; one that would write a secret again is applied by `--fix` and the editor alone. */
-export function fixesToShow(finding: Finding): readonly Fix[] {
-  const isOpen = (line: string) => /^\s*PublicKey\s*=/.test(line) || withoutSecrets(line) === line
-  return finding.fixes().filter(({ edits }) => edits.every(({ newText }) => newText.split('\n').every(isOpen)))
+export function listPrintableFixes(finding: Finding): readonly Fix[] {
+  const hasNoSecret = (line: string) => /^\s*PublicKey\s*=/.test(line) || redactLine(line) === line
+  return finding.fixes().filter(({ edits }) => edits.every(({ newText }) => newText.split('\n').every(hasNoSecret)))
 }
 
 /** `3 files, judged with 14 files, 6 nodes, 1 cluster`: what is shown may be a part of what was judged. */
-export function judgedWords({ files, named, nodes, clusters }: Summary): string {
-  const judged = [count(files, 'file'), nodes > 0 && count(nodes, 'node'), clusters > 0 && count(clusters, 'cluster')]
-  const words = judged.filter(Boolean).join(', ')
-  return named === files ? words : `${count(named, 'file')}, judged with ${words}`
+export function describeCheckScope({ files, requestedFiles, nodes, clusters }: CheckSummary): string {
+  const counts = [
+    pluralize(files, 'file'),
+    nodes > 0 && pluralize(nodes, 'node'),
+    clusters > 0 && pluralize(clusters, 'cluster'),
+  ]
+  const totals = counts.filter(Boolean).join(', ')
+  return requestedFiles === files ? totals : `${pluralize(requestedFiles, 'file')}, judged with ${totals}`
 }

@@ -1,32 +1,34 @@
 /** A plan for a person at a terminal: the verdict, then the steps. Commands and paths stand on lines of their own. */
 import type { PlanLine, PlanPage } from '../core/plans/plan-page.ts'
-import { harmless, type Layout, labelled, wrap } from './paint.ts'
+import { formatLabeled, sanitize, type TerminalLayout, wordWrap } from './paint.ts'
 
-const columns = 9
+const labelWidth = 9
 
-export function printPlan({ title, why, verdict, steps }: PlanPage, layout: Layout): string {
+export function printPlan({ title, rationale, summary, steps }: PlanPage, layout: TerminalLayout): string {
   const { paint, width } = layout
-  const signs = { good: paint.green('✓'), bad: paint.red('✗'), unknown: paint.blue('?'), 'to do': paint.cyan('→') }
-  const lines = wrap(harmless(title), width).map(line => paint.bold(line))
-  for (const { kind, text } of verdict)
-    lines.push(...wrap(harmless(text), width - 2).map((line, at) => `${at === 0 ? signs[kind] : ' '} ${line}`))
-  lines.push('', ...wrap(harmless(why), width))
-  for (const [at, step] of steps.entries()) {
-    lines.push('', ...wrap(harmless(`${at + 1}. ${step.do}`), width).map(line => paint.bold(line)))
+  const symbols = { good: paint.green('✓'), bad: paint.red('✗'), unknown: paint.blue('?'), 'to do': paint.cyan('→') }
+  const lines = wordWrap(sanitize(title), width).map(line => paint.bold(line))
+  for (const { kind, text } of summary)
+    lines.push(
+      ...wordWrap(sanitize(text), width - 2).map((line, index) => `${index === 0 ? symbols[kind] : ' '} ${line}`),
+    )
+  lines.push('', ...wordWrap(sanitize(rationale), width))
+  for (const [index, step] of steps.entries()) {
+    lines.push('', ...wordWrap(sanitize(`${index + 1}. ${step.title}`), width).map(line => paint.bold(line)))
     let label = ''
     for (const line of step.lines) {
-      lines.push(...printed(line, line.label === label ? '' : line.label, layout))
+      lines.push(...printPlanLine(line, line.label === label ? '' : line.label, layout))
       label = line.label
     }
   }
   return `${lines.join('\n')}\n`
 }
 
-function printed({ kind, text }: PlanLine, label: string, { paint, width }: Layout): string[] {
-  const column = { width, labels: columns, paint: paint.faint }
-  if (kind === 'command') return [`  ${paint.faint(label.padEnd(columns))}${harmless(text)}`]
-  const signs = { words: '', 'to check': '☐ ', holds: '✓ ', fails: '✗ ' }
-  const [first = '', ...rest] = labelled(label, `${signs[kind]}${harmless(text)}`, column)
-  const hanging = signs[kind] === '' ? '' : '  '
-  return [first, ...rest.map(line => `${hanging}${line}`)]
+function printPlanLine({ kind, text }: PlanLine, label: string, { paint, width }: TerminalLayout): string[] {
+  const column = { width, labelWidth, paint: paint.faint }
+  if (kind === 'command') return [`  ${paint.faint(label.padEnd(labelWidth))}${sanitize(text)}`]
+  const symbols = { words: '', 'to check': '☐ ', holds: '✓ ', fails: '✗ ' }
+  const [first = '', ...rest] = formatLabeled(label, `${symbols[kind]}${sanitize(text)}`, column)
+  const hangingIndent = symbols[kind] === '' ? '' : '  '
+  return [first, ...rest.map(line => `${hangingIndent}${line}`)]
 }

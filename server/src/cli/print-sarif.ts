@@ -2,15 +2,15 @@
 import type { Log, ReportingDescriptor, Result } from 'sarif'
 import type { Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
-import { jsonForPrograms, pathAsUri } from '../core/format/names-as-data.ts'
-import { docsOf, documentationAddress } from '../core/help/documentation-address.ts'
-import { defaultSeverity, ruleNamed } from '../core/help/rule-page.ts'
+import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/names-as-data.ts'
+import { documentationUrl, getRuleDocsUrl } from '../core/help/documentation-address.ts'
+import { findRuleById, getDefaultSeverity } from '../core/help/rule-page.ts'
 import type { Fix, Severity } from '../core/rules/rule.ts'
-import { rangeOf } from '../core/source/range-from-one.ts'
+import { toOneBasedRange } from '../core/source/range-from-one.ts'
 import type { Span } from '../core/source/span.ts'
-import { fixesToShow } from './print-json.ts'
+import { listPrintableFixes } from './print-json.ts'
 
-const levels: { readonly [S in Severity]: 'error' | 'warning' | 'note' } = {
+const sarifLevels: { readonly [S in Severity]: 'error' | 'warning' | 'note' } = {
   error: 'error',
   warning: 'warning',
   info: 'note',
@@ -23,21 +23,23 @@ export interface SarifReport {
   readonly version: string
   /** Everything that was named could be read. */
   readonly isComplete: boolean
-  shownPath(path: string): string
+  formatPath(path: string): string
 }
 
 export function printSarif(report: SarifReport): string {
   const { findings, suppressed, version, isComplete } = report
-  const ids = [...new Set([...findings, ...suppressed.map(({ finding }) => finding)].map(({ rule }) => rule))].sort()
-  const resultOf = (finding: Finding): Result => ({
-    ruleIndex: ids.indexOf(finding.rule),
-    ...sarifResult(finding, report),
+  const ruleIds = [
+    ...new Set([...findings, ...suppressed.map(({ finding }) => finding)].map(({ rule }) => rule)),
+  ].sort()
+  const toIndexedResult = (finding: Finding): Result => ({
+    ruleIndex: ruleIds.indexOf(finding.rule),
+    ...toSarifResult(finding, report),
   })
   const driver = {
     name: 'foretell',
     semanticVersion: version,
-    informationUri: documentationAddress,
-    rules: ids.map(sarifRule),
+    informationUri: documentationUrl,
+    rules: ruleIds.map(toSarifRule),
   }
   const log: Log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
@@ -48,10 +50,10 @@ export function printSarif(report: SarifReport): string {
         invocations: [{ executionSuccessful: isComplete }],
         columnKind: 'utf16CodeUnits',
         results: [
-          ...findings.map(resultOf),
+          ...findings.map(toIndexedResult),
           ...suppressed.map(
             ({ finding, isInSource, reason }): Result => ({
-              ...resultOf(finding),
+              ...toIndexedResult(finding),
               suppressions: [
                 { kind: isInSource ? 'inSource' : 'external', ...(reason === '' ? {} : { justification: reason }) },
               ],
@@ -61,56 +63,60 @@ export function printSarif(report: SarifReport): string {
       },
     ],
   }
-  return `${jsonForPrograms(log)}\n`
+  return `${stringifyCiSafeJson(log)}\n`
 }
 
-function sarifRule(id: string): ReportingDescriptor {
-  const rule = ruleNamed(id)
+function toSarifRule(id: string): ReportingDescriptor {
+  const rule = findRuleById(id)
   return {
     id,
     shortDescription: { text: rule?.title ?? id },
-    fullDescription: { text: rule?.why ?? id },
+    fullDescription: { text: rule?.rationale ?? id },
     help: { text: rule?.remedy ?? id },
-    helpUri: docsOf(id),
-    ...(rule ? { defaultConfiguration: { level: levels[defaultSeverity(rule)] } } : {}),
+    helpUri: getRuleDocsUrl(id),
+    ...(rule ? { defaultConfiguration: { level: sarifLevels[getDefaultSeverity(rule)] } } : {}),
     properties: { certainty: rule?.certainty, effects: rule?.effects },
   }
 }
 
 /** Code scanning shows the first place; the others follow it. */
-function sarifResult(finding: Finding, { shownPath }: SarifReport): Result {
-  const uriOf = (path: string) => pathAsUri(shownPath(path))
-  const place = (span: Span) => ({
-    physicalLocation: { artifactLocation: { uri: uriOf(span.file.path) }, region: regionOf(span) },
+function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
+  const toUri = (path: string) => encodePathAsUri(formatPath(path))
+  const toLocation = (span: Span) => ({
+    physicalLocation: { artifactLocation: { uri: toUri(span.file.path) }, region: toSarifRegion(span) },
   })
-  const related = finding.related.map(({ at, message }, id) => ({ id, ...place(at), message: { text: message } }))
-  const fixes = fixesToShow(finding).filter(({ edits }) => edits.length > 0)
+  const related = finding.related.map(({ span, message }, id) => ({
+    id,
+    ...toLocation(span),
+    message: { text: message },
+  }))
+  const fixes = listPrintableFixes(finding).filter(({ edits }) => edits.length > 0)
   return {
     ruleId: finding.rule,
-    level: levels[finding.severity],
+    level: sarifLevels[finding.severity],
     message: { text: finding.message },
-    locations: finding.places.map(({ span }) => place(span)),
+    locations: finding.occurrences.map(({ span }) => toLocation(span)),
     partialFingerprints: { 'foretellId/v1': finding.id },
     ...(related.length > 0 ? { relatedLocations: related } : {}),
-    ...(fixes.length > 0 ? { fixes: fixes.map(fix => sarifFix(fix, uriOf)) } : {}),
+    ...(fixes.length > 0 ? { fixes: fixes.map(fix => toSarifFix(fix, toUri)) } : {}),
     properties: { effect: finding.effect, certainty: finding.certainty },
   }
 }
 
-function regionOf(span: Span) {
-  const { start, end } = rangeOf(span)
+function toSarifRegion(span: Span) {
+  const { start, end } = toOneBasedRange(span)
   return { startLine: start.line, startColumn: start.column, endLine: end.line, endColumn: end.column }
 }
 
-function sarifFix({ title, edits }: Fix, uriOf: (path: string) => string) {
-  const paths = [...new Set(edits.map(({ at }) => at.file.path))]
+function toSarifFix({ title, edits }: Fix, toUri: (path: string) => string) {
+  const paths = [...new Set(edits.map(({ span }) => span.file.path))]
   return {
     description: { text: title },
     artifactChanges: paths.map(path => ({
-      artifactLocation: { uri: uriOf(path) },
+      artifactLocation: { uri: toUri(path) },
       replacements: edits
-        .filter(({ at }) => at.file.path === path)
-        .map(({ at, newText }) => ({ deletedRegion: regionOf(at), insertedContent: { text: newText } })),
+        .filter(({ span }) => span.file.path === path)
+        .map(({ span, newText }) => ({ deletedRegion: toSarifRegion(span), insertedContent: { text: newText } })),
     })),
   }
 }

@@ -1,68 +1,71 @@
 /** `foretell replicas`: which nodes hold a key, or every range of the ring. */
 
-import { count } from '../core/format/words.ts'
+import { pluralize } from '../core/format/words.ts'
 import {
+  buildReplicaReport,
   type KeyspaceReplicas,
   type ReplicaRange,
   type ReplicaReport,
-  replicaReport,
 } from '../core/reports/replica-report.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
-import { type Layout, labelled, type Paint, paintFor } from './paint.ts'
+import { loadWorkspace, printReportJson } from './load-workspace.ts'
+import { createPainter, formatLabeled, type Painter, type TerminalLayout } from './paint.ts'
 import { requireOk, UsageError } from './usage.ts'
 
-export async function replicas(argv: readonly string[], host: Host): Promise<number> {
+export async function runReplicasCommand(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('replicas', argv)
   const { format, key: keys, type: types } = values
   if (keys.length !== types.length) {
-    const found = `${count(keys.length, 'key')} and ${count(types.length, 'type')}`
-    throw new UsageError(`Each --key requires a --type, but found ${found}.`)
+    const counts = `${pluralize(keys.length, 'key')} and ${pluralize(types.length, 'type')}`
+    throw new UsageError(`Each --key requires a --type, but found ${counts}.`)
   }
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const result = replicaReport(snapshot, {
+  const result = buildReplicaReport(snapshot, {
     ...(values.keyspace === undefined ? {} : { keyspace: values.keyspace }),
     ...(values.cluster === undefined ? {} : { cluster: values.cluster }),
     ...(keys.length === 0 ? {} : { key: keys.map((value, i) => ({ value, type: types[i]! })) }),
   })
   const report = requireOk(result)
   host.write(
-    format === 'json' ? `${jsonWithShownPaths(report, path => host.shownPath(root, path))}\n` : pretty(report, host),
+    format === 'json'
+      ? `${printReportJson(report, path => host.formatPath(root, path))}\n`
+      : printReplicaReport(report, host),
   )
   return incomplete ? 2 : 0
 }
 
-const mostRanges = 200
+const maxRanges = 200
 
-function pretty(report: ReplicaReport, host: Host): string {
+function printReplicaReport(report: ReplicaReport, host: Host): string {
   if (report.clusters.length === 0) return 'No keyspace is described here.\n'
-  const layout: Layout = { paint: paintFor(host.terminal.colours), width: host.terminal.columns }
-  return `${report.clusters.map(each => keyspacePage(each, layout).join('\n')).join('\n\n')}\n`
+  const layout: TerminalLayout = { paint: createPainter(host.terminal.colors), width: host.terminal.columns }
+  return `${report.clusters.map(placement => printKeyspace(placement, layout).join('\n')).join('\n\n')}\n`
 }
 
-function keyspacePage(found: KeyspaceReplicas, { paint, width }: Layout): readonly string[] {
-  const head = [
-    `${paint.bold(found.keyspace)} ${paint.faint(`in ${found.cluster}`)}`,
-    ...(found.unknown ?? []).flatMap(({ fact, why }) =>
-      labelled('unknown', `${fact}: ${why}`, { width, labels: 10, paint: paint.faint }),
+function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLayout): readonly string[] {
+  const header = [
+    `${paint.bold(placement.keyspace)} ${paint.faint(`in ${placement.cluster}`)}`,
+    ...(placement.unknown ?? []).flatMap(({ fact, why: reason }) =>
+      formatLabeled('unknown', `${fact}: ${reason}`, { width, labelWidth: 10, paint: paint.faint }),
     ),
   ]
-  if (found.basis === 'unknown') return head
-  if (found.token !== undefined) return [...head, `  token ${found.token}`, `  ${(found.replicas ?? []).join('  ')}`]
-  return [...head, ...rangeLines(found.ranges ?? [], paint)]
+  if (placement.basis === 'unknown') return header
+  if (placement.token !== undefined)
+    return [...header, `  token ${placement.token}`, `  ${(placement.replicas ?? []).join('  ')}`]
+  return [...header, ...printRanges(placement.ranges ?? [], paint)]
 }
 
 /** `(after, upTo]  nodes`, numbers below each other. */
-function rangeLines(ranges: readonly ReplicaRange[], paint: Paint): readonly string[] {
+function printRanges(ranges: readonly ReplicaRange[], paint: Painter): readonly string[] {
   const digits = Math.max(...ranges.flatMap(({ after, upTo }) => [after.length, upTo.length]), 0)
-  const lines = ranges.slice(0, mostRanges).map(({ after, upTo, replicas }) => {
+  const lines = ranges.slice(0, maxRanges).map(({ after, upTo, replicas }) => {
     const [open, comma, close] = [paint.faint('('), paint.faint(','), paint.faint(']')]
     return `  ${open}${after.padStart(digits)}${comma} ${upTo.padStart(digits)}${close}  ${replicas.join('  ')}`
   })
-  const left = ranges.length - mostRanges
-  return left > 0 ? [...lines, `  … and ${left} more ranges: --format json has all`] : lines
+  const omittedCount = ranges.length - maxRanges
+  return omittedCount > 0 ? [...lines, `  … and ${omittedCount} more ranges: --format json has all`] : lines
 }

@@ -2,26 +2,26 @@
 
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
-import { resilienceReport } from '../core/reports/resilience-report.ts'
+import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { parseArguments, toScenarioRequest } from './arguments.ts'
 import type { Host } from './host.ts'
-import { jsonWithShownPaths, loadWorkspace } from './load-workspace.ts'
-import { layoutFor } from './paint.ts'
+import { loadWorkspace, printReportJson } from './load-workspace.ts'
+import { createLayout } from './paint.ts'
 import { printDocument } from './print-document.ts'
 import { requireOk } from './usage.ts'
 
-export async function resilience(argv: readonly string[], host: Host): Promise<number> {
+export async function runResilienceCommand(argv: readonly string[], host: Host): Promise<number> {
   const { values, positionals } = parseArguments('resilience', argv)
   const { format } = values
   const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const { report, pages } = requireOk(resilienceReport(snapshot, toScenarioRequest(values)))
-  if (format === 'json') host.write(`${jsonWithShownPaths(report, path => host.shownPath(root, path))}\n`)
+  const { report, pages } = requireOk(buildResilienceReport(snapshot, toScenarioRequest(values)))
+  if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)
   else {
     const document = buildResilienceDocument(pages, values.verbose)
-    host.write(format === 'markdown' ? renderMarkdown(document) : printDocument(document, layoutFor(host.terminal)))
+    host.write(format === 'markdown' ? renderMarkdown(document) : printDocument(document, createLayout(host.terminal)))
   }
   return incomplete ? 2 : 0
 }

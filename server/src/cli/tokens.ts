@@ -1,29 +1,37 @@
 /** `foretell tokens`: plans a ring. */
 
-import { jsonForPrograms } from '../core/format/names-as-data.ts'
+import { stringifyCiSafeJson } from '../core/format/names-as-data.ts'
 import { formatPercent } from '../core/format/percent.ts'
-import { type TokenPlan, tokenPlan } from '../core/reports/token-plan.ts'
+import { buildTokenPlan, type TokenPlan } from '../core/reports/token-plan.ts'
 import { parseArguments } from './arguments.ts'
 import type { Host } from './host.ts'
-import { labelled, paintFor } from './paint.ts'
+import { createPainter, formatLabeled } from './paint.ts'
 
-export async function tokens(argv: readonly string[], host: Host): Promise<number> {
+export async function runTokensCommand(argv: readonly string[], host: Host): Promise<number> {
   const { values } = parseArguments('tokens', argv)
-  const { nodes, factor, racks = Math.min(factor, nodes), seed, format } = values
-  const plan = tokenPlan({ nodes, factor, racks, numTokens: values['num-tokens'], seed, datacenter: values.dc })
-  host.write(format === 'json' ? `${jsonForPrograms(plan)}\n` : pretty(plan, host))
+  const { nodes, factor: replicationFactor, racks = Math.min(replicationFactor, nodes), seed, format } = values
+  const plan = buildTokenPlan({
+    nodes,
+    replicationFactor,
+    racks,
+    numTokens: values['num-tokens'],
+    seed,
+    datacenter: values.dc,
+  })
+  host.write(format === 'json' ? `${stringifyCiSafeJson(plan)}\n` : printTokenPlan(plan, host))
   return 0
 }
 
-function pretty(plan: TokenPlan, host: Host): string {
-  const { colours, columns: width } = host.terminal
-  const paint = paintFor(colours)
+function printTokenPlan(plan: TokenPlan, host: Host): string {
+  const { colors, columns: width } = host.terminal
+  const paint = createPainter(colors)
   const lines: string[] = []
-  for (const { node, rack, tokens, share, refused } of plan.nodes) {
-    const held = share === null ? '' : `  holds ${formatPercent(share)} of the ring`
-    lines.push(`${paint.bold(node)} ${paint.faint(`${plan.datacenter}/${rack}`)}${held}`)
-    if (refused === undefined) lines.push(...labelled('', tokens.join(', '), { width, labels: 0, paint: paint.faint }))
-    else lines.push(...labelled('refused', refused, { width, labels: 9, paint: paint.red }))
+  for (const { node, rack, tokens, share, refused: rejection } of plan.nodes) {
+    const ownership = share === null ? '' : `  holds ${formatPercent(share)} of the ring`
+    lines.push(`${paint.bold(node)} ${paint.faint(`${plan.datacenter}/${rack}`)}${ownership}`)
+    if (rejection === undefined)
+      lines.push(...formatLabeled('', tokens.join(', '), { width, labelWidth: 0, paint: paint.faint }))
+    else lines.push(...formatLabeled('refused', rejection, { width, labelWidth: 9, paint: paint.red }))
   }
   const { busiest, idlest } = plan
   if (busiest !== null && idlest !== null)

@@ -1,6 +1,6 @@
 /** Usage errors: mistakes in the command line that the user can correct. */
 import type { Result } from '../core/control-flow/result.ts'
-import { unknownNameText } from '../core/help/unknown-name.ts'
+import { formatUnknownName } from '../core/help/unknown-name.ts'
 
 /** The message goes to standard error, and the exit status is 2. */
 export class UsageError extends Error {}
@@ -12,6 +12,6 @@ export function requireOk<T>(result: Result<T>): T {
 }
 
 /** An error that suggests the closest known name, or else lists the known names. */
-export function unknownName(kind: string, name: string, known: Iterable<string>): UsageError {
-  return new UsageError(unknownNameText(kind, name, known))
+export function createUnknownNameError(kind: string, name: string, knownNames: Iterable<string>): UsageError {
+  return new UsageError(formatUnknownName(kind, name, knownNames))
 }

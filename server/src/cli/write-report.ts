@@ -7,7 +7,7 @@ export function writeReport(text: string, outputFile: string | undefined, host: 
     host.write(text)
     return false
   }
-  const failed = host.writeFile('', outputFile, text)
-  if (failed) host.complain(`foretell: --output-file ${outputFile}: ${failed.why}\n`)
-  return failed !== undefined
+  const writeError = host.writeFile('', outputFile, text)
+  if (writeError) host.writeStderr(`foretell: --output-file ${outputFile}: ${writeError.reason}\n`)
+  return writeError !== undefined
 }

@@ -1,17 +1,21 @@
 /** The language server in a web worker: messages instead of pipes, files through the client. */
 import { BrowserMessageReader, BrowserMessageWriter, createConnection } from 'vscode-languageserver/browser'
-import { isRead } from '../core/syntax/file-kind.ts'
+import { shouldReadFile } from '../core/syntax/file-kind.ts'
 import { serve } from '../lsp/serve.ts'
-import { dropCancelled } from '../lsp/undispatched.ts'
-import { clientFiles } from './client-files.ts'
+import { dropCancelledRequests } from '../lsp/undispatched.ts'
+import { createClientFileAccess } from './client-files.ts'
 
 const worker = self as unknown as DedicatedWorkerGlobalScope
-const connection = createConnection(new BrowserMessageReader(worker), new BrowserMessageWriter(worker), dropCancelled)
+const connection = createConnection(
+  new BrowserMessageReader(worker),
+  new BrowserMessageWriter(worker),
+  dropCancelledRequests,
+)
 
 serve(connection, () => ({
-  ...clientFiles(connection),
-  mayMatter: isRead,
-  after: (milliseconds, run) => {
+  ...createClientFileAccess(connection),
+  isRelevantPath: shouldReadFile,
+  schedule: (milliseconds, run) => {
     const timer = setTimeout(run, milliseconds)
     return () => clearTimeout(timer)
   },

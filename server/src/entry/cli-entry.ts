@@ -3,26 +3,26 @@
 import { realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import { run } from '../cli/main.ts'
+import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { enableCompileCache } from './compile-cache.ts'
-import { askBelow } from './host-below.ts'
-import { hostIn } from './node-host.ts'
-import { errorStream, outputStream, terminalStream, writeOutput } from './standard-streams.ts'
+import { createSandboxedRunner } from './host-below.ts'
+import { createNodeHost } from './node-host.ts'
+import { getStderr, getStdout, getTerminalStream, writeOutput } from './standard-streams.ts'
 
-function coloursWanted(): boolean {
+function shouldUseColors(): boolean {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env
   if (NO_COLOR !== undefined && NO_COLOR !== '') return false
   if (FORCE_COLOR !== undefined) return FORCE_COLOR !== '0' && FORCE_COLOR !== 'false'
-  return terminalStream()?.isTTY === true && TERM !== 'dumb'
+  return getTerminalStream()?.isTTY === true && TERM !== 'dumb'
 }
 
-function columns(): number {
-  const wide = terminalStream()?.columns ?? Number(process.env.COLUMNS ?? 80)
-  return Number.isInteger(wide) && wide > 0 ? Math.min(Math.max(wide, 40), 160) : 80
+function getTerminalWidth(): number {
+  const width = getTerminalStream()?.columns ?? Number(process.env.COLUMNS ?? 80)
+  return Number.isInteger(width) && width > 0 ? Math.min(Math.max(width, 40), 160) : 80
 }
 
-async function standardInput(): Promise<string> {
+async function readStdin(): Promise<string> {
   const chunks: Buffer[] = []
   for await (const chunk of process.stdin) chunks.push(chunk as Buffer)
   return Buffer.concat(chunks).toString('utf8')
@@ -32,32 +32,32 @@ const output: string[] = []
 
 /** Servers lie in files of their own, and write to the streams themselves. */
 function loadServer(file: string): unknown {
-  outputStream()
-  errorStream()
+  getStdout()
+  getStderr()
   enableCompileCache()
   return createRequire(join(import.meta.dirname, 'cli.cjs'))(file)
 }
 
-const host = hostIn(process.cwd(), {
+const host = createNodeHost(process.cwd(), {
   write: text => {
     output.push(text)
   },
-  complain: text => {
-    errorStream().write(text)
+  writeStderr: text => {
+    getStderr().write(text)
   },
-  terminal: { colours: coloursWanted(), columns: columns() },
-  standardInput,
+  terminal: { colors: shouldUseColors(), columns: getTerminalWidth() },
+  readStdin,
   startLanguageServer: async () => {
     loadServer('./server.cjs')
-    await new Promise(done => process.stdin.once('close', done))
+    await new Promise(resolve => process.stdin.once('close', resolve))
   },
-  startToolServer: folder => {
+  startMcpServer: folder => {
     const { serveTools } = loadServer('./mcp.cjs') as typeof import('./mcp.ts')
-    return serveTools(toolVersion, askBelow(realpathSync(folder)))
+    return serveTools(toolVersion, createSandboxedRunner(realpathSync(folder)))
   },
 })
 
-run(process.argv.slice(2), host).then(
+runCommandLine(process.argv.slice(2), host).then(
   status => {
     process.exitCode = status
     if (output.length > 0) writeOutput(output.join(''))
@@ -66,8 +66,8 @@ run(process.argv.slice(2), host).then(
     process.exitCode = 2
     // Its message is left out: it may quote a file.
     const { name, stack = '' } = error instanceof Error ? error : { name: 'unknown' }
-    const where = stack.split('\n').slice(1, 3).join('\n')
-    errorStream().write(`foretell: this is a fault of Foretell itself, not of your files (${name})\n${where}\n`)
+    const frames = stack.split('\n').slice(1, 3).join('\n')
+    getStderr().write(`foretell: this is a fault of Foretell itself, not of your files (${name})\n${frames}\n`)
   },
 )
 

@@ -1,11 +1,13 @@
 /** Files through the client: for the browser and for virtual workspaces, where only the editor can read. */
 import type { Connection } from 'vscode-languageserver'
-import { whyNotThere } from '../core/source/source-file.ts'
+import { fileNotFoundError } from '../core/source/source-file.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
-import type { Host } from '../lsp/host.ts'
-import { interestingFiles, schemaCandidateFiles, uninterestingFolders } from '../lsp/interesting-files.ts'
+import type { ServerHost } from '../lsp/host.ts'
+import { configFilesGlob, excludedFoldersGlob, schemaCandidatesGlob } from '../lsp/interesting-files.ts'
 
-export function clientFiles(connection: Connection): Pick<Host, 'listFiles' | 'readFile' | 'readNamed'> {
+export function createClientFileAccess(
+  connection: Connection,
+): Pick<ServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> {
   const read = async (uri: string, isNamed: boolean) => {
     const params: ReadFileParams = { uri, isNamed }
     try {
@@ -16,7 +18,7 @@ export function clientFiles(connection: Connection): Pick<Host, 'listFiles' | 'r
     }
   }
   const list = async (folder: string, include: string): Promise<readonly string[]> => {
-    const params: ListFilesParams = { folder, include, exclude: uninterestingFolders }
+    const params: ListFilesParams = { folder, include, exclude: excludedFoldersGlob }
     try {
       const uris: unknown = await connection.sendRequest(listFilesRequest, params)
       return Array.isArray(uris) ? uris.filter(uri => typeof uri === 'string') : []
@@ -25,25 +27,27 @@ export function clientFiles(connection: Connection): Pick<Host, 'listFiles' | 'r
     }
   }
   return {
-    async listFiles(folder, at = folder) {
+    async listFiles(folder, scope = folder) {
       // Two requests, so that source files cannot push configuration over the client's limit.
       const [configuration, candidates] = await Promise.all([
-        list(at, interestingFiles),
-        list(at, schemaCandidateFiles),
+        list(scope, configFilesGlob),
+        list(scope, schemaCandidatesGlob),
       ])
-      return [...new Set([...(at === folder ? [] : [at]), ...configuration, ...chooseCandidates(candidates, folder)])]
+      return [
+        ...new Set([...(scope === folder ? [] : [scope]), ...configuration, ...chooseCandidates(candidates, folder)]),
+      ]
     },
     readFile: uri => read(uri, false),
     // What foretell.yaml names lies below it, whatever the client is.
-    readNamed: async uri => (await read(uri, true)) ?? { text: '', unread: whyNotThere },
+    readReferencedFile: async uri => (await read(uri, true)) ?? { text: '', readError: fileNotFoundError },
   }
 }
 
 /** Each file is a request to the editor, and often a download. */
 const maxCandidates = 1000
-const likelySchemaPath = /cassandra|scylla|cql|schema|keyspace|migrat|database|\bdb\b/i
+const likelySchemaPathPattern = /cassandra|scylla|cql|schema|keyspace|migrat|database|\bdb\b/i
 
 function chooseCandidates(uris: readonly string[], folder: string): readonly string[] {
-  const isLikely = (uri: string) => likelySchemaPath.test(uri.slice(folder.length))
+  const isLikely = (uri: string) => likelySchemaPathPattern.test(uri.slice(folder.length))
   return [...uris.filter(isLikely), ...uris.filter(uri => !isLikely(uri))].slice(0, maxCandidates)
 }

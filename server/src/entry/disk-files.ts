@@ -5,22 +5,22 @@
 
 import { lstatSync, readdirSync, type Stats, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
-import type { FilesRead, Unopened } from '../cli/host.ts'
+import type { PathError, ReadPathsResult } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
-import { type SourceFile, whyNotThere } from '../core/source/source-file.ts'
-import { compareTexts } from '../core/strings/text-order.ts'
-import { isIdle, isNameOfConfiguration, isRead, isSchemaCandidate } from '../core/syntax/file-kind.ts'
-import { readBytes, textOfBytes } from './file-text.ts'
+import { fileNotFoundError, type SourceFile } from '../core/source/source-file.ts'
+import { compareStrings } from '../core/strings/text-order.ts'
+import { isIrrelevantFile, isSchemaCandidate, isWellKnownConfigName, shouldReadFile } from '../core/syntax/file-kind.ts'
+import { decodeFileText, readBytes } from './file-text.ts'
 import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
 import { fileMentionsSchema } from './schema-scan.ts'
 
-const neverEntered = new Set(['.git', 'node_modules'])
+const skippedFolderNames = new Set(['.git', 'node_modules'])
 
-const slashes = (path: string) => (sep === '/' ? path : path.replaceAll(sep, '/'))
+const toForwardSlashes = (path: string) => (sep === '/' ? path : path.replaceAll(sep, '/'))
 
 /** Path relative to `base`, with `/`. */
 export function relativePath(base: string, path: string): string {
-  return slashes(relative(base, resolve(base, path)))
+  return toForwardSlashes(relative(base, resolve(base, path)))
 }
 
 /** The files of `paths` (relative to `workingFolder`), each named relative to `base`. Never throws. */
@@ -29,121 +29,130 @@ export function readPaths(
   base: string,
   paths: readonly string[],
   exclude: (path: string) => boolean,
-): FilesRead {
+): ReadPathsResult {
   const files = new Map<string, SourceFile>()
-  const unopened: Unopened[] = []
-  const unreadable: Unopened[] = []
-  const skipped: Unopened[] = []
-  const named = new Set<string>()
+  const openErrors: PathError[] = []
+  const unreadable: PathError[] = []
+  const skipped: PathError[] = []
+  const explicitFiles = new Set<string>()
 
-  const take = (absolute: string, path: string) => {
+  const addFile = (absolute: string, path: string) => {
     if (files.has(path)) return
-    const read = readText(absolute, path)
-    if (!read.ok) (read.error.isTooBig ? unreadable : unopened).push(read.error)
+    const result = readSourceFile(absolute, path)
+    if (!result.ok) (result.error.isTooLarge ? unreadable : openErrors).push(result.error)
     // Held only as long as it takes to see that it declares nothing: folders have many thousands of such files.
-    else if (named.has(path) || !isIdle(read.value)) files.set(path, read.value)
+    else if (explicitFiles.has(path) || !isIrrelevantFile(result.value)) files.set(path, result.value)
   }
 
-  for (const wanted of paths) {
-    const absolute = resolve(workingFolder, wanted)
+  for (const requested of paths) {
+    const absolute = resolve(workingFolder, requested)
     const path = relativePath(base, absolute)
     try {
-      const found = statSync(absolute)
-      if (found.isDirectory()) {
-        const own = path === '' ? '' : `${path}/`
-        const pathOf = (inside: string) => own + slashes(inside.slice(absolute.length + 1))
-        const walk: Walk = {
-          excluded: inside => exclude(pathOf(inside)),
-          failed: (folder, why) => unopened.push({ path: relativePath(base, folder) || '.', why }),
-          skipped: (inside, why) => skipped.push({ path: relativePath(base, inside), why }),
-          unreadable: (inside, why) => unreadable.push({ path: relativePath(base, inside), why }),
+      const stats = statSync(absolute)
+      if (stats.isDirectory()) {
+        const prefix = path === '' ? '' : `${path}/`
+        const toBasePath = (entryPath: string) => prefix + toForwardSlashes(entryPath.slice(absolute.length + 1))
+        const walk: WalkCallbacks = {
+          isExcluded: entryPath => exclude(toBasePath(entryPath)),
+          onError: (folder, reason) => openErrors.push({ path: relativePath(base, folder) || '.', reason }),
+          onSkipped: (entryPath, reason) => skipped.push({ path: relativePath(base, entryPath), reason }),
+          onUnreadable: (entryPath, reason) => unreadable.push({ path: relativePath(base, entryPath), reason }),
         }
-        for (const inside of filesBelow(absolute, ignoreFilesAbove(absolute), walk)) {
-          take(inside, pathOf(inside))
+        for (const entryPath of walkFolder(absolute, readParentIgnoreFiles(absolute), walk)) {
+          addFile(entryPath, toBasePath(entryPath))
         }
-      } else if (found.isFile()) {
-        named.add(path)
-        take(absolute, path)
-      } else unopened.push({ path: wanted, why: 'is neither a file nor a folder' })
+      } else if (stats.isFile()) {
+        explicitFiles.add(path)
+        addFile(absolute, path)
+      } else openErrors.push({ path: requested, reason: 'is neither a file nor a folder' })
     } catch (error) {
-      unopened.push({ path: wanted, why: reasonOf(error) })
+      openErrors.push({ path: requested, reason: describeFileError(error) })
     }
   }
-  return { files: [...files.values()], unopened, unreadable, skipped, named }
+  return { files: [...files.values()], openErrors, unreadable, skipped, explicitFiles }
 }
 
-const nothing = () => undefined
-const silent: Walk = { excluded: () => false, failed: nothing, skipped: nothing, unreadable: nothing }
+const noop = () => undefined
+const silentWalk: WalkCallbacks = { isExcluded: () => false, onError: noop, onSkipped: noop, onUnreadable: noop }
 
 /**
  * Every file at or below a path of a folder that may matter by name, as absolute paths: what a language server reads.
  * None where it could not be met on the way from the folder down.
  */
 export function listFiles(folder: string, path = folder): string[] {
-  const top = resolve(folder)
-  const ignoreFiles = ignoreFilesAbove(top)
-  if (resolve(path) === top) return [...filesBelow(top, ignoreFiles, silent)]
-  const steps = relative(top, resolve(path)).split(sep)
-  if (steps[0] === '..') return []
-  let at = top
-  for (const name of steps) {
-    const entry = entryNamed(at, name)
-    if (!entry || whyNotMet(entry, at, withOwn(ignoreFiles, at, true)) !== undefined) return []
-    at = join(at, name)
-    if (!entry.isDirectory()) return [at]
+  const root = resolve(folder)
+  const ignoreFiles = readParentIgnoreFiles(root)
+  if (resolve(path) === root) return [...walkFolder(root, ignoreFiles, silentWalk)]
+  const names = relative(root, resolve(path)).split(sep)
+  if (names[0] === '..') return []
+  let current = root
+  for (const name of names) {
+    const entry = statEntry(current, name)
+    if (!entry || findSkipReason(entry, current, addIgnoreFile(ignoreFiles, current, true)) !== undefined) return []
+    current = join(current, name)
+    if (!entry.isDirectory()) return [current]
   }
-  return [...filesBelow(at, ignoreFiles, silent)]
+  return [...walkFolder(current, ignoreFiles, silentWalk)]
 }
 
 /** Who is asked, and told, about what is met on the way; absolute paths. */
-interface Walk {
-  readonly excluded: (path: string) => boolean
-  readonly failed: (path: string, why: string) => void
-  readonly skipped: (path: string, why: string) => void
-  readonly unreadable: (path: string, why: string) => void
+interface WalkCallbacks {
+  readonly isExcluded: (path: string) => boolean
+  readonly onError: (path: string, reason: string) => void
+  readonly onSkipped: (path: string, reason: string) => void
+  readonly onUnreadable: (path: string, reason: string) => void
 }
 
 /** Absolute paths in order, without what git ignores, what is excluded, and symbolic links. */
-function* filesBelow(folder: string, ignoreFiles: readonly IgnoreFile[], walk: Walk): Generator<string> {
-  let entries: ReturnType<typeof entriesOf>
+function* walkFolder(folder: string, ignoreFiles: readonly IgnoreFile[], walk: WalkCallbacks): Generator<string> {
+  let entries: ReturnType<typeof readSortedEntries>
   try {
-    entries = entriesOf(folder)
+    entries = readSortedEntries(folder)
   } catch (error) {
-    walk.failed(folder, reasonOf(error))
+    walk.onError(folder, describeFileError(error))
     return
   }
-  const hasOwn = entries.some(entry => entry.name === '.gitignore' && entry.isFile())
-  const ignoring = withOwn(ignoreFiles, folder, hasOwn)
+  const hasIgnoreFile = entries.some(entry => entry.name === '.gitignore' && entry.isFile())
+  const activeIgnoreFiles = addIgnoreFile(ignoreFiles, folder, hasIgnoreFile)
   for (const entry of entries) {
-    const inside = pathIn(folder, entry.name)
-    const why = whyNotMet(entry, folder, ignoring)
-    if (why === 'of no matter') {
-      if (entry.isSymbolicLink() && entry.name === 'foretell.yaml') walk.unreadable(inside, 'it is a symbolic link')
+    const entryPath = joinName(folder, entry.name)
+    const reason = findSkipReason(entry, folder, activeIgnoreFiles)
+    if (reason === 'of no matter') {
+      if (entry.isSymbolicLink() && entry.name === 'foretell.yaml')
+        walk.onUnreadable(entryPath, 'it is a symbolic link')
       continue
     }
-    if (isNameless(entry.name, inside)) walk.unreadable(inside, 'its name is no UTF-8')
-    else if (walk.excluded(inside)) walk.skipped(inside, 'foretell.yaml excludes it')
-    else if (why !== undefined) walk.skipped(inside, why)
-    else if (entry.isDirectory()) yield* filesBelow(inside, ignoring, walk)
-    else yield inside
+    if (hasUndecodableName(entry.name, entryPath)) walk.onUnreadable(entryPath, 'its name is no UTF-8')
+    else if (walk.isExcluded(entryPath)) walk.onSkipped(entryPath, 'foretell.yaml excludes it')
+    else if (reason !== undefined) walk.onSkipped(entryPath, reason)
+    else if (entry.isDirectory()) yield* walkFolder(entryPath, activeIgnoreFiles, walk)
+    else yield entryPath
   }
 }
 
-function withOwn(ignoreFiles: readonly IgnoreFile[], folder: string, hasOwn: boolean): readonly IgnoreFile[] {
-  const own = hasOwn ? ignoreFileOf(folder) : undefined
-  return own ? [...ignoreFiles, own] : ignoreFiles
+function addIgnoreFile(
+  ignoreFiles: readonly IgnoreFile[],
+  folder: string,
+  hasIgnoreFile: boolean,
+): readonly IgnoreFile[] {
+  const ignoreFile = hasIgnoreFile ? readIgnoreFile(folder) : undefined
+  return ignoreFile ? [...ignoreFiles, ignoreFile] : ignoreFiles
 }
 
 /** What is met in a folder: a file or a folder itself, no link to one. */
-type Entry = Pick<Stats, 'isDirectory' | 'isFile'> & { readonly name: string }
+type DirectoryEntry = Pick<Stats, 'isDirectory' | 'isFile'> & { readonly name: string }
 
-function whyNotMet(entry: Entry, folder: string, ignoring: readonly IgnoreFile[]): string | undefined {
+function findSkipReason(
+  entry: DirectoryEntry,
+  folder: string,
+  activeIgnoreFiles: readonly IgnoreFile[],
+): string | undefined {
   const { name } = entry
   const isFolder = entry.isDirectory()
-  if (isFolder ? neverEntered.has(name) : !entry.isFile() || !isWorthReading(name, pathIn(folder, name)))
+  if (isFolder ? skippedFolderNames.has(name) : !entry.isFile() || !isWorthReading(name, joinName(folder, name)))
     return 'of no matter'
-  if (!isFolder && isNameOfConfiguration(name)) return undefined
-  return isIgnored(slashes(pathIn(folder, name)), isFolder, ignoring) ? 'git ignores it' : undefined
+  if (!isFolder && isWellKnownConfigName(name)) return undefined
+  return isIgnored(toForwardSlashes(joinName(folder, name)), isFolder, activeIgnoreFiles) ? 'git ignores it' : undefined
 }
 
 /**
@@ -151,49 +160,53 @@ function whyNotMet(entry: Entry, folder: string, ignoring: readonly IgnoreFile[]
  * reported only if it mentions a schema.
  */
 function isWorthReading(name: string, path: string): boolean {
-  return isSchemaCandidate(name) ? fileMentionsSchema(path) : isRead(slashes(path))
+  return isSchemaCandidate(name) ? fileMentionsSchema(path) : shouldReadFile(toForwardSlashes(path))
 }
 
-function entryNamed(folder: string, name: string): Entry | undefined {
-  const found = lstatSync(pathIn(folder, name), { throwIfNoEntry: false })
-  return found && { name, isDirectory: () => found.isDirectory(), isFile: () => found.isFile() }
+function statEntry(folder: string, name: string): DirectoryEntry | undefined {
+  const stats = lstatSync(joinName(folder, name), { throwIfNoEntry: false })
+  return stats && { name, isDirectory: () => stats.isDirectory(), isFile: () => stats.isFile() }
 }
 
 /** A name on Linux is any bytes; what is no UTF-8 cannot be asked for by its text. */
-function isNameless(name: string, path: string): boolean {
+function hasUndecodableName(name: string, path: string): boolean {
   return name.includes('\ufffd') && lstatSync(path, { throwIfNoEntry: false }) === undefined
 }
 
 /** A file's text; `path` is what it is called. */
-export function readText(absolute: string, path: string): Result<SourceFile, Unopened> {
+export function readSourceFile(absolute: string, path: string): Result<SourceFile, PathError> {
   try {
-    return ok({ path, ...textOfBytes(readBytes(absolute), absolute) })
+    return ok({ path, ...decodeFileText(readBytes(absolute), absolute) })
   } catch (error) {
-    return err({ path, why: reasonOf(error), isTooBig: (error as { code?: string } | null)?.code === 'EFBIG' })
+    return err({
+      path,
+      reason: describeFileError(error),
+      isTooLarge: (error as { code?: string } | null)?.code === 'EFBIG',
+    })
   }
 }
 
 /** As `Host` has it, of absolute paths. */
-export function whyNotTaken(folder: string, path: string): string | undefined {
-  const outside = whyOutside(folder, path)
-  if (outside !== undefined || path === folder) return outside
-  const found = lstatSync(path, { throwIfNoEntry: false })
-  return found && !found.isFile() ? 'it is no plain file' : undefined
+export function validateConfiguredPath(folder: string, path: string): string | undefined {
+  const error = validateInsideFolder(folder, path)
+  if (error !== undefined || path === folder) return error
+  const stats = lstatSync(path, { throwIfNoEntry: false })
+  return stats && !stats.isFile() ? 'it is no plain file' : undefined
 }
 
 /** Why a path is not below a folder (both absolute): by its name, or by a link on the way. */
-export function whyOutside(folder: string, path: string): string | undefined {
+export function validateInsideFolder(folder: string, path: string): string | undefined {
   if (!isBelow(path, folder)) return 'it lies outside of the workspace'
-  for (let at = path; at !== folder; at = dirname(at))
-    if (lstatSync(at, { throwIfNoEntry: false })?.isSymbolicLink()) return 'a symbolic link leads there'
+  for (let current = path; current !== folder; current = dirname(current))
+    if (lstatSync(current, { throwIfNoEntry: false })?.isSymbolicLink()) return 'a symbolic link leads there'
   return undefined
 }
 
 /** The folder (absolute) that a path is judged with, as `Host` has it. */
-export function workspaceAround(workingFolder: string, path: string): string {
+export function resolveWorkspaceRoot(workingFolder: string, path: string): string {
   const absolute = resolve(workingFolder, path)
-  const found = findForetellFileAbove(workingFolder, path)
-  if (found !== undefined) return dirname(found)
+  const configPath = findForetellFileAbove(workingFolder, path)
+  if (configPath !== undefined) return dirname(configPath)
   if (isBelow(absolute, workingFolder)) return workingFolder
   return isFolder(absolute) ? absolute : dirname(absolute)
 }
@@ -206,48 +219,48 @@ export function findForetellFileAbove(base: string, path: string): string | unde
   let folder = resolve(base, path)
   // A file that is only on standard input is judged where it would be.
   if (!isFolder(folder)) folder = dirname(folder)
-  const limit = repositoryRoot(folder)
+  const limit = findRepositoryRoot(folder)
   for (;;) {
     const candidate = join(folder, 'foretell.yaml')
-    if (isPlainFile(candidate)) return candidate
+    if (isRegularFile(candidate)) return candidate
     if (folder === limit || dirname(folder) === folder) return undefined
     folder = dirname(folder)
   }
 }
 
 /** As `join`, of a resolved folder and one name: nothing is left to be normalised. */
-const pathIn = (folder: string, name: string) => (folder.endsWith(sep) ? folder + name : folder + sep + name)
+const joinName = (folder: string, name: string) => (folder.endsWith(sep) ? folder + name : folder + sep + name)
 
-function entriesOf(folder: string) {
-  return readdirSync(folder, { withFileTypes: true }).sort((a, b) => compareTexts(a.name, b.name))
+function readSortedEntries(folder: string) {
+  return readdirSync(folder, { withFileTypes: true }).sort((a, b) => compareStrings(a.name, b.name))
 }
 
-function ignoreFileOf(folder: string): IgnoreFile | undefined {
-  const path = pathIn(folder, '.gitignore')
-  const read = isPlainFile(path) ? readText(path, '') : undefined
-  return read?.ok ? parseIgnoreFile(slashes(folder), read.value.text) : undefined
+function readIgnoreFile(folder: string): IgnoreFile | undefined {
+  const path = joinName(folder, '.gitignore')
+  const result = isRegularFile(path) ? readSourceFile(path, '') : undefined
+  return result?.ok ? parseIgnoreFile(toForwardSlashes(folder), result.value.text) : undefined
 }
 
 /** The .gitignore files between the root of the repository and a folder in it, outermost first. */
-function ignoreFilesAbove(folder: string): IgnoreFile[] {
-  const root = repositoryRoot(folder)
-  const found: IgnoreFile[] = []
-  if (root === undefined) return found
-  for (let at = folder; at !== root; ) {
-    at = dirname(at)
-    const ignoreFile = ignoreFileOf(at)
-    if (ignoreFile) found.unshift(ignoreFile)
+function readParentIgnoreFiles(folder: string): IgnoreFile[] {
+  const root = findRepositoryRoot(folder)
+  const ignoreFiles: IgnoreFile[] = []
+  if (root === undefined) return ignoreFiles
+  for (let current = folder; current !== root; ) {
+    current = dirname(current)
+    const ignoreFile = readIgnoreFile(current)
+    if (ignoreFile) ignoreFiles.unshift(ignoreFile)
   }
-  return found
+  return ignoreFiles
 }
 
-function repositoryRoot(folder: string): string | undefined {
-  for (let at = folder; ; at = dirname(at)) {
+function findRepositoryRoot(folder: string): string | undefined {
+  for (let current = folder; ; current = dirname(current)) {
     try {
-      lstatSync(join(at, '.git'))
-      return at
+      lstatSync(join(current, '.git'))
+      return current
     } catch {
-      if (dirname(at) === at) return undefined
+      if (dirname(current) === current) return undefined
     }
   }
 }
@@ -264,7 +277,7 @@ export function isFolder(path: string): boolean {
 }
 
 /** No link to one: a repository must not lead out of itself. */
-function isPlainFile(path: string): boolean {
+function isRegularFile(path: string): boolean {
   try {
     return lstatSync(path).isFile()
   } catch {
@@ -273,10 +286,10 @@ function isPlainFile(path: string): boolean {
 }
 
 /** What the system said, in words and without a machine's paths. */
-export function reasonOf(error: unknown): string {
+export function describeFileError(error: unknown): string {
   switch ((error as { code?: string } | null)?.code) {
     case 'ENOENT':
-      return whyNotThere
+      return fileNotFoundError
     case 'EACCES':
     case 'EPERM':
       return 'permission denied'
@@ -296,33 +309,33 @@ export function reasonOf(error: unknown): string {
 }
 
 /** Which part of a path (relative to `root`, with `/`) git ignores, as the .gitignore files on the disk say. */
-export function ignoredIn(root: string): (path: string) => 'folder' | 'file' | undefined {
-  const ignoreFiles = new Map<string, readonly IgnoreFile[]>([['', withOwn([], root, true)]])
+export function createIgnoreMatcher(root: string): (path: string) => 'folder' | 'file' | undefined {
+  const ignoreFiles = new Map<string, readonly IgnoreFile[]>([['', addIgnoreFile([], root, true)]])
   const ignoredFolders = new Map<string, boolean>([['', false]])
-  const above = (path: string) => path.slice(0, Math.max(0, path.lastIndexOf('/')))
-  const absolute = (path: string) => slashes(join(root, path))
-  const filesFor = (folder: string): readonly IgnoreFile[] => {
-    const known = ignoreFiles.get(folder) ?? withOwn(filesFor(above(folder)), join(root, folder), true)
-    ignoreFiles.set(folder, known)
-    return known
+  const getParent = (path: string) => path.slice(0, Math.max(0, path.lastIndexOf('/')))
+  const toAbsolute = (path: string) => toForwardSlashes(join(root, path))
+  const getIgnoreFiles = (folder: string): readonly IgnoreFile[] => {
+    const files = ignoreFiles.get(folder) ?? addIgnoreFile(getIgnoreFiles(getParent(folder)), join(root, folder), true)
+    ignoreFiles.set(folder, files)
+    return files
   }
   const isFolderIgnored = (folder: string): boolean => {
-    const known =
+    const result =
       ignoredFolders.get(folder) ??
-      (isFolderIgnored(above(folder)) || isIgnored(absolute(folder), true, filesFor(above(folder))))
-    ignoredFolders.set(folder, known)
-    return known
+      (isFolderIgnored(getParent(folder)) || isIgnored(toAbsolute(folder), true, getIgnoreFiles(getParent(folder))))
+    ignoredFolders.set(folder, result)
+    return result
   }
   return path => {
-    if (isFolderIgnored(above(path))) return 'folder'
-    return isIgnored(absolute(path), false, filesFor(above(path))) ? 'file' : undefined
+    if (isFolderIgnored(getParent(path))) return 'folder'
+    return isIgnored(toAbsolute(path), false, getIgnoreFiles(getParent(path))) ? 'file' : undefined
   }
 }
 
 /** Whether the walk through a folder would not meet a file there, by its path alone. */
-export function isPassedOver(path: string, ignoredPart: ReturnType<typeof ignoredIn>): boolean {
+export function isSkippedByWalk(path: string, findIgnoredPart: ReturnType<typeof createIgnoreMatcher>): boolean {
   const names = path.split('/')
-  const ignored = ignoredPart(path)
-  if (ignored === 'folder' || names.slice(0, -1).some(name => neverEntered.has(name))) return true
-  return ignored === 'file' && !isNameOfConfiguration(names.at(-1)!)
+  const ignored = findIgnoredPart(path)
+  if (ignored === 'folder' || names.slice(0, -1).some(name => skippedFolderNames.has(name))) return true
+  return ignored === 'file' && !isWellKnownConfigName(names.at(-1)!)
 }

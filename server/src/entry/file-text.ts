@@ -6,86 +6,88 @@ import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import type { SourceFile } from '../core/source/source-file.ts'
 
 /** Bytes; a bigger file is no configuration. */
-export const biggestFile = 128 * 2 ** 20
+export const maxFileSize = 128 * 2 ** 20
 
 export type FileText = Omit<SourceFile, 'path'>
 
-const marks = { utf8: [0xef, 0xbb, 0xbf], littleEndian: [0xff, 0xfe], bigEndian: [0xfe, 0xff] } as const
-type Mark = keyof typeof marks
+const byteOrderMarks = { utf8: [0xef, 0xbb, 0xbf], littleEndian: [0xff, 0xfe], bigEndian: [0xfe, 0xff] } as const
+type ByteOrderMark = keyof typeof byteOrderMarks
 
 /** What is no UTF-8 becomes U+FFFD, and it is said where. */
-export function textOfBytes(bytes: Buffer, path: string): FileText {
-  const mark = markOf(bytes, path)
-  const body = mark ? bytes.subarray(marks[mark].length) : bytes
-  if (mark && mark !== 'utf8') return { text: asLittleEndian(body, mark).toString('utf16le') }
+export function decodeFileText(bytes: Buffer, path: string): FileText {
+  const bom = detectByteOrderMark(bytes, path)
+  const body = bom ? bytes.subarray(byteOrderMarks[bom].length) : bytes
+  if (bom && bom !== 'utf8') return { text: convertByteOrder(body, bom).toString('utf16le') }
   const text = body.toString('utf8')
-  const malformedAt = text.includes('\ufffd') ? firstMalformed(body, text) : undefined
-  return malformedAt === undefined ? { text } : { text, malformedAt }
+  const invalidUtf8Offset = text.includes('\ufffd') ? findInvalidUtf8(body, text) : undefined
+  return invalidUtf8Offset === undefined ? { text } : { text, invalidUtf8Offset }
 }
 
 /** A text in the encoding that the file had before, with its mark. */
-export function bytesOfText(text: string, before: Buffer, path: string): Buffer {
-  const mark = markOf(before, path)
-  const body = mark && mark !== 'utf8' ? asLittleEndian(Buffer.from(text, 'utf16le'), mark) : Buffer.from(text, 'utf8')
-  return mark ? Buffer.concat([Buffer.from(marks[mark]), body]) : body
+export function encodeFileText(text: string, previousBytes: Buffer, path: string): Buffer {
+  const bom = detectByteOrderMark(previousBytes, path)
+  const body = bom && bom !== 'utf8' ? convertByteOrder(Buffer.from(text, 'utf16le'), bom) : Buffer.from(text, 'utf8')
+  return bom ? Buffer.concat([Buffer.from(byteOrderMarks[bom]), body]) : body
 }
 
-function markOf(bytes: Buffer, path: string): Mark | undefined {
+function detectByteOrderMark(bytes: Buffer, path: string): ByteOrderMark | undefined {
   if (!/\.ya?ml(?:\.\w+)?$/i.test(path)) return undefined
-  return (Object.keys(marks) as Mark[]).find(mark => marks[mark].every((byte, i) => bytes[i] === byte))
+  return (Object.keys(byteOrderMarks) as ByteOrderMark[]).find(bom =>
+    byteOrderMarks[bom].every((byte, i) => bytes[i] === byte),
+  )
 }
 
 /** There and back. */
-function asLittleEndian(bytes: Buffer, mark: 'littleEndian' | 'bigEndian'): Buffer {
-  return mark === 'littleEndian' ? bytes : Buffer.from(bytes.subarray(0, bytes.length & ~1)).swap16()
+function convertByteOrder(bytes: Buffer, bom: 'littleEndian' | 'bigEndian'): Buffer {
+  return bom === 'littleEndian' ? bytes : Buffer.from(bytes.subarray(0, bytes.length & ~1)).swap16()
 }
 
 /** Offset in the text of the first U+FFFD that the bytes do not have themselves. */
-function firstMalformed(bytes: Buffer, text: string): number | undefined {
-  let byte = 0
-  let from = 0
-  for (let at = text.indexOf('\ufffd'); at >= 0; at = text.indexOf('\ufffd', from)) {
-    byte += Buffer.byteLength(text.slice(from, at))
-    if (bytes[byte] !== 0xef || bytes[byte + 1] !== 0xbf || bytes[byte + 2] !== 0xbd) return at
-    byte += 3
-    from = at + 1
+function findInvalidUtf8(bytes: Buffer, text: string): number | undefined {
+  let byteOffset = 0
+  let searchStart = 0
+  for (let offset = text.indexOf('\ufffd'); offset >= 0; offset = text.indexOf('\ufffd', searchStart)) {
+    byteOffset += Buffer.byteLength(text.slice(searchStart, offset))
+    if (bytes[byteOffset] !== 0xef || bytes[byteOffset + 1] !== 0xbf || bytes[byteOffset + 2] !== 0xbd) return offset
+    byteOffset += 3
+    searchStart = offset + 1
   }
   return undefined
 }
 
 /** The bytes of a file or a pipe. Throws what the system says, and `EFBIG` for what is too big or has no end. */
 export function readBytes(path: string): Buffer {
-  const file = openSync(path, 'r')
+  const descriptor = openSync(path, 'r')
   try {
-    const first = readPiece(file)
-    const second = first.length < beginning.length ? readPiece(file) : undefined
+    const first = readChunk(descriptor)
+    const second = first.length < readBuffer.length ? readChunk(descriptor) : undefined
     if (second?.length === 0) return first
-    const read = second ? [first, second] : [first]
-    const found = fstatSync(file)
-    if (!found.isFile()) return readToTheEnd(file, read)
-    if (found.size > biggestFile) throw tooBig()
-    return Buffer.concat([...read, readFileSync(file)])
+    const chunks = second ? [first, second] : [first]
+    const stats = fstatSync(descriptor)
+    if (!stats.isFile()) return readToEnd(descriptor, chunks)
+    if (stats.size > maxFileSize) throw createTooLargeError()
+    return Buffer.concat([...chunks, readFileSync(descriptor)])
   } finally {
-    closeSync(file)
+    closeSync(descriptor)
   }
 }
 
 /** Most files end in it: asking the system for their sizes first would cost as much again. */
-const beginning = Buffer.allocUnsafe(1 << 16)
+const readBuffer = Buffer.allocUnsafe(1 << 16)
 
-function readPiece(file: number): Buffer {
-  return Buffer.from(beginning.subarray(0, readSync(file, beginning)))
+function readChunk(descriptor: number): Buffer {
+  return Buffer.from(readBuffer.subarray(0, readSync(descriptor, readBuffer)))
 }
 
-function readToTheEnd(file: number, pieces: Buffer[]): Buffer {
-  for (let size = 0; size <= biggestFile; ) {
-    const piece = Buffer.alloc(1 << 20)
-    const length = readSync(file, piece)
-    if (length === 0) return Buffer.concat(pieces)
-    pieces.push(piece.subarray(0, length))
+function readToEnd(descriptor: number, chunks: Buffer[]): Buffer {
+  for (let size = 0; size <= maxFileSize; ) {
+    const chunk = Buffer.alloc(1 << 20)
+    const length = readSync(descriptor, chunk)
+    if (length === 0) return Buffer.concat(chunks)
+    chunks.push(chunk.subarray(0, length))
     size += length
   }
-  throw tooBig()
+  throw createTooLargeError()
 }
 
-const tooBig = () => Object.assign(new Error('too big'), { code: 'EFBIG' })
+const createTooLargeError = () => Object.assign(new Error('too big'), { code: 'EFBIG' })

@@ -5,44 +5,44 @@
 import { type Readable, Transform } from 'node:stream'
 
 /** A header is two short lines. */
-const longestHeader = 4096
+const maxHeaderLength = 4096
 
-export function framedInput(input: Readable): Readable {
+export function validateFraming(input: Readable): Readable {
   let header = Buffer.alloc(0)
-  let left = 0
-  const checked = new Transform({
+  let remainingBodyLength = 0
+  const validator = new Transform({
     transform(chunk: Buffer, _, done) {
       for (let rest = chunk; rest.length > 0; ) {
-        const body = Math.min(left, rest.length)
-        left -= body
-        rest = rest.subarray(body)
-        if (left > 0 || rest.length === 0) break
+        const consumed = Math.min(remainingBodyLength, rest.length)
+        remainingBodyLength -= consumed
+        rest = rest.subarray(consumed)
+        if (remainingBodyLength > 0 || rest.length === 0) break
         header = Buffer.concat([header, rest])
-        const length = lengthIn(header)
+        const length = parseContentLength(header)
         if (length === 'malformed') {
           done(new Error('no message of the language server protocol'))
           return
         }
         if (length === undefined) break
-        left = length
+        remainingBodyLength = length
         rest = header.subarray(header.indexOf('\r\n\r\n') + 4)
         header = Buffer.alloc(0)
       }
       done(null, chunk)
     },
   })
-  return input.pipe(checked)
+  return input.pipe(validator)
 }
 
 /** Undefined while the header is not whole. */
-function lengthIn(header: Buffer): number | 'malformed' | undefined {
+function parseContentLength(header: Buffer): number | 'malformed' | undefined {
   const end = header.indexOf('\r\n\r\n')
-  const text = header.toString('latin1', 0, end < 0 ? Math.min(header.length, longestHeader) : end)
+  const text = header.toString('latin1', 0, end < 0 ? Math.min(header.length, maxHeaderLength) : end)
   const lines = text.split('\r\n')
-  const whole = end < 0 ? lines.slice(0, -1) : lines
-  if (header.length > longestHeader && end < 0) return 'malformed'
-  if (!whole.every(line => /^[\w-]+:/.test(line)) || /[^\r]\n/.test(text)) return 'malformed'
+  const completeLines = end < 0 ? lines.slice(0, -1) : lines
+  if (header.length > maxHeaderLength && end < 0) return 'malformed'
+  if (!completeLines.every(line => /^[\w-]+:/.test(line)) || /[^\r]\n/.test(text)) return 'malformed'
   if (end < 0) return undefined
-  const length = whole.map(line => /^Content-Length: *(\d{1,10})$/i.exec(line)?.[1]).find(Boolean)
+  const length = completeLines.map(line => /^Content-Length: *(\d{1,10})$/i.exec(line)?.[1]).find(Boolean)
   return length === undefined ? 'malformed' : Number(length)
 }

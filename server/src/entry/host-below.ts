@@ -1,61 +1,61 @@
 /** The command line's host for whom a folder was given and nothing else: it reads below that, and writes nowhere. */
 
 import { resolve } from 'node:path'
-import type { Host, Unopened } from '../cli/host.ts'
-import { run } from '../cli/main.ts'
+import type { Host, PathError } from '../cli/host.ts'
+import { runCommandLine } from '../cli/main.ts'
 import { err } from '../core/control-flow/result.ts'
-import { whyOutside } from './disk-files.ts'
-import { hostIn } from './node-host.ts'
+import { validateInsideFolder } from './disk-files.ts'
+import { createNodeHost } from './node-host.ts'
 
 /** Runs a command line that reads below `root` (absolute, without links), and keeps what it writes. */
-export const askBelow = (root: string) => async (words: readonly string[]) => {
+export const createSandboxedRunner = (root: string) => async (argv: readonly string[]) => {
   let output = ''
-  let complaints = ''
-  const host = hostBelow(root, {
+  let errorOutput = ''
+  const host = createSandboxedHost(root, {
     write: text => {
       output += text
     },
-    complain: text => {
-      complaints += text
+    writeStderr: text => {
+      errorOutput += text
     },
   })
-  const status = await run(words, host)
-  return { status, output, complaints }
+  const status = await runCommandLine(argv, host)
+  return { status, output, errorOutput }
 }
 
-function hostBelow(root: string, streams: Pick<Host, 'write' | 'complain'>): Host {
-  const host = hostIn(root, {
+function createSandboxedHost(root: string, streams: Pick<Host, 'write' | 'writeStderr'>): Host {
+  const host = createNodeHost(root, {
     ...streams,
-    terminal: { colours: false, columns: 100 },
-    standardInput: async () => '',
+    terminal: { colors: false, columns: 100 },
+    readStdin: async () => '',
     startLanguageServer: async () => undefined,
-    startToolServer: async () => undefined,
+    startMcpServer: async () => undefined,
   })
-  const refusal = (from: string, path: string): Unopened | undefined => {
-    const why = whyOutside(root, resolve(root, from, path))
-    return why === undefined ? undefined : { path, why }
+  const validatePath = (base: string, path: string): PathError | undefined => {
+    const reason = validateInsideFolder(root, resolve(root, base, path))
+    return reason === undefined ? undefined : { path, reason }
   }
   return {
     ...host,
-    readPaths(from, paths, exclude) {
-      const refused = paths.flatMap(path => refusal('', path) ?? [])
-      const outside = new Set(refused.map(({ path }) => path))
+    readPaths(base, paths, exclude) {
+      const rejected = paths.flatMap(path => validatePath('', path) ?? [])
+      const outside = new Set(rejected.map(({ path }) => path))
       const inside = paths.filter(path => !outside.has(path))
-      const read = host.readPaths(from, inside, exclude)
-      return { ...read, unopened: [...refused, ...read.unopened] }
+      const result = host.readPaths(base, inside, exclude)
+      return { ...result, openErrors: [...rejected, ...result.openErrors] }
     },
-    readFile: (from, path) => {
-      const outside = refusal(from, path)
-      return outside ? err(outside) : host.readFile(from, path)
+    readFile: (base, path) => {
+      const error = validatePath(base, path)
+      return error ? err(error) : host.readFile(base, path)
     },
-    writeFile: (_, path) => ({ path, why: 'nothing is written here' }),
-    workspaceAround: path => {
-      const folder = host.workspaceAround(path)
-      return refusal('', folder) ? '' : folder
+    writeFile: (_, path) => ({ path, reason: 'nothing is written here' }),
+    resolveWorkspaceRoot: path => {
+      const folder = host.resolveWorkspaceRoot(path)
+      return validatePath('', folder) ? '' : folder
     },
     findForetellFileAbove: path => {
       const found = host.findForetellFileAbove(path)
-      return found && !refusal('', found.root) ? found : undefined
+      return found && !validatePath('', found.root) ? found : undefined
     },
   }
 }

@@ -1,6 +1,6 @@
 /** .gitignore as git reads it: the last pattern that matches decides. Linear in pattern times path. */
 
-import { withoutEnding } from '../core/strings/text-ends.ts'
+import { trimEndChars } from '../core/strings/text-ends.ts'
 import { matchesWildcards } from '../core/strings/wildcards.ts'
 
 export interface IgnoreFile {
@@ -19,7 +19,7 @@ interface IgnorePattern {
 export function parseIgnoreFile(folder: string, text: string): IgnoreFile {
   const patterns: IgnorePattern[] = []
   for (const line of text.split(/\r?\n/)) {
-    let pattern = /\\\s$/.test(line) ? line : withoutEnding(line, ' \t')
+    let pattern = /\\\s$/.test(line) ? line : trimEndChars(line, ' \t')
     if (pattern === '' || pattern.startsWith('#')) continue
     const negated = pattern.startsWith('!')
     if (negated) pattern = pattern.slice(1)
@@ -43,56 +43,56 @@ export function isIgnored(path: string, isFolder: boolean, ignoreFiles: readonly
     for (let p = patterns.length - 1; p >= 0; p--) {
       const pattern = patterns[p]!
       if (pattern.foldersOnly && !isFolder) continue
-      if (segmentsMatch(pattern.segments, segments)) return !pattern.negated
+      if (matchesSegments(pattern.segments, segments)) return !pattern.negated
     }
   }
   return false
 }
 
-function segmentsMatch(pattern: readonly string[], path: readonly string[]): boolean {
-  let p = 0
-  let s = 0
-  let star = -1
-  let retry = 0
-  while (s < path.length) {
-    if (pattern[p] === '**') {
-      if (p === pattern.length - 1) return true
-      star = p++
-      retry = s
-    } else if (p < pattern.length && wordMatches(pattern[p]!, path[s]!)) {
-      p++
-      s++
-    } else if (star >= 0) {
-      p = star + 1
-      s = ++retry
+function matchesSegments(pattern: readonly string[], path: readonly string[]): boolean {
+  let patternIndex = 0
+  let pathIndex = 0
+  let starIndex = -1
+  let retryIndex = 0
+  while (pathIndex < path.length) {
+    if (pattern[patternIndex] === '**') {
+      if (patternIndex === pattern.length - 1) return true
+      starIndex = patternIndex++
+      retryIndex = pathIndex
+    } else if (patternIndex < pattern.length && matchesSegment(pattern[patternIndex]!, path[pathIndex]!)) {
+      patternIndex++
+      pathIndex++
+    } else if (starIndex >= 0) {
+      patternIndex = starIndex + 1
+      pathIndex = ++retryIndex
     } else return false
   }
-  while (pattern[p] === '**' && p < pattern.length - 1) p++
-  return p === pattern.length
+  while (pattern[patternIndex] === '**' && patternIndex < pattern.length - 1) patternIndex++
+  return patternIndex === pattern.length
 }
 
 /** `*`, `?`, `[…]` and `\` within one segment. */
-function wordMatches(pattern: string, word: string): boolean {
-  return matchesWildcards(pattern, word, (at, character) => matchOne(pattern, at, character))
+function matchesSegment(pattern: string, segment: string): boolean {
+  return matchesWildcards(pattern, segment, (offset, character) => matchCharacter(pattern, offset, character))
 }
 
 /** How many characters of the pattern match this one; 0 when they do not. */
-function matchOne(pattern: string, at: number, character: string): number {
-  const sign = pattern[at]!
-  if (sign === '?') return 1
-  if (sign === '\\') return pattern[at + 1] === character ? 2 : 0
-  if (sign !== '[') return sign === character ? 1 : 0
-  const close = pattern.indexOf(']', at + 2)
-  if (close < 0) return sign === character ? 1 : 0
-  let members = pattern.slice(at + 1, close)
+function matchCharacter(pattern: string, offset: number, character: string): number {
+  const token = pattern[offset]!
+  if (token === '?') return 1
+  if (token === '\\') return pattern[offset + 1] === character ? 2 : 0
+  if (token !== '[') return token === character ? 1 : 0
+  const close = pattern.indexOf(']', offset + 2)
+  if (close < 0) return token === character ? 1 : 0
+  let members = pattern.slice(offset + 1, close)
   const negated = members.startsWith('!') || members.startsWith('^')
   if (negated) members = members.slice(1)
-  let within = false
+  let isMember = false
   for (let i = 0; i < members.length; i++) {
     if (members[i + 1] === '-' && i + 2 < members.length) {
-      within ||= members[i]! <= character && character <= members[i + 2]!
+      isMember ||= members[i]! <= character && character <= members[i + 2]!
       i += 2
-    } else within ||= members[i] === character
+    } else isMember ||= members[i] === character
   }
-  return within !== negated ? close - at + 1 : 0
+  return isMember !== negated ? close - offset + 1 : 0
 }

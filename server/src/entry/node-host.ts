@@ -9,54 +9,54 @@ import {
   findForetellFileAbove,
   isFolder,
   readPaths,
-  readText,
+  readSourceFile,
   relativePath,
-  whyNotTaken,
-  workspaceAround,
+  resolveWorkspaceRoot,
+  validateConfiguredPath,
 } from './disk-files.ts'
 import { replaceFile } from './replace-file.ts'
-import { compareWithRevision } from './revision-host.ts'
+import { createRevisionHosts } from './revision-host.ts'
 import { today } from './today.ts'
 
 /** What is not the disk: where a process reads from and writes to. */
-export type Surroundings = Pick<
+export type ProcessIo = Pick<
   Host,
-  'write' | 'complain' | 'terminal' | 'standardInput' | 'startLanguageServer' | 'startToolServer'
+  'write' | 'writeStderr' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'
 >
 
-export function hostIn(workingFolder: string, surroundings: Surroundings): Host {
+export function createNodeHost(workingFolder: string, io: ProcessIo): Host {
   return {
-    ...surroundings,
-    compare: (base, path) => {
-      const now = resolve(workingFolder, path)
-      const after = hostIn(now, surroundings)
-      const folder = resolve(workingFolder, base)
-      if (isFolder(folder)) return ok({ before: hostIn(folder, surroundings), after, missing: [] })
-      const compared = compareWithRevision(base, now, after)
-      return compared.ok ? compared : err({ path: base, why: compared.error })
+    ...io,
+    openComparison: (base, path) => {
+      const currentFolder = resolve(workingFolder, path)
+      const after = createNodeHost(currentFolder, io)
+      const baseFolder = resolve(workingFolder, base)
+      if (isFolder(baseFolder)) return ok({ before: createNodeHost(baseFolder, io), after, missing: [] })
+      const compared = createRevisionHosts(base, currentFolder, after)
+      return compared.ok ? compared : err({ path: base, reason: compared.error })
     },
     version: toolVersion,
     today,
-    pageParts: () => {
-      const part = (name: string) => readFileSync(join(import.meta.dirname, 'panel', name), 'utf8')
-      return { style: part('what-if.css'), script: part('what-if.js') }
+    readPageAssets: () => {
+      const readAsset = (name: string) => readFileSync(join(import.meta.dirname, 'panel', name), 'utf8')
+      return { style: readAsset('what-if.css'), script: readAsset('what-if.js') }
     },
     readPaths: (root, paths, exclude) => readPaths(workingFolder, resolve(workingFolder, root), paths, exclude),
-    readFile: (root, path) => readText(resolve(workingFolder, root, path), path),
-    writeFile: (root, path, text, before) => {
-      const why = replaceFile(resolve(workingFolder, root, path), text, before)
-      return why === undefined ? undefined : { path, why }
+    readFile: (root, path) => readSourceFile(resolve(workingFolder, root, path), path),
+    writeFile: (root, path, text, expectedText) => {
+      const reason = replaceFile(resolve(workingFolder, root, path), text, expectedText)
+      return reason === undefined ? undefined : { path, reason }
     },
-    whyNotTaken: (root, folder, path) =>
-      whyNotTaken(resolve(workingFolder, root, folder), resolve(workingFolder, root, path)),
-    workspaceAround: path => relativePath(workingFolder, workspaceAround(workingFolder, path)),
+    validateConfiguredPath: (root, baseFolder, path) =>
+      validateConfiguredPath(resolve(workingFolder, root, baseFolder), resolve(workingFolder, root, path)),
+    resolveWorkspaceRoot: path => relativePath(workingFolder, resolveWorkspaceRoot(workingFolder, path)),
     findForetellFileAbove: path => {
-      const found = findForetellFileAbove(workingFolder, path)
-      return found === undefined
+      const configPath = findForetellFileAbove(workingFolder, path)
+      return configPath === undefined
         ? undefined
-        : { root: relativePath(workingFolder, dirname(found)), name: basename(found) }
+        : { root: relativePath(workingFolder, dirname(configPath)), name: basename(configPath) }
     },
-    pathFrom: (root, path) => relativePath(resolve(workingFolder, root), resolve(workingFolder, path)),
-    shownPath: (root, path) => relativePath(workingFolder, resolve(workingFolder, root, path)),
+    toRootRelativePath: (root, path) => relativePath(resolve(workingFolder, root), resolve(workingFolder, path)),
+    formatPath: (root, path) => relativePath(workingFolder, resolve(workingFolder, root, path)),
   }
 }

@@ -7,53 +7,53 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { type Connection, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
-import { once } from '../core/cache/memo.ts'
+import { lazy } from '../core/cache/memo.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
-import { isRead } from '../core/syntax/file-kind.ts'
-import type { FileText, Host, RevisionFiles } from '../lsp/host.ts'
+import { shouldReadFile } from '../core/syntax/file-kind.ts'
+import type { FileText, RevisionFiles, ServerHost } from '../lsp/host.ts'
 import { serve } from '../lsp/serve.ts'
-import { dropCancelled } from '../lsp/undispatched.ts'
-import { clientFiles } from './client-files.ts'
-import { listFiles, reasonOf, whyNotTaken } from './disk-files.ts'
-import { readBytes, textOfBytes } from './file-text.ts'
-import { framedInput } from './framed-input.ts'
-import { filesAtRevision } from './revision-host.ts'
+import { dropCancelledRequests } from '../lsp/undispatched.ts'
+import { createClientFileAccess } from './client-files.ts'
+import { describeFileError, listFiles, validateConfiguredPath } from './disk-files.ts'
+import { decodeFileText, readBytes } from './file-text.ts'
+import { validateFraming } from './framed-input.ts'
+import { readFilesAtRevision } from './revision-host.ts'
 import { today } from './today.ts'
 
-const onDisk: Pick<Host, 'listFiles' | 'readFile' | 'readNamed'> = {
-  async listFiles(folder, at = folder) {
+const diskFileAccess: Pick<ServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
+  async listFiles(folder, scope = folder) {
     try {
-      return listFiles(fileURLToPath(folder), fileURLToPath(at)).map(path => pathToFileURL(path).href)
+      return listFiles(fileURLToPath(folder), fileURLToPath(scope)).map(path => pathToFileURL(path).href)
     } catch {
       return []
     }
   },
   async readFile(uri) {
-    const read = readPlainFile(uri)
-    return read.unread === undefined ? read : undefined
+    const file = readRegularFile(uri)
+    return file.readError === undefined ? file : undefined
   },
-  async readNamed(uri, folder) {
-    const refused = whyNotTaken(fileURLToPath(folder), fileURLToPath(uri))
-    return refused === undefined ? readPlainFile(uri) : { text: '', unread: refused }
+  async readReferencedFile(uri, folder) {
+    const error = validateConfiguredPath(fileURLToPath(folder), fileURLToPath(uri))
+    return error === undefined ? readRegularFile(uri) : { text: '', readError: error }
   },
 }
 
-function readPlainFile(uri: string): FileText {
+function readRegularFile(uri: string): FileText {
   try {
     const path = fileURLToPath(uri)
-    if (!lstatSync(path).isFile()) return { text: '', unread: 'it is no plain file' }
-    return textOfBytes(readBytes(path), path)
+    if (!lstatSync(path).isFile()) return { text: '', readError: 'it is no plain file' }
+    return decodeFileText(readBytes(path), path)
   } catch (error) {
-    return { text: '', unread: reasonOf(error) }
+    return { text: '', readError: describeFileError(error) }
   }
 }
 
 /** For pages that are shown; only the user can read it. */
-const pageFolder = once(() => mkdtempSync(join(tmpdir(), 'foretell-')))
+const getPageFolder = lazy(() => mkdtempSync(join(tmpdir(), 'foretell-')))
 
-async function keepPage(name: string, text: string): Promise<string | undefined> {
+async function savePage(name: string, text: string): Promise<string | undefined> {
   try {
-    const path = join(pageFolder(), name)
+    const path = join(getPageFolder(), name)
     writeFileSync(path, text)
     return pathToFileURL(path).href
   } catch {
@@ -61,11 +61,11 @@ async function keepPage(name: string, text: string): Promise<string | undefined>
   }
 }
 
-async function filesAt(folder: string, revision: string): Promise<Result<RevisionFiles>> {
+async function readRevision(folder: string, revision: string): Promise<Result<RevisionFiles>> {
   try {
-    const found = filesAtRevision(revision, fileURLToPath(folder))
-    if (!found.ok) return found
-    return ok(found.value.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text })))
+    const result = readFilesAtRevision(revision, fileURLToPath(folder))
+    if (!result.ok) return result
+    return ok(result.value.map(({ path, ...text }) => ({ uri: pathToFileURL(path).href, ...text })))
   } catch {
     return err('it lies on no disk')
   }
@@ -73,29 +73,30 @@ async function filesAt(folder: string, revision: string): Promise<Result<Revisio
 
 // Without a word about the transport: what editors expect of a server that is started plainly.
 const otherTransports = ['--node-ipc', '--socket', '--pipe']
-const isPlain = !process.argv.some(argument => otherTransports.some(transport => argument.startsWith(transport)))
+const usesStdio = !process.argv.some(argument => otherTransports.some(transport => argument.startsWith(transport)))
 
 function connect(): Connection {
-  if (!isPlain) return createConnection(ProposedFeatures.all, dropCancelled)
-  const input = framedInput(process.stdin)
+  if (!usesStdio) return createConnection(ProposedFeatures.all, dropCancelledRequests)
+  const input = validateFraming(process.stdin)
   input.on('error', error => process.stderr.write(`foretell: ${error.message}\n`))
-  return createConnection(ProposedFeatures.all, input, process.stdout, dropCancelled)
+  return createConnection(ProposedFeatures.all, input, process.stdout, dropCancelledRequests)
 }
 
 serve(connect(), (connection, client) => {
-  const throughClient = client.clientFiles ? clientFiles(connection) : undefined
-  const filesOf = (uri: string) => (uri.startsWith('file:') || !throughClient ? onDisk : throughClient)
+  const clientFileAccess = client.clientFiles ? createClientFileAccess(connection) : undefined
+  const getFileAccess = (uri: string) =>
+    uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess
   return {
-    mayMatter: isRead,
-    listFiles: (folder, at) => filesOf(folder).listFiles(folder, at),
-    readFile: uri => filesOf(uri).readFile(uri),
-    readNamed: (uri, folder) => filesOf(uri).readNamed(uri, folder),
-    after: (milliseconds, run) => {
+    isRelevantPath: shouldReadFile,
+    listFiles: (folder, scope) => getFileAccess(folder).listFiles(folder, scope),
+    readFile: uri => getFileAccess(uri).readFile(uri),
+    readReferencedFile: (uri, folder) => getFileAccess(uri).readReferencedFile(uri, folder),
+    schedule: (milliseconds, run) => {
       const timer = setTimeout(run, milliseconds)
       return () => clearTimeout(timer)
     },
-    filesAt,
-    keepPage,
+    readRevision,
+    savePage,
     today,
   }
 })

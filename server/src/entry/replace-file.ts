@@ -4,38 +4,39 @@
  */
 import { chmodSync, lstatSync, readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { reasonOf } from './disk-files.ts'
-import { bytesOfText, textOfBytes } from './file-text.ts'
+import { describeFileError } from './disk-files.ts'
+import { decodeFileText, encodeFileText } from './file-text.ts'
 
 /** Why it was not written; undefined when it was. With `before` only a file that still holds that text is replaced. */
-export function replaceFile(path: string, text: string, before?: string): string | undefined {
+export function replaceFile(path: string, text: string, expectedText?: string): string | undefined {
   try {
-    const target = isThere(path) ? realpathSync(path) : path
-    const old = before === undefined ? undefined : readFileSync(target)
-    if (old && textOfBytes(old, target).text !== before) return 'it was changed meanwhile: run the command again'
-    const bytes = old ? bytesOfText(text, old, target) : text
-    const mode = isThere(target) ? statSync(target) : undefined
-    if (mode && !mode.isFile()) {
+    const target = pathExists(path) ? realpathSync(path) : path
+    const oldBytes = expectedText === undefined ? undefined : readFileSync(target)
+    if (oldBytes && decodeFileText(oldBytes, target).text !== expectedText)
+      return 'it was changed meanwhile: run the command again'
+    const bytes = oldBytes ? encodeFileText(text, oldBytes, target) : text
+    const stats = pathExists(target) ? statSync(target) : undefined
+    if (stats && !stats.isFile()) {
       // A terminal or a pipe, such as /dev/stdout: nothing can take its place.
       writeFileSync(target, bytes)
       return undefined
     }
-    const beside = join(dirname(target), `.${basename(target)}.${process.pid}.foretell`)
+    const tempPath = join(dirname(target), `.${basename(target)}.${process.pid}.foretell`)
     try {
-      writeFileSync(beside, bytes, { flag: 'wx' })
-      if (mode) chmodSync(beside, mode.mode)
-      renameSync(beside, target)
+      writeFileSync(tempPath, bytes, { flag: 'wx' })
+      if (stats) chmodSync(tempPath, stats.mode)
+      renameSync(tempPath, target)
     } catch (error) {
-      rmSync(beside, { force: true })
+      rmSync(tempPath, { force: true })
       throw error
     }
     return undefined
   } catch (error) {
-    return reasonOf(error)
+    return describeFileError(error)
   }
 }
 
-function isThere(path: string): boolean {
+function pathExists(path: string): boolean {
   try {
     lstatSync(path)
     return true

@@ -1,9 +1,9 @@
 /** Searches a file on disk for a schema with one read into a shared buffer. This runs for every source file. */
 import { closeSync, openSync, readSync } from 'node:fs'
-import { once } from '../core/cache/memo.ts'
+import { lazy } from '../core/cache/memo.ts'
 import { candidatePrefixLength, mentionsSchema } from '../core/syntax/file-kind.ts'
 
-const getBuffer = once(() => Buffer.allocUnsafe(candidatePrefixLength))
+const getBuffer = lazy(() => Buffer.allocUnsafe(candidatePrefixLength))
 
 /** False for a file that cannot be read: nothing suggests that it has to do with Cassandra. */
 export function fileMentionsSchema(path: string): boolean {

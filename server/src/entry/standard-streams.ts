@@ -3,33 +3,33 @@
  * judged, so a pipe or a file is written without them.
  */
 import { fstatSync, writeSync } from 'node:fs'
-import { once } from '../core/cache/memo.ts'
+import { lazy } from '../core/cache/memo.ts'
 
-const codeOf = (error: unknown) => (error as { code?: string }).code
+const getErrorCode = (error: unknown) => (error as { code?: string }).code
 
 /** A reader that went away (`foretell check | head`) changes nothing of what was found. */
-function endBy(error: unknown): void {
-  process.exit(codeOf(error) === 'EPIPE' ? process.exitCode : 2)
+function exitOnWriteError(error: unknown): void {
+  process.exit(getErrorCode(error) === 'EPIPE' ? process.exitCode : 2)
 }
 
-export const outputStream = once(() => process.stdout.on('error', endBy))
+export const getStdout = lazy(() => process.stdout.on('error', exitOnWriteError))
 
 /** Where nobody reads the complaints, the findings are still written. */
-export const errorStream = once(() => process.stderr.on('error', () => undefined))
+export const getStderr = lazy(() => process.stderr.on('error', () => undefined))
 
 /** Standard output where it may be a terminal. Windows has other words for a closed pipe: there it is always taken. */
-export const terminalStream = once(() =>
-  process.platform === 'win32' || fstatSync(1).isCharacterDevice() ? outputStream() : undefined,
+export const getTerminalStream = lazy(() =>
+  process.platform === 'win32' || fstatSync(1).isCharacterDevice() ? getStdout() : undefined,
 )
 
 /** Ends the process where the text cannot be written. */
 export function writeOutput(text: string): void {
-  let left = Buffer.from(text)
+  let remaining = Buffer.from(text)
   try {
-    while (!terminalStream() && left.length > 0) left = left.subarray(writeSync(1, left))
+    while (!getTerminalStream() && remaining.length > 0) remaining = remaining.subarray(writeSync(1, remaining))
   } catch (error) {
     // A full pipe that does not make its writer wait: the stream does.
-    if (codeOf(error) !== 'EAGAIN') endBy(error)
+    if (getErrorCode(error) !== 'EAGAIN') exitOnWriteError(error)
   }
-  if (left.length > 0) outputStream().write(left)
+  if (remaining.length > 0) getStdout().write(remaining)
 }

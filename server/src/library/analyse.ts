@@ -3,15 +3,19 @@
  * and opens no connection. Every answer is what the command line prints with `--format json`.
  */
 
-import { type CheckReport, checkReport } from '../cli/print-json.ts'
+import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
-import { parseRelease } from '../core/catalog/release.ts'
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
+import { parseVersion } from '../core/catalog/release.ts'
+import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
 import type { Result } from '../core/control-flow/result.ts'
-import { type FailureReport, type FailureRequest, failureReport } from '../core/reports/failure-report.ts'
-import { type NodesReport, nodesReport, withShownPaths } from '../core/reports/nodes-report.ts'
-import { type ResilienceReport, type ResilienceRequest, resilienceReport } from '../core/reports/resilience-report.ts'
-import { judgedCounts } from '../core/workspace/snapshot.ts'
+import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
+import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
+import {
+  buildResilienceReport,
+  type ResilienceReport,
+  type ResilienceRequest,
+} from '../core/reports/resilience-report.ts'
+import { countChecked } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'
 
@@ -43,25 +47,27 @@ export interface Analysis {
 
 /** Judges files as one workspace. Throws a RangeError for a release that is not known; no text makes it throw. */
 export function analyse(files: Iterable<File>, options: Options = {}): Analysis {
-  const release = options.cassandra === undefined ? undefined : parseRelease(options.cassandra)
-  if (options.cassandra !== undefined && !release)
-    throw new RangeError(`cassandra: ${releaseLines.join(', ')} or a patch level of them, not "${options.cassandra}"`)
+  const version = options.cassandra === undefined ? undefined : parseVersion(options.cassandra)
+  if (options.cassandra !== undefined && !version)
+    throw new RangeError(
+      `cassandra: ${allVersionSeries.join(', ')} or a patch level of them, not "${options.cassandra}"`,
+    )
   const workspace = createWorkspace({
     today: options.today ?? today(),
-    ...(release ? { statedRelease: release } : {}),
+    ...(version ? { versionOverride: version } : {}),
   })
   workspace.apply({ set: [...files] })
   const snapshot = workspace.snapshot()
   const { clusters, findings } = snapshot
   return {
-    check: checkReport(findings, judgedCounts(snapshot), toolVersion, path => path),
-    nodes: (settings = []) => withShownPaths(nodesReport(snapshot, clusters, settings), path => path),
-    simulate: request => reportOf(failureReport(snapshot, request)),
-    resilience: (request = {}) => reportOf(resilienceReport(snapshot, request)),
+    check: buildCheckReport(findings, countChecked(snapshot), toolVersion, path => path),
+    nodes: (settings = []) => prepareNodesReportForOutput(buildNodesReport(snapshot, clusters, settings), path => path),
+    simulate: request => unwrapReport(buildFailureReport(snapshot, request)),
+    resilience: (request = {}) => unwrapReport(buildResilienceReport(snapshot, request)),
   }
 }
 
-function reportOf<R>(result: Result<{ readonly report: R }>): R {
+function unwrapReport<R>(result: Result<{ readonly report: R }>): R {
   if (!result.ok) throw new RangeError(result.error)
   return result.value.report
 }

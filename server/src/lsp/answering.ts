@@ -13,115 +13,124 @@ import {
   type Range,
   ResponseError,
 } from 'vscode-languageserver'
-import type { Slices } from '../core/control-flow/in-slices.ts'
-import { lineText } from '../core/source/line-index.ts'
+import type { Task } from '../core/control-flow/in-slices.ts'
+import { getLineText } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
 import type { ClientSettings } from './client-settings.ts'
 import { fromRange } from './from-lsp.ts'
-import { answerIn, type ColumnUnits, inUtf16, type LineOf } from './position-units.ts'
-import { contextOf, type RequestContext, type Session } from './session.ts'
+import { encodePositions, type LineLookup, type PositionEncoding, toUtf16Position } from './position-units.ts'
+import { findRequestContext, type RequestContext, type Session } from './session.ts'
 
 /** What a client asks of a file, often of a place in it. */
-export interface AskedOfFile {
+export interface DocumentParams {
   readonly textDocument: { readonly uri: string }
   readonly position?: Position
   readonly range?: Range
 }
 
 /** The file of a request, and the place that it names: without one the file's beginning. */
-export interface PlaceContext extends RequestContext {
+export interface DocumentContext extends RequestContext {
   readonly path: string
   readonly offset: number
   readonly range: Span
 }
 
-export interface Answering {
+export interface RequestRunner {
   /** About one file. */
-  about<A>(what: string, asked: AskedOfFile, nothing: A, answer: (context: PlaceContext) => A): A
+  withDocument<A>(label: string, params: DocumentParams, fallback: A, handler: (context: DocumentContext) => A): A
   /** The rest of something that was answered before. */
-  later<A>(what: string, nothing: A, answer: () => A): A
+  withFallback<A>(label: string, fallback: A, handler: () => A): A
   /** About the whole workspace. */
-  overall<A>(what: string, nothing: A, answer: (session: Session) => A): A
+  withSession<A>(label: string, fallback: A, handler: (session: Session) => A): A
   /** About the whole workspace, in slices: other requests are answered between them, and it can be cancelled. */
-  inSlices<A>(what: string, nothing: A, asked: LongRequest<A>): Promise<A>
-  can(): ClientCapabilities | undefined
-  units(): ColumnUnits
+  withProgress<A>(label: string, fallback: A, request: TaskRequest<A>): Promise<A>
+  getCapabilities(): ClientCapabilities | undefined
+  getEncoding(): PositionEncoding
   /** The client has the commands of our extension. */
-  clientCommands(): boolean
-  settings(): ClientSettings | undefined
+  hasClientCommands(): boolean
+  getSettings(): ClientSettings | undefined
 }
 
-export interface LongRequest<A> {
+export interface TaskRequest<A> {
   /** The client's parameters: they may hold a token for progress. */
   readonly params: unknown
-  readonly cancelled: CancellationToken
-  readonly answer: (session: Session) => Slices<A>
+  readonly token: CancellationToken
+  readonly handler: (session: Session) => Task<A>
 }
 
 /** What is known of the client, once it has said so. */
-export interface KnownClient {
+export interface ClientState {
   readonly session: Session | undefined
   readonly capabilities: ClientCapabilities | undefined
   readonly hasCommands: boolean
-  readonly units: ColumnUnits
+  readonly encoding: PositionEncoding
 }
 
 /** `known` is asked anew with every request. */
-export function answeringOn(connection: Connection, known: () => KnownClient): Answering {
-  const safely = <A>(what: string, nothing: A, answer: (session: Session) => A, uri?: string): A => {
-    const session = runningSession(known())
+export function createRequestRunner(connection: Connection, getClient: () => ClientState): RequestRunner {
+  const runSafely = <A>(label: string, fallback: A, handler: (session: Session) => A, uri?: string): A => {
+    const session = requireSession(getClient())
     try {
-      return answerIn(known().units, answer(session), linesOf(session), uri)
+      return encodePositions(getClient().encoding, handler(session), createLineLookup(session), uri)
     } catch (error) {
       // A refusal with its reason is an answer.
       if (error instanceof ResponseError) throw error
-      logFailure(connection, what, error)
-      return nothing
+      logError(connection, label, error)
+      return fallback
     }
   }
   return {
-    about(what, asked, nothing, answer) {
+    withDocument(label, params, fallback, handler) {
       // Anybody may send anything.
-      const sent: unknown = asked.textDocument?.uri
-      const uri = typeof sent === 'string' ? sent : ''
-      const answerHere = (session: Session) => {
-        const context = uri === '' ? undefined : contextOf(session, uri)
-        return context ? answer(placeIn(context, asked, known().units)) : nothing
+      const rawUri: unknown = params.textDocument?.uri
+      const uri = typeof rawUri === 'string' ? rawUri : ''
+      const handleDocument = (session: Session) => {
+        const context = uri === '' ? undefined : findRequestContext(session, uri)
+        return context ? handler(createDocumentContext(context, params, getClient().encoding)) : fallback
       }
-      return safely(what, nothing, answerHere, uri)
+      return runSafely(label, fallback, handleDocument, uri)
     },
-    later(what, nothing, answer) {
-      runningSession(known())
+    withFallback(label, fallback, handler) {
+      requireSession(getClient())
       try {
-        return answer()
+        return handler()
       } catch (error) {
-        logFailure(connection, what, error)
-        return nothing
+        logError(connection, label, error)
+        return fallback
       }
     },
-    overall: (what, nothing, answer) => safely(what, nothing, answer),
-    inSlices: async (what, nothing, asked) => {
-      const session = runningSession(known())
+    withSession: (label, fallback, handler) => runSafely(label, fallback, handler),
+    withProgress: async (label, fallback, request) => {
+      const session = requireSession(getClient())
       try {
-        return answerIn(known().units, await runSlices(connection, session, what, asked), linesOf(session))
+        return encodePositions(
+          getClient().encoding,
+          await runWithProgress(connection, session, label, request),
+          createLineLookup(session),
+        )
       } catch (error) {
         if (error instanceof ResponseError) throw error
-        logFailure(connection, what, error)
-        return nothing
+        logError(connection, label, error)
+        return fallback
       }
     },
-    can: () => known().capabilities,
-    units: () => known().units,
-    clientCommands: () => known().hasCommands,
-    settings: () => known().session?.settings,
+    getCapabilities: () => getClient().capabilities,
+    getEncoding: () => getClient().encoding,
+    hasClientCommands: () => getClient().hasCommands,
+    getSettings: () => getClient().session?.settings,
   }
 }
 
-function placeIn(context: RequestContext, { position, range }: AskedOfFile, units: ColumnUnits): PlaceContext {
-  const { snapshot, parsed, file, uriOf } = context
-  const own = (place: Position) => inUtf16(place, lineText(file, place.line), units)
+function createDocumentContext(
+  context: RequestContext,
+  { position, range }: DocumentParams,
+  encoding: PositionEncoding,
+): DocumentContext {
+  const { snapshot, parsed, file, toUri } = context
+  const toInternal = (clientPosition: Position) =>
+    toUtf16Position(clientPosition, getLineText(file, clientPosition.line), encoding)
   const start = position ?? range?.start ?? { line: 0, character: 0 }
-  const asked = fromRange(file, { start: own(start), end: own(range?.end ?? start) })
+  const span = fromRange(file, { start: toInternal(start), end: toInternal(range?.end ?? start) })
   return {
     snapshot,
     parsed,
@@ -129,62 +138,62 @@ function placeIn(context: RequestContext, { position, range }: AskedOfFile, unit
     get findings() {
       return context.findings
     },
-    uriOf,
+    toUri,
     path: file.path,
-    offset: asked.start,
-    range: asked,
+    offset: span.start,
+    range: span,
   }
 }
 
 /** Lines of the files as they are judged now. */
-export function linesOf(session: Session): LineOf {
+export function createLineLookup(session: Session): LineLookup {
   return (uri, line) => {
-    const file = contextOf(session, uri)?.file
-    return file && lineText(file, line)
+    const file = findRequestContext(session, uri)?.file
+    return file && getLineText(file, line)
   }
 }
 
 /** Between the first message and the last but one; before and after the protocol wants an error. */
-function runningSession({ session }: KnownClient): Session {
+function requireSession({ session }: ClientState): Session {
   if (!session) throw new ResponseError(ErrorCodes.ServerNotInitialized, 'the server is not initialized')
   if (session.stopped) throw new ResponseError(ErrorCodes.InvalidRequest, 'the server is shut down')
   return session
 }
 
-async function runSlices<A>(
+async function runWithProgress<A>(
   connection: Connection,
   session: Session,
-  what: string,
-  { params, cancelled, answer }: LongRequest<A>,
+  label: string,
+  { params, token, handler }: TaskRequest<A>,
 ): Promise<A> {
-  const progress = connection.window.attachWorkDoneProgress(progressTokenOf(params))
-  progress.begin(`Foretell: ${what}`, undefined, undefined, true)
+  const progress = connection.window.attachWorkDoneProgress(findProgressToken(params))
+  progress.begin(`Foretell: ${label}`, undefined, undefined, true)
   try {
-    const slices = answer(session)
+    const task = handler(session)
     for (;;) {
-      const slice = slices.next()
-      if (slice.done) return slice.value
-      progress.report(slice.value)
+      const step = task.next()
+      if (step.done) return step.value
+      progress.report(step.value)
       // Messages that came meanwhile are read now: a cancellation, or what somebody types.
-      await new Promise<void>(resolve => void session.host.after(0, resolve))
-      if (cancelled.isCancellationRequested) throw new ResponseError(LSPErrorCodes.RequestCancelled, 'cancelled')
+      await new Promise<void>(resolve => void session.host.schedule(0, resolve))
+      if (token.isCancellationRequested) throw new ResponseError(LSPErrorCodes.RequestCancelled, 'cancelled')
     }
   } finally {
     progress.done()
   }
 }
 
-function progressTokenOf(params: unknown): ProgressToken | undefined {
+function findProgressToken(params: unknown): ProgressToken | undefined {
   const { workDoneToken } = (params ?? {}) as { readonly workDoneToken?: unknown }
   return typeof workDoneToken === 'string' || typeof workDoneToken === 'number' ? workDoneToken : undefined
 }
 
-export function logFailure(connection: Connection, what: string, error: unknown): void {
-  connection.console.error(`${what}: ${whereOf(error)}`)
+export function logError(connection: Connection, label: string, error: unknown): void {
+  connection.console.error(`${label}: ${describeErrorLocation(error)}`)
 }
 
 /** Class and place of an error. Not its message: that may quote a file. */
-function whereOf(error: unknown): string {
+function describeErrorLocation(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown error'
   const frames = (error.stack ?? '').split('\n').filter(line => /^\s+at /.test(line))
   return [error.name, ...frames.slice(0, 4).map(line => line.trim())].join(' ')

@@ -1,12 +1,12 @@
 /** The few settings that a user has in the editor. Foreign data: anything unexpected means the default. */
-import { parseRelease, type Release } from '../core/catalog/release.ts'
+import { type CassandraVersion, parseVersion } from '../core/catalog/release.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { isRecord } from './from-lsp.ts'
-import type { Root } from './uri-paths.ts'
+import type { WorkspaceRoot } from './uri-paths.ts'
 
 export interface ClientSettings {
   /** `foretell.cassandraRelease`: missing when it is to be found from the files. */
-  readonly statedRelease?: Release
+  readonly versionOverride?: CassandraVersion
   readonly codeLenses: boolean
   readonly inlayHints: boolean
 }
@@ -20,26 +20,31 @@ export interface SettingsByFolder {
 export const defaultSettings: ClientSettings = { codeLenses: true, inlayHints: true }
 
 /** Reads the answer to `workspace/configuration` for the section `foretell`. */
-export function readSettings(section: unknown): ClientSettings {
+export function parseSettings(section: unknown): ClientSettings {
   if (!isRecord(section)) return defaultSettings
-  const release = typeof section.cassandraRelease === 'string' ? parseRelease(section.cassandraRelease) : undefined
+  const version = typeof section.cassandraRelease === 'string' ? parseVersion(section.cassandraRelease) : undefined
   return {
-    ...(release ? { statedRelease: release } : {}),
-    codeLenses: enabled(section.codeLenses),
-    inlayHints: enabled(section.inlayHints),
+    ...(version ? { versionOverride: version } : {}),
+    codeLenses: isEnabled(section.codeLenses),
+    inlayHints: isEnabled(section.inlayHints),
   }
 }
 
-function enabled(value: unknown): boolean {
+function isEnabled(value: unknown): boolean {
   return value !== false && !(isRecord(value) && value.enabled === false)
 }
 
 /** What the settings say of the release, for the paths of the workspace. */
-export function releaseOptions(said: SettingsByFolder & { readonly roots: readonly Root[] }): WorkspaceOptions {
-  const { statedRelease } = said.settings
-  const own = said.roots.flatMap(({ uri, prefix }) => {
-    const ofFolder = said.folderSettings.get(uri)
-    return ofFolder ? [[prefix, ofFolder.statedRelease] as const] : []
+export function toVersionOptions(
+  state: SettingsByFolder & { readonly roots: readonly WorkspaceRoot[] },
+): WorkspaceOptions {
+  const { versionOverride } = state.settings
+  const folderOverrides = state.roots.flatMap(({ uri, prefix }) => {
+    const settings = state.folderSettings.get(uri)
+    return settings ? [[prefix, settings.versionOverride] as const] : []
   })
-  return { ...(statedRelease ? { statedRelease } : {}), ...(own.length > 0 ? { statedReleases: new Map(own) } : {}) }
+  return {
+    ...(versionOverride ? { versionOverride } : {}),
+    ...(folderOverrides.length > 0 ? { folderVersionOverrides: new Map(folderOverrides) } : {}),
+  }
 }

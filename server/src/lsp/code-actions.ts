@@ -3,49 +3,51 @@
  * file at once.
  */
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
-import { quickFixesOf, safeFixesOf, suppressionsOf } from '../core/editor/quick-fix.ts'
-import { docsOf } from '../core/help/documentation-address.ts'
+import { collectSafeFixEdits, getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
 import type { Span } from '../core/source/span.ts'
 import type { RequestContext } from './session.ts'
 import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 
 /** `explain`: the client has the command `foretell.explainRule`. */
-export function codeActionsAt(
-  { findings, snapshot, file, uriOf }: RequestContext,
+export function getCodeActions(
+  { findings, snapshot, file, toUri }: RequestContext,
   range: Span,
   context: CodeActionContext,
-  explain: boolean,
+  canExplain: boolean,
 ): CodeAction[] {
-  const wanted = (kind: string) =>
+  const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
-  const here = findings.filter(({ span }) => span.start <= range.end && span.end >= range.start)
+  const findingsInRange = findings.filter(({ span }) => span.start <= range.end && span.end >= range.start)
   const actions: CodeAction[] = []
-  const offer = (action: CodeAction | undefined) => {
+  const addAction = (action: CodeAction | undefined) => {
     if (action) actions.push(action)
   }
-  if (wanted(CodeActionKind.QuickFix)) {
-    const diagnosticOf = new Map<string, Diagnostic>()
-    for (const finding of here) diagnosticOf.set(finding.rule, toDiagnostic(finding, uriOf, docsOf))
-    const of = (rule: string | undefined) => {
-      const diagnostic = rule === undefined ? undefined : diagnosticOf.get(rule)
+  if (isRequested(CodeActionKind.QuickFix)) {
+    const diagnosticByRule = new Map<string, Diagnostic>()
+    for (const finding of findingsInRange)
+      diagnosticByRule.set(finding.rule, toDiagnostic(finding, toUri, getRuleDocsUrl))
+    const getDiagnostics = (rule: string | undefined) => {
+      const diagnostic = rule === undefined ? undefined : diagnosticByRule.get(rule)
       return diagnostic ? [diagnostic] : []
     }
-    for (const fix of quickFixesOf(here)) offer(toCodeAction(fix, of(fix.rule), uriOf))
-    for (const fix of suppressionsOf(snapshot, file.path, here)) offer(toCodeAction(fix, of(fix.rule), uriOf))
-    if (explain) {
-      for (const rule of new Set(here.map(finding => finding.rule))) {
+    for (const fix of getQuickFixes(findingsInRange)) addAction(toCodeAction(fix, getDiagnostics(fix.rule), toUri))
+    for (const fix of getSuppressionActions(snapshot, file.path, findingsInRange))
+      addAction(toCodeAction(fix, getDiagnostics(fix.rule), toUri))
+    if (canExplain) {
+      for (const rule of new Set(findingsInRange.map(finding => finding.rule))) {
         actions.push({
           title: `Explain ${rule}`,
           kind: CodeActionKind.QuickFix,
-          diagnostics: of(rule),
+          diagnostics: getDiagnostics(rule),
           command: { title: `Explain ${rule}`, command: 'foretell.explainRule', arguments: [rule] },
         })
       }
     }
   }
-  if (wanted(`${CodeActionKind.SourceFixAll}.foretell`) && context.only) {
-    const edits = safeFixesOf(findings)
-    const edit = edits.length ? toWorkspaceEdit(edits, uriOf) : undefined
+  if (isRequested(`${CodeActionKind.SourceFixAll}.foretell`) && context.only) {
+    const edits = collectSafeFixEdits(findings)
+    const edit = edits.length ? toWorkspaceEdit(edits, toUri) : undefined
     if (edit)
       actions.push({
         title: 'Fix all that is safe to fix (Foretell)',

@@ -7,16 +7,16 @@ import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
 import type { ChangeGroup } from '../core/change-review/change-rows.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import type { OutageAdvice } from '../core/reports/outage-advice.ts'
-import type { SmallestLoss } from '../core/reports/smallest-loss.ts'
+import type { SmallestFailure } from '../core/reports/smallest-loss.ts'
 
 /** Client → server. */
-export const losableThingsRequest = 'foretell/losableThings'
+export const failureTargetsRequest = 'foretell/losableThings'
 export const simulateRequest = 'foretell/simulate'
 export const explainRuleRequest = 'foretell/explainRule'
 export const restartPlanRequest = 'foretell/restartPlan'
 export const clusterTreeRequest = 'foretell/clusterTree'
 export const clusterMapsRequest = 'foretell/clusterMaps'
-export const smallestLossRequest = 'foretell/smallestLoss'
+export const smallestFailureRequest = 'foretell/smallestLoss'
 export const migrateRequest = 'foretell/migrateToRelease'
 export const planRequest = 'foretell/plan'
 export const compareRequest = 'foretell/compare'
@@ -25,7 +25,7 @@ export const listFilesRequest = 'foretell/listFiles'
 export const readFileRequest = 'foretell/readFile'
 export const statusNotification = 'foretell/status'
 
-export interface PlaceInFile {
+export interface FileLocation {
   readonly uri: string
   readonly range: {
     readonly start: { line: number; character: number }
@@ -33,7 +33,7 @@ export interface PlaceInFile {
   }
 }
 
-export interface LosableThingAnswer {
+export interface FailureTargetItem {
   /** What `lose` takes: `node:db1`, `rack:dc1/r1`, `dc:dc1`, `tunnel:db1/db2`. */
   readonly id: string
   readonly kind: 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
@@ -53,7 +53,7 @@ export interface SimulateParams {
 }
 
 /** Either a report or, in `problem`, why there is none, in an operator's words. */
-export interface SimulateAnswer {
+export interface SimulateResponse {
   readonly problem?: string
   /** The document that people read. */
   readonly markdown: string
@@ -65,22 +65,22 @@ export interface SimulateAnswer {
   readonly compared?: string
 }
 
-export interface ClusterMapsAnswer {
+export interface ClusterMapsResponse {
   readonly clusters: readonly ClusterMap[]
 }
 
 /** One request of clients: a cell of the matrix. */
-export interface SmallestLossParams extends Pick<SimulateParams, 'replication'> {
+export interface SmallestFailureParams extends Pick<SimulateParams, 'replication'> {
   readonly cluster: string
   readonly keyspace: string
   readonly operation: string
   readonly level: string
   readonly clientDatacenter: string
 }
-export type SmallestLossAnswer = SmallestLoss
+export type SmallestFailureResponse = SmallestFailure
 
 /** The rolling restart of every cluster. */
-export interface RestartPlanAnswer {
+export interface RestartPlanResponse {
   readonly markdown: string
 }
 
@@ -89,7 +89,7 @@ export interface MigrateParams {
   readonly release: string
 }
 /** What it takes to move the workspace to a release. Nothing is changed by asking. */
-export interface MigrateAnswer {
+export interface MigrateResponse {
   /** Why there is none, in an operator's words. */
   readonly problem?: string
   /** The release line as it is to be set. */
@@ -114,7 +114,7 @@ export interface PlanParams {
   readonly cluster?: string
 }
 /** A procedure for the workspace. Nothing is changed by asking. */
-export interface PlanAnswer {
+export interface PlanResponse {
   /** Why there is none, or what is missing, in an operator's words. */
   readonly problem?: string
   readonly procedures: readonly { readonly name: string; readonly summary: string; readonly usage: string }[]
@@ -139,7 +139,7 @@ export interface CompareParams {
   readonly again?: boolean
 }
 /** What the edits since a revision do to running clusters. */
-export interface CompareAnswer {
+export interface CompareResponse {
   /** Why nothing is known, in an operator's words. */
   readonly problem?: string
   readonly markdown: string
@@ -147,14 +147,14 @@ export interface CompareAnswer {
   readonly files: readonly { readonly uri: string; readonly diagnostics: readonly Diagnostic[] }[]
   readonly verdict: string
   /** By when running clusters take it up, the worst first. */
-  readonly groups: readonly ComparedGroup[]
-  readonly lenses: readonly ComparedLine[]
+  readonly groups: readonly ChangeGroupItem[]
+  readonly lenses: readonly ChangeLensItem[]
 }
-export interface ComparedGroup extends Pick<ChangeGroup, 'kind' | 'title'> {
+export interface ChangeGroupItem extends Pick<ChangeGroup, 'kind' | 'title'> {
   /** What the base alone has stands nowhere. */
-  readonly rows: readonly { readonly text: string; readonly at?: PlaceInFile }[]
+  readonly rows: readonly { readonly text: string; readonly at?: FileLocation }[]
 }
-export interface ComparedLine extends PlaceInFile {
+export interface ChangeLensItem extends FileLocation {
   readonly title: string
   readonly rule: string
   readonly fixes: readonly { readonly title: string; readonly edit: WorkspaceEdit }[]
@@ -167,7 +167,7 @@ export interface RuleTitle {
   readonly id: string
   readonly title: string
 }
-export interface ExplainRuleAnswer {
+export interface ExplainRuleResponse {
   /** The rule's page; empty when there is no such rule. */
   readonly markdown: string
   /** Every rule, for a pick list. */
@@ -181,14 +181,14 @@ export interface ClusterTreeNode {
   /** What losing it is called; missing for what cannot be lost. */
   readonly loseId?: string
   readonly cluster: string
-  readonly at?: PlaceInFile
+  readonly at?: FileLocation
   readonly children: readonly ClusterTreeNode[]
 }
-export interface ClusterTreeAnswer {
+export interface ClusterTreeResponse {
   readonly clusters: readonly ClusterTreeNode[]
 }
 
-export interface Status {
+export interface WorkspaceStatus {
   readonly clusters: number
   readonly datacenters: number
   readonly nodes: number

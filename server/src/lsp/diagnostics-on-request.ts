@@ -6,50 +6,54 @@ import type {
   DocumentDiagnosticReport,
   WorkspaceDocumentDiagnosticReport,
 } from 'vscode-languageserver'
-import { docsOf } from '../core/help/documentation-address.ts'
-import type { Answering } from './answering.ts'
+import { getRuleDocsUrl } from '../core/help/documentation-address.ts'
+import type { RequestRunner } from './answering.ts'
 import type { InitializationOptions } from './custom-requests.ts'
-import { diagnosticsOf } from './diagnostics.ts'
-import { allDiagnostics } from './session.ts'
+import { toDiagnostics } from './diagnostics.ts'
+import { getAllDiagnostics } from './session.ts'
 
 /** Most clients can do both. They are told, since that reaches files that are not open. */
-export function asksForDiagnostics(can: ClientCapabilities, options: InitializationOptions): boolean {
-  const { diagnostic, publishDiagnostics } = can.textDocument ?? {}
+export function shouldUsePullDiagnostics(capabilities: ClientCapabilities, options: InitializationOptions): boolean {
+  const { diagnostic, publishDiagnostics } = capabilities.textDocument ?? {}
   return diagnostic !== undefined && (options.pullDiagnostics === true || publishDiagnostics === undefined)
 }
 
-export function answerDiagnostics(connection: Connection, { about, overall }: Answering): void {
-  const reportOf = reports()
+export function registerDiagnosticHandlers(connection: Connection, { withDocument, withSession }: RequestRunner): void {
+  const buildReport = createReportBuilder()
   connection.languages.diagnostics.on(({ textDocument, previousResultId }) =>
-    about('diagnostics', { textDocument }, { kind: 'full', items: [] }, ({ findings, uriOf }) =>
-      reportOf(textDocument.uri, diagnosticsOf(findings, uriOf, docsOf), previousResultId),
+    withDocument('diagnostics', { textDocument }, { kind: 'full', items: [] }, ({ findings, toUri }) =>
+      buildReport(textDocument.uri, toDiagnostics(findings, toUri, getRuleDocsUrl), previousResultId),
     ),
   )
-  connection.languages.diagnostics.onWorkspace(({ previousResultIds }, _, __, parts) => {
-    const items = overall<WorkspaceDocumentDiagnosticReport[]>('diagnostics', [], session => {
-      const found = allDiagnostics(session)
-      const known = new Map(previousResultIds.map(({ uri, value }) => [uri, value]))
-      return [...new Set([...found.keys(), ...known.keys()])].map(uri => ({
+  connection.languages.diagnostics.onWorkspace(({ previousResultIds }, _, __, partialResults) => {
+    const items = withSession<WorkspaceDocumentDiagnosticReport[]>('diagnostics', [], session => {
+      const diagnostics = getAllDiagnostics(session)
+      const previousIds = new Map(previousResultIds.map(({ uri, value }) => [uri, value]))
+      return [...new Set([...diagnostics.keys(), ...previousIds.keys()])].map(uri => ({
         uri,
         version: null,
-        ...reportOf(uri, found.get(uri) ?? [], known.get(uri)),
+        ...buildReport(uri, diagnostics.get(uri) ?? [], previousIds.get(uri)),
       }))
     })
-    if (!parts) return { items }
-    parts.report({ items })
+    if (!partialResults) return { items }
+    partialResults.report({ items })
     return { items: [] }
   })
 }
 
 /** Names each list, so that one which the client has is not sent again. */
-function reports(): (uri: string, items: readonly Diagnostic[], known: string | undefined) => DocumentDiagnosticReport {
-  const last = new Map<string, { readonly id: string; readonly text: string }>()
+function createReportBuilder(): (
+  uri: string,
+  items: readonly Diagnostic[],
+  previousId: string | undefined,
+) => DocumentDiagnosticReport {
+  const lastReports = new Map<string, { readonly id: string; readonly text: string }>()
   let count = 0
-  return (uri, items, known) => {
+  return (uri, items, previousId) => {
     const text = JSON.stringify(items)
-    const before = last.get(uri)
-    const id = before?.text === text ? before.id : String(++count)
-    last.set(uri, { id, text })
-    return id === known ? { kind: 'unchanged', resultId: id } : { kind: 'full', resultId: id, items: [...items] }
+    const previous = lastReports.get(uri)
+    const id = previous?.text === text ? previous.id : String(++count)
+    lastReports.set(uri, { id, text })
+    return id === previousId ? { kind: 'unchanged', resultId: id } : { kind: 'full', resultId: id, items: [...items] }
   }
 }

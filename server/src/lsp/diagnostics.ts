@@ -1,31 +1,31 @@
 /** Findings as the diagnostics of their files. */
 
 import type { Diagnostic } from 'vscode-languageserver'
-import { addTo } from '../core/collections/groups.ts'
-import { type Finding, type FindingHere, placeByPlace } from '../core/findings/finding.ts'
-import { compareByPlace } from '../core/workspace/finding-order.ts'
-import { toDiagnostic, type UriOf } from './to-lsp.ts'
+import { addToGroup } from '../core/collections/groups.ts'
+import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
+import { compareByLocation } from '../core/workspace/finding-order.ts'
+import { toDiagnostic, type UriResolver } from './to-lsp.ts'
 
-export function diagnosticsByUri(
+export function groupDiagnosticsByUri(
   findings: readonly Finding[],
-  uriOf: UriOf,
-  docsOf: (rule: string) => string,
+  toUri: UriResolver,
+  getDocsUrl: (rule: string) => string,
 ): ReadonlyMap<string, readonly Diagnostic[]> {
-  const byUri = new Map<string, FindingHere[]>()
-  for (const finding of findings.flatMap(placeByPlace)) {
-    const uri = uriOf(finding.span.file.path)
+  const byUri = new Map<string, FindingAtOccurrence[]>()
+  for (const finding of findings.flatMap(expandOccurrences)) {
+    const uri = toUri(finding.span.file.path)
     if (uri === undefined) continue
-    addTo(byUri, uri, finding)
+    addToGroup(byUri, uri, finding)
   }
-  return new Map([...byUri].map(([uri, there]) => [uri, diagnosticsOf(there, uriOf, docsOf)]))
+  return new Map([...byUri].map(([uri, fileFindings]) => [uri, toDiagnostics(fileFindings, toUri, getDocsUrl)]))
 }
 
 /** Of one file, by place: in the same order whatever other files say. */
-export function diagnosticsOf(
-  findings: readonly FindingHere[],
-  uriOf: UriOf,
-  docsOf: (rule: string) => string,
+export function toDiagnostics(
+  findings: readonly FindingAtOccurrence[],
+  toUri: UriResolver,
+  getDocsUrl: (rule: string) => string,
 ): readonly Diagnostic[] {
-  const inOrder = [...findings].sort((a, b) => compareByPlace(a, b))
-  return inOrder.map(finding => toDiagnostic(finding, uriOf, docsOf))
+  const sorted = [...findings].sort((a, b) => compareByLocation(a, b))
+  return sorted.map(finding => toDiagnostic(finding, toUri, getDocsUrl))
 }

@@ -1,17 +1,17 @@
 /** What an editor draws into a document and beside it, and how it moves and types in it. */
 import type { CodeLens, Connection, InlayHint, SelectionRange } from 'vscode-languageserver'
-import { codeLensesOf } from '../core/editor/code-lens.ts'
-import { documentLinksOf } from '../core/editor/document-links.ts'
-import { documentSymbolsOf } from '../core/editor/document-symbols.ts'
-import { foldingRangesOf } from '../core/editor/folding.ts'
-import { formattingAfterTyping, formattingOf } from '../core/editor/formatting.ts'
-import { inlayHintsOf } from '../core/editor/inlay-hints.ts'
-import { linkedNamesAt } from '../core/editor/linked-editing.ts'
-import { selectionsAt } from '../core/editor/selection.ts'
-import { semanticTokensOf } from '../core/editor/semantic-tokens.ts'
+import { getCodeLenses } from '../core/editor/code-lens.ts'
+import { getDocumentLinks } from '../core/editor/document-links.ts'
+import { getDocumentSymbols } from '../core/editor/document-symbols.ts'
+import { getFoldingRanges } from '../core/editor/folding.ts'
+import { getFormattingEdits, getOnTypeFormattingEdits } from '../core/editor/formatting.ts'
+import { getInlayHints } from '../core/editor/inlay-hints.ts'
+import { getLinkedEditingRanges } from '../core/editor/linked-editing.ts'
+import { getSelectionRanges } from '../core/editor/selection.ts'
+import { getSemanticTokens } from '../core/editor/semantic-tokens.ts'
 import type { Span } from '../core/source/span.ts'
-import type { Answering, AskedOfFile, PlaceContext } from './answering.ts'
-import { restOnRequest } from './rest-on-request.ts'
+import type { DocumentContext, DocumentParams, RequestRunner } from './answering.ts'
+import { createResolveCache } from './rest-on-request.ts'
 import {
   toCodeLens,
   toDocumentLink,
@@ -22,122 +22,129 @@ import {
   toSemanticTokens,
   toTextEdit,
 } from './to-lsp.ts'
-import { tokensByEdits } from './tokens-by-edits.ts'
+import { createSemanticTokensCache } from './tokens-by-edits.ts'
 
-export function answerAboutDocuments(connection: Connection, answering: Answering): void {
-  answerWithNotes(connection, answering)
-  answerWithShape(connection, answering)
-  answerWithTokens(connection, answering)
-  answerWithFormat(connection, answering)
+export function registerDocumentHandlers(connection: Connection, runner: RequestRunner): void {
+  registerAnnotationHandlers(connection, runner)
+  registerStructureHandlers(connection, runner)
+  registerSemanticTokenHandlers(connection, runner)
+  registerFormattingHandlers(connection, runner)
 }
 
 /** Lenses and hints: what they say is worked out, or sent, once they are on the screen. */
-function answerWithNotes(connection: Connection, answering: Answering): void {
-  const { about, can, settings, later, clientCommands } = answering
-  const lenses = restOnRequest<CodeLens>()
-  const hints = restOnRequest<InlayHint>()
-  connection.onCodeLens(asked => {
-    const isLazy = can()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command') === true
-    const all = about('code lens', asked, [], ({ snapshot, path, uriOf }) =>
-      (settings()?.codeLenses ? codeLensesOf(snapshot, path) : []).map(lens => {
-        const shown = toCodeLens(lens, uriOf, clientCommands())
-        return isLazy ? shown : { ...shown }
+function registerAnnotationHandlers(connection: Connection, runner: RequestRunner): void {
+  const { withDocument, getCapabilities, getSettings, withFallback, hasClientCommands } = runner
+  const lenses = createResolveCache<CodeLens>()
+  const hints = createResolveCache<InlayHint>()
+  connection.onCodeLens(params => {
+    const isLazy = getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command') === true
+    const items = withDocument('code lens', params, [], ({ snapshot, path, toUri }) =>
+      (getSettings()?.codeLenses ? getCodeLenses(snapshot, path) : []).map(lens => {
+        const codeLens = toCodeLens(lens, toUri, hasClientCommands())
+        return isLazy ? codeLens : { ...codeLens }
       }),
     )
-    return lenses.withoutRest(all, isLazy ? ['command'] : [])
+    return lenses.defer(items, isLazy ? ['command'] : [])
   })
-  connection.onCodeLensResolve(lens => later('code lens', lens, () => lenses.withRest(lens)))
-  connection.languages.inlayHint.on(asked => {
-    const all = about('inlay hints', asked, [], ({ snapshot, path, range }) =>
-      settings()?.inlayHints ? inlayHintsOf(snapshot, path, range).map(toInlayHint) : [],
+  connection.onCodeLensResolve(lens => withFallback('code lens', lens, () => lenses.resolve(lens)))
+  connection.languages.inlayHint.on(params => {
+    const items = withDocument('inlay hints', params, [], ({ snapshot, path, range }) =>
+      getSettings()?.inlayHints ? getInlayHints(snapshot, path, range).map(toInlayHint) : [],
     )
-    const resolved = can()?.textDocument?.inlayHint?.resolveSupport?.properties
-    return hints.withoutRest(all, resolved?.includes('tooltip') ? ['tooltip'] : [])
+    const resolvable = getCapabilities()?.textDocument?.inlayHint?.resolveSupport?.properties
+    return hints.defer(items, resolvable?.includes('tooltip') ? ['tooltip'] : [])
   })
-  connection.languages.inlayHint.resolve(hint => later('inlay hints', hint, () => hints.withRest(hint)))
+  connection.languages.inlayHint.resolve(hint => withFallback('inlay hints', hint, () => hints.resolve(hint)))
 }
 
 /** How a document is built. */
-function answerWithShape(connection: Connection, { about }: Answering): void {
-  connection.onDocumentSymbol(asked =>
-    about('document symbols', asked, [], ({ snapshot, path }) =>
-      documentSymbolsOf(snapshot, path).map(toDocumentSymbol),
+function registerStructureHandlers(connection: Connection, { withDocument }: RequestRunner): void {
+  connection.onDocumentSymbol(params =>
+    withDocument('document symbols', params, [], ({ snapshot, path }) =>
+      getDocumentSymbols(snapshot, path).map(toDocumentSymbol),
     ),
   )
-  connection.onFoldingRanges(asked =>
-    about('folding', asked, null, ({ snapshot, path }) => foldingRangesOf(snapshot, path)?.map(toFoldingRange) ?? null),
+  connection.onFoldingRanges(params =>
+    withDocument(
+      'folding',
+      params,
+      null,
+      ({ snapshot, path }) => getFoldingRanges(snapshot, path)?.map(toFoldingRange) ?? null,
+    ),
   )
   connection.onSelectionRanges(({ textDocument, positions }) =>
     positions.flatMap(position =>
-      about<SelectionRange[]>(
+      withDocument<SelectionRange[]>(
         'selection',
         { textDocument, position },
         [{ range: { start: position, end: position } }],
-        ({ snapshot, path, offset }) => nested(selectionsAt(snapshot, path, offset)),
+        ({ snapshot, path, offset }) => toSelectionRanges(getSelectionRanges(snapshot, path, offset)),
       ),
     ),
   )
-  connection.onDocumentLinks(asked =>
-    about('links', asked, [], ({ snapshot, path, uriOf }) =>
-      documentLinksOf(snapshot, path).flatMap(link => toDocumentLink(link, uriOf) ?? []),
+  connection.onDocumentLinks(params =>
+    withDocument('links', params, [], ({ snapshot, path, toUri }) =>
+      getDocumentLinks(snapshot, path).flatMap(link => toDocumentLink(link, toUri) ?? []),
     ),
   )
-  connection.languages.onLinkedEditingRange(asked =>
-    about('linked editing', asked, null, ({ snapshot, path, offset }) => {
-      const names = linkedNamesAt(snapshot, path, offset)
+  connection.languages.onLinkedEditingRange(params =>
+    withDocument('linked editing', params, null, ({ snapshot, path, offset }) => {
+      const names = getLinkedEditingRanges(snapshot, path, offset)
       return names.length > 0 ? { ranges: names.map(toRange) } : null
     }),
   )
 }
 
 /** One range that knows the next around it. */
-function nested(spans: readonly Span[]): SelectionRange[] {
-  const whole = spans.reduceRight<SelectionRange | undefined>(
+function toSelectionRanges(spans: readonly Span[]): SelectionRange[] {
+  const innermost = spans.reduceRight<SelectionRange | undefined>(
     (parent, span) => ({ range: toRange(span), ...(parent ? { parent } : {}) }),
     undefined,
   )
-  return whole ? [whole] : []
+  return innermost ? [innermost] : []
 }
 
-function answerWithTokens(connection: Connection, { about, units }: Answering): void {
-  const remembered = tokensByEdits()
-  const dataOf = (asked: AskedOfFile, isWanted: (span: Span, place: PlaceContext) => boolean) =>
-    about<number[]>('semantic tokens', asked, [], place =>
+function registerSemanticTokenHandlers(connection: Connection, { withDocument, getEncoding }: RequestRunner): void {
+  const tokenCache = createSemanticTokensCache()
+  const encodeTokens = (params: DocumentParams, shouldInclude: (span: Span, context: DocumentContext) => boolean) =>
+    withDocument<number[]>('semantic tokens', params, [], context =>
       toSemanticTokens(
-        semanticTokensOf(place.snapshot, place.path).filter(({ span }) => isWanted(span, place)),
-        units(),
+        getSemanticTokens(context.snapshot, context.path).filter(({ span }) => shouldInclude(span, context)),
+        getEncoding(),
       ),
     )
-  const all = () => true
+  const includeAll = () => true
   const { semanticTokens } = connection.languages
-  semanticTokens.on(asked => remembered.whole(asked.textDocument.uri, dataOf(asked, all)))
+  semanticTokens.on(params => tokenCache.full(params.textDocument.uri, encodeTokens(params, includeAll)))
   semanticTokens.onDelta(({ textDocument, previousResultId }) =>
-    remembered.since(textDocument.uri, previousResultId, dataOf({ textDocument }, all)),
+    tokenCache.delta(textDocument.uri, previousResultId, encodeTokens({ textDocument }, includeAll)),
   )
-  semanticTokens.onRange(asked => ({
-    data: dataOf(asked, ({ start, end }, { range }) => start <= range.end && end >= range.start),
+  semanticTokens.onRange(params => ({
+    data: encodeTokens(params, ({ start, end }, { range }) => start <= range.end && end >= range.start),
   }))
 }
 
-function answerWithFormat(connection: Connection, { about }: Answering): void {
-  connection.onDocumentFormatting(asked =>
-    about('formatting', asked, [], ({ snapshot, path }) => formattingOf(snapshot, path).map(toTextEdit)),
+function registerFormattingHandlers(connection: Connection, { withDocument }: RequestRunner): void {
+  connection.onDocumentFormatting(params =>
+    withDocument('formatting', params, [], ({ snapshot, path }) => getFormattingEdits(snapshot, path).map(toTextEdit)),
   )
-  connection.onDocumentRangeFormatting(asked =>
-    about('formatting', asked, [], ({ snapshot, path, range }) => formattingOf(snapshot, path, range).map(toTextEdit)),
+  connection.onDocumentRangeFormatting(params =>
+    withDocument('formatting', params, [], ({ snapshot, path, range }) =>
+      getFormattingEdits(snapshot, path, range).map(toTextEdit),
+    ),
   )
   connection.onDocumentRangesFormatting(({ textDocument, ranges }) => {
     const edits = ranges.flatMap(range =>
-      about('formatting', { textDocument, range }, [], place =>
-        formattingOf(place.snapshot, place.path, place.range).map(toTextEdit),
+      withDocument('formatting', { textDocument, range }, [], context =>
+        getFormattingEdits(context.snapshot, context.path, context.range).map(toTextEdit),
       ),
     )
     // A statement that two of the ranges touch is written once.
     return [...new Map(edits.map(edit => [JSON.stringify(edit.range), edit])).values()]
   })
-  connection.onDocumentOnTypeFormatting(asked =>
-    about('formatting', asked, [], ({ snapshot, path, offset }) =>
-      formattingAfterTyping(snapshot, path, offset).map(toTextEdit),
+  connection.onDocumentOnTypeFormatting(params =>
+    withDocument('formatting', params, [], ({ snapshot, path, offset }) =>
+      getOnTypeFormattingEdits(snapshot, path, offset).map(toTextEdit),
     ),
   )
 }

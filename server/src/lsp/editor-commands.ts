@@ -9,68 +9,70 @@ import {
   ShowDocumentRequest,
   ShowMessageNotification,
 } from 'vscode-languageserver'
-import { withoutPause } from '../core/control-flow/in-slices.ts'
-import { ruleNamed, rulePage } from '../core/help/rule-page.ts'
-import type { Answering } from './answering.ts'
+import { runToCompletion } from '../core/control-flow/in-slices.ts'
+import { findRuleById, renderRulePage } from '../core/help/rule-page.ts'
+import type { RequestRunner } from './answering.ts'
 import { fromSimulateParams } from './from-lsp.ts'
-import { currentSnapshot, type Session } from './session.ts'
-import { restartPlanMarkdown, simulate } from './simulate-answer.ts'
+import { getCurrentSnapshot, type Session } from './session.ts'
+import { handleSimulate, renderRestartPlan } from './simulate-answer.ts'
 
 /** What an editor gets back, whether it can show something or not. */
-interface PageAnswer {
+interface PageResult {
   readonly markdown: string
   readonly problem?: string
 }
 
-type MakePage = (session: Session, given: unknown) => PageAnswer
+type PageRenderer = (session: Session, argument: unknown) => PageResult
 
-const pages: Readonly<Record<string, MakePage>> = {
-  'foretell.simulate': simulated,
-  'foretell.showKeyspace': simulated,
-  'foretell.planRollingRestart': session => ({ markdown: restartPlanMarkdown(currentSnapshot(session)) }),
-  'foretell.explainRule': (_, given) => {
-    const rule = ruleNamed(typeof given === 'string' ? given : '')
-    return rule ? { markdown: rulePage(rule) } : { markdown: '', problem: 'Foretell has no such rule.' }
+const pageRenderers: Readonly<Record<string, PageRenderer>> = {
+  'foretell.simulate': renderSimulationPage,
+  'foretell.showKeyspace': renderSimulationPage,
+  'foretell.planRollingRestart': session => ({ markdown: renderRestartPlan(getCurrentSnapshot(session)) }),
+  'foretell.explainRule': (_, argument) => {
+    const rule = findRuleById(typeof argument === 'string' ? argument : '')
+    return rule ? { markdown: renderRulePage(rule) } : { markdown: '', problem: 'Foretell has no such rule.' }
   },
 }
 
-export const pageCommands: readonly string[] = Object.keys(pages)
+export const pageCommands: readonly string[] = Object.keys(pageRenderers)
 
-function simulated(session: Session, given: unknown): PageAnswer {
-  const { problem, markdown } = withoutPause(simulate(currentSnapshot(session), fromSimulateParams(given)))
+function renderSimulationPage(session: Session, argument: unknown): PageResult {
+  const { problem, markdown } = runToCompletion(
+    handleSimulate(getCurrentSnapshot(session), fromSimulateParams(argument)),
+  )
   return { markdown, ...(problem === undefined ? {} : { problem }) }
 }
 
 /** Undefined where the command makes no page. */
 export async function runPageCommand(
   connection: Connection,
-  answering: Answering,
-  { command, arguments: given }: ExecuteCommandParams,
-): Promise<PageAnswer | undefined> {
-  const make = Object.hasOwn(pages, command) ? pages[command] : undefined
-  if (!make) return undefined
-  const failed: PageAnswer = { markdown: '', problem: 'Foretell could not do that; its log says where it failed.' }
-  const answer = answering.overall(command, failed, session => make(session, given?.[0]))
-  if (answer.problem !== undefined) say(connection, MessageType.Warning, answer.problem)
-  else await showPage(connection, answering, command.replace('foretell.', ''), answer.markdown)
-  return answer
+  runner: RequestRunner,
+  { command, arguments: args }: ExecuteCommandParams,
+): Promise<PageResult | undefined> {
+  const render = Object.hasOwn(pageRenderers, command) ? pageRenderers[command] : undefined
+  if (!render) return undefined
+  const fallback: PageResult = { markdown: '', problem: 'Foretell could not do that; its log says where it failed.' }
+  const result = runner.withSession(command, fallback, session => render(session, args?.[0]))
+  if (result.problem !== undefined) showMessage(connection, MessageType.Warning, result.problem)
+  else await showPage(connection, runner, command.replace('foretell.', ''), result.markdown)
+  return result
 }
 
-async function showPage(connection: Connection, answering: Answering, name: string, markdown: string): Promise<void> {
-  const canShow = answering.can()?.window?.showDocument?.support === true
+async function showPage(connection: Connection, runner: RequestRunner, name: string, markdown: string): Promise<void> {
+  const canShow = runner.getCapabilities()?.window?.showDocument?.support === true
   const uri = canShow
-    ? await answering.overall<Promise<string | undefined>>(
+    ? await runner.withSession<Promise<string | undefined>>(
         'keeping a page',
         Promise.resolve(undefined),
-        async session => session.host.keepPage?.(`${name}.md`, markdown),
+        async session => session.host.savePage?.(`${name}.md`, markdown),
       )
     : undefined
   const isShown =
     uri !== undefined &&
     (await connection.sendRequest(ShowDocumentRequest.type, { uri, takeFocus: true }).catch(() => undefined))?.success
-  if (!isShown) say(connection, MessageType.Info, markdown)
+  if (!isShown) showMessage(connection, MessageType.Info, markdown)
 }
 
-function say(connection: Connection, type: MessageType, message: string): void {
+function showMessage(connection: Connection, type: MessageType, message: string): void {
   void connection.sendNotification(ShowMessageNotification.type, { type, message })
 }

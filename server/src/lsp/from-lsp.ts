@@ -3,34 +3,34 @@
  * sends is trusted.
  */
 import type { Position, Range } from 'vscode-languageserver'
-import { offsetAt } from '../core/source/line-index.ts'
+import { positionToOffset } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
-import { type Span, spanOf } from '../core/source/span.ts'
+import { createSpan, type Span } from '../core/source/span.ts'
 import type {
   CompareParams,
   InitializationOptions,
   PlanParams,
   SimulateParams,
-  SmallestLossParams,
+  SmallestFailureParams,
 } from './custom-requests.ts'
 
 /** The offset of a position; clamped to the text. */
 export function fromPosition(file: SourceFile, { line, character }: Position): number {
-  return offsetAt(file, { line, column: character })
+  return positionToOffset(file, { line, column: character })
 }
 
 export function fromRange(file: SourceFile, { start, end }: Range): Span {
-  const from = fromPosition(file, start)
-  return spanOf(file, from, Math.max(from, fromPosition(file, end)))
+  const startOffset = fromPosition(file, start)
+  return createSpan(file, startOffset, Math.max(startOffset, fromPosition(file, end)))
 }
 
 export function fromInitializationOptions(value: unknown): InitializationOptions {
   if (!isRecord(value)) return {}
-  const said = (name: string) => value[name] === true
+  const isTrue = (name: string) => value[name] === true
   return {
-    clientCommands: said('clientCommands'),
-    clientFiles: said('clientFiles'),
-    pullDiagnostics: said('pullDiagnostics'),
+    clientCommands: isTrue('clientCommands'),
+    clientFiles: isTrue('clientFiles'),
+    pullDiagnostics: isTrue('pullDiagnostics'),
   }
 }
 
@@ -45,20 +45,20 @@ export function fromSimulateParams(value: unknown): SimulateParams {
   }
 }
 
-export function fromSmallestLossParams(value: unknown): SmallestLossParams {
-  const text = (name: string) => textMember(value, name) ?? ''
+export function fromSmallestFailureParams(value: unknown): SmallestFailureParams {
+  const getString = (name: string) => findStringProperty(value, name) ?? ''
   return {
-    cluster: text('cluster'),
-    keyspace: text('keyspace'),
-    operation: text('operation'),
-    level: text('level'),
-    clientDatacenter: text('clientDatacenter'),
-    replication: textMember(value, 'replication'),
+    cluster: getString('cluster'),
+    keyspace: getString('keyspace'),
+    operation: getString('operation'),
+    level: getString('level'),
+    clientDatacenter: getString('clientDatacenter'),
+    replication: findStringProperty(value, 'replication'),
   }
 }
 
 export function fromCompareParams(value: unknown): CompareParams {
-  const [base, folder] = ['base', 'folder'].map(member => textMember(value, member))
+  const [base, folder] = ['base', 'folder'].map(key => findStringProperty(value, key))
   return {
     ...(base === undefined ? {} : { base }),
     ...(folder === undefined ? {} : { folder }),
@@ -67,7 +67,7 @@ export function fromCompareParams(value: unknown): CompareParams {
 }
 
 export function fromPlanParams(value: unknown): PlanParams {
-  const [name, options, cluster] = ['name', 'options', 'cluster'].map(member => textMember(value, member))
+  const [name, options, cluster] = ['name', 'options', 'cluster'].map(key => findStringProperty(value, key))
   return {
     ...(name === undefined ? {} : { name }),
     ...(options === undefined ? {} : { options }),
@@ -76,9 +76,9 @@ export function fromPlanParams(value: unknown): PlanParams {
 }
 
 /** The member of an object that came as JSON, when it is a text. */
-export function textMember(value: unknown, name: string): string | undefined {
-  const member = isRecord(value) ? value[name] : undefined
-  return typeof member === 'string' ? member : undefined
+export function findStringProperty(value: unknown, name: string): string | undefined {
+  const property = isRecord(value) ? value[name] : undefined
+  return typeof property === 'string' ? property : undefined
 }
 
 export function isRecord(value: unknown): value is Record<string, unknown> {

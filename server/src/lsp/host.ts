@@ -10,30 +10,30 @@ export type FileText = Omit<SourceFile, 'path'>
 
 export type RevisionFiles = readonly (FileText & { readonly uri: string })[]
 
-export interface Host {
+export interface ServerHost {
   /** Whether some reader wants a file of this name. */
-  mayMatter(path: string): boolean
+  isRelevantPath(path: string): boolean
   /**
    * Addresses (URIs) of the files below a folder that may matter by name, in any order; with `at` those of that file or
    * folder in it. Never rejects: an unreadable folder has no files.
    */
-  listFiles(folder: string, at?: string): Promise<readonly string[]>
+  listFiles(folder: string, scope?: string): Promise<readonly string[]>
   /** A file as it is read; undefined when it is gone, unreadable or too big to be a configuration. Never rejects. */
   readFile(uri: string): Promise<FileText | undefined>
   /**
    * A file that foretell.yaml names: only a plain one below `folder` to which no link leads, else why it is not read.
    * Never rejects.
    */
-  readNamed(uri: string, folder: string): Promise<FileText>
+  readReferencedFile(uri: string, folder: string): Promise<FileText>
   /**
    * Files below a folder that may matter by name, as a Git revision has them. Missing without a disk.
    * Never rejects.
    */
-  filesAt?(folder: string, revision: string): Promise<Result<RevisionFiles>>
+  readRevision?(folder: string, revision: string): Promise<Result<RevisionFiles>>
   /** Writes a page where an editor can open it; its address, undefined where that fails. Missing without a disk. */
-  keepPage?(name: string, text: string): Promise<string | undefined>
+  savePage?(name: string, text: string): Promise<string | undefined>
   /** Runs once after so many milliseconds; the returned function cancels. */
-  after(milliseconds: number, run: () => void): () => void
+  schedule(milliseconds: number, run: () => void): () => void
   /** The date where the operator is, `YYYY-MM-DD`: suppressions expire by it. */
   today(): string
 }

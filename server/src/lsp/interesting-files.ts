@@ -3,11 +3,11 @@
  * want, which decide in the end.
  */
 
-export const interestingFiles =
+export const configFilesGlob =
   '**/{*cassandra*,jvm*.options*,*.conf,*.conf.*,*.cql,*.cql.*,*.cqlsh,*.ddl,foretell.yaml,foretell.yml,docker-compose*,*.sh,*ockerfile*,*ontainerfile*,compose*.yml,compose*.yaml}'
 
 /** Files that matter only if they hold a schema. */
-export const schemaCandidateFiles = '**/*.{sql,txt,py,java,kt,kts,scala,sc,go,cs,js,mjs,cjs,jsx,ts,mts,cts,tsx}'
+export const schemaCandidatesGlob = '**/*.{sql,txt,py,java,kt,kts,scala,sc,go,cs,js,mjs,cjs,jsx,ts,mts,cts,tsx}'
 
 /** Folders whose files a client need not offer. */
-export const uninterestingFolders = '**/{.git,node_modules}/**'
+export const excludedFoldersGlob = '**/{.git,node_modules}/**'

@@ -1,21 +1,21 @@
 /** Files, and the workspace that judges them: it is told of their changes when somebody wants an answer. */
 import type { Workspace } from '../core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
-import type { UriOf } from './to-lsp.ts'
-import { noFiles, takeChange, type WorkspaceFiles } from './workspace-files.ts'
+import type { UriResolver } from './to-lsp.ts'
+import { createWorkspaceFiles, takeChange, type WorkspaceFiles } from './workspace-files.ts'
 
-export interface JudgedFiles {
+export interface SyncedWorkspace {
   readonly files: WorkspaceFiles
   readonly workspace: Workspace
-  readonly uriOf: UriOf
+  readonly toUri: UriResolver
 }
 
-export function judgedBy(workspace: Workspace): JudgedFiles {
-  const files = noFiles()
-  return { files, workspace, uriOf: path => files.addresses.get(path) }
+export function createSyncedWorkspace(workspace: Workspace): SyncedWorkspace {
+  const files = createWorkspaceFiles()
+  return { files, workspace, toUri: path => files.uris.get(path) }
 }
 
-export function applyTo({ files, workspace }: JudgedFiles, options: WorkspaceOptions | undefined): void {
+export function syncWorkspace({ files, workspace }: SyncedWorkspace, options: WorkspaceOptions | undefined): void {
   const change = takeChange(files)
   if (change || options) workspace.apply({ ...change, ...(options ? { options } : {}) })
 }

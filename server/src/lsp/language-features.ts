@@ -8,120 +8,135 @@ import type {
   ResultProgressReporter,
   WorkspaceSymbol,
 } from 'vscode-languageserver'
-import { completionsAt } from '../core/editor/completion.ts'
-import { definitionAt, referencesAt } from '../core/editor/definition.ts'
-import { highlightsAt } from '../core/editor/highlights.ts'
-import { hoverAt } from '../core/editor/hover.ts'
-import { signatureHelpAt } from '../core/editor/signature-help.ts'
-import { workspaceSymbolsOf } from '../core/editor/workspace-symbols.ts'
-import { type Answering, type AskedOfFile, logFailure } from './answering.ts'
-import { codeActionsAt } from './code-actions.ts'
+import { getCompletions } from '../core/editor/completion.ts'
+import { findDefinition, findReferences } from '../core/editor/definition.ts'
+import { getDocumentHighlights } from '../core/editor/highlights.ts'
+import { getHover } from '../core/editor/hover.ts'
+import { getSignatureHelp } from '../core/editor/signature-help.ts'
+import { getWorkspaceSymbols } from '../core/editor/workspace-symbols.ts'
+import { type DocumentParams, logError, type RequestRunner } from './answering.ts'
+import { getCodeActions } from './code-actions.ts'
 import { toCompletionList } from './completion-answer.ts'
-import { answerAboutDocuments } from './document-features.ts'
-import { answerRenames } from './rename-answers.ts'
-import { restOnRequest } from './rest-on-request.ts'
-import { currentSnapshot } from './session.ts'
+import { registerDocumentHandlers } from './document-features.ts'
+import { registerRenameHandlers } from './rename-answers.ts'
+import { createResolveCache } from './rest-on-request.ts'
+import { getCurrentSnapshot } from './session.ts'
 import { toHover, toLocations, toRange, toSignatureHelp, toWorkspaceSymbol } from './to-lsp.ts'
 
-export function answerLanguageFeatures(connection: Connection, answering: Answering): void {
-  answerAtCursor(connection, answering)
-  answerWithPlaces(connection, answering)
-  answerAboutDocuments(connection, answering)
-  answerWithEdits(connection, answering)
-  answerRenames(connection, answering)
+export function registerLanguageFeatures(connection: Connection, runner: RequestRunner): void {
+  registerCursorHandlers(connection, runner)
+  registerNavigationHandlers(connection, runner)
+  registerDocumentHandlers(connection, runner)
+  registerCodeActionHandlers(connection, runner)
+  registerRenameHandlers(connection, runner)
 }
 
 /** What is at a place, and what may be written there. */
-function answerAtCursor(connection: Connection, { about, can, later }: Answering): void {
-  const completions = restOnRequest<CompletionItem>()
-  connection.onHover(asked =>
-    about('hover', asked, null, ({ snapshot, path, offset }) => {
-      const hover = hoverAt(snapshot, path, offset)
+function registerCursorHandlers(
+  connection: Connection,
+  { withDocument, getCapabilities, withFallback }: RequestRunner,
+): void {
+  const completions = createResolveCache<CompletionItem>()
+  connection.onHover(params =>
+    withDocument('hover', params, null, ({ snapshot, path, offset }) => {
+      const hover = getHover(snapshot, path, offset)
       return hover ? toHover(hover) : null
     }),
   )
-  connection.onCompletion(asked => {
-    const list = about('completion', asked, { isIncomplete: false, items: [] }, place =>
-      toCompletionList(completionsAt(place.snapshot, place.path, place.offset), place, can()),
+  connection.onCompletion(params => {
+    const list = withDocument('completion', params, { isIncomplete: false, items: [] }, context =>
+      toCompletionList(getCompletions(context.snapshot, context.path, context.offset), context, getCapabilities()),
     )
-    const resolved = can()?.textDocument?.completion?.completionItem?.resolveSupport?.properties ?? []
-    const rest = (['documentation', 'detail'] as const).filter(name => resolved.includes(name))
-    return { ...list, items: completions.withoutRest(list.items, rest) }
+    const resolvable = getCapabilities()?.textDocument?.completion?.completionItem?.resolveSupport?.properties ?? []
+    const deferred = (['documentation', 'detail'] as const).filter(name => resolvable.includes(name))
+    return { ...list, items: completions.defer(list.items, deferred) }
   })
-  connection.onCompletionResolve(item => later('completion', item, () => completions.withRest(item)))
-  connection.onSignatureHelp(asked =>
-    about('signature help', asked, null, ({ snapshot, path, offset }) => {
-      const help = signatureHelpAt(snapshot, path, offset)
+  connection.onCompletionResolve(item => withFallback('completion', item, () => completions.resolve(item)))
+  connection.onSignatureHelp(params =>
+    withDocument('signature help', params, null, ({ snapshot, path, offset }) => {
+      const help = getSignatureHelp(snapshot, path, offset)
       return help ? toSignatureHelp(help) : null
     }),
   )
 }
 
 /** Where the thing at a place stands, and where things of a name do. */
-function answerWithPlaces(connection: Connection, { about, overall, can, later }: Answering): void {
-  const define = (asked: AskedOfFile) =>
-    about('definition', asked, [], ({ snapshot, path, offset, uriOf }) =>
-      toLocations(definitionAt(snapshot, path, offset)?.targets ?? [], uriOf),
+function registerNavigationHandlers(
+  connection: Connection,
+  { withDocument, withSession, getCapabilities, withFallback }: RequestRunner,
+): void {
+  const findDefinitions = (params: DocumentParams) =>
+    withDocument('definition', params, [], ({ snapshot, path, offset, toUri }) =>
+      toLocations(findDefinition(snapshot, path, offset)?.targets ?? [], toUri),
     )
-  connection.onDefinition(define)
-  connection.onDeclaration(define)
-  connection.onReferences((asked: ReferenceParams, _, __, parts) =>
-    inParts(
-      about('references', asked, [], ({ snapshot, path, offset, uriOf }) =>
-        toLocations(referencesAt(snapshot, path, offset), uriOf),
-      ).filter(isAskedFor(asked, define)),
-      parts,
+  connection.onDefinition(findDefinitions)
+  connection.onDeclaration(findDefinitions)
+  connection.onReferences((params: ReferenceParams, _, __, partialResults) =>
+    sendPartialResults(
+      withDocument('references', params, [], ({ snapshot, path, offset, toUri }) =>
+        toLocations(findReferences(snapshot, path, offset), toUri),
+      ).filter(createDeclarationFilter(params, findDefinitions)),
+      partialResults,
     ),
   )
-  connection.onDocumentHighlight(asked =>
-    about('highlights', asked, [], ({ snapshot, path, offset }) =>
-      highlightsAt(snapshot, path, offset).map(span => ({ range: toRange(span) })),
+  connection.onDocumentHighlight(params =>
+    withDocument('highlights', params, [], ({ snapshot, path, offset }) =>
+      getDocumentHighlights(snapshot, path, offset).map(span => ({ range: toRange(span) })),
     ),
   )
-  const symbols = restOnRequest<WorkspaceSymbol>()
-  connection.onWorkspaceSymbol(({ query }, _, __, parts) => {
-    const found = overall('workspace symbols', [], session =>
-      workspaceSymbolsOf(currentSnapshot(session), query).flatMap(
-        symbol => toWorkspaceSymbol(symbol, session.inside.uriOf) ?? [],
+  const symbols = createResolveCache<WorkspaceSymbol>()
+  connection.onWorkspaceSymbol(({ query }, _, __, partialResults) => {
+    const matches = withSession('workspace symbols', [], session =>
+      getWorkspaceSymbols(getCurrentSnapshot(session), query).flatMap(
+        symbol => toWorkspaceSymbol(symbol, session.main.toUri) ?? [],
       ),
     )
-    const resolved = can()?.workspace?.symbol?.resolveSupport?.properties
-    if (!resolved?.includes('location.range')) return inParts(found, parts)
+    const resolvable = getCapabilities()?.workspace?.symbol?.resolveSupport?.properties
+    if (!resolvable?.includes('location.range')) return sendPartialResults(matches, partialResults)
     return symbols
-      .withoutRest(found, ['location'])
-      .map((symbol, at) => ({ ...symbol, location: { uri: found[at]!.location.uri } }))
+      .defer(matches, ['location'])
+      .map((symbol, index) => ({ ...symbol, location: { uri: matches[index]!.location.uri } }))
   })
-  connection.onWorkspaceSymbolResolve(symbol => later('workspace symbols', symbol, () => symbols.withRest(symbol)))
+  connection.onWorkspaceSymbolResolve(symbol =>
+    withFallback('workspace symbols', symbol, () => symbols.resolve(symbol)),
+  )
 }
 
 /** Without the declaration, when the client wants none; a thing that nothing declares keeps all its places. */
-function isAskedFor(asked: ReferenceParams, define: (asked: AskedOfFile) => Location[]): (place: Location) => boolean {
-  if (asked.context?.includeDeclaration !== false) return () => true
-  const own = new Set(define(asked).map(place => JSON.stringify(place)))
-  return place => !own.has(JSON.stringify(place))
+function createDeclarationFilter(
+  params: ReferenceParams,
+  findDefinitions: (params: DocumentParams) => Location[],
+): (location: Location) => boolean {
+  if (params.context?.includeDeclaration !== false) return () => true
+  const declarations = new Set(findDefinitions(params).map(location => JSON.stringify(location)))
+  return location => !declarations.has(JSON.stringify(location))
 }
 
 /** Things that are sent at a time. */
-const partSize = 500
+const partialResultSize = 500
 
 /** In parts for a client that wants them: then the answer itself is empty. */
-function inParts<T>(things: T[], parts: ResultProgressReporter<T[]> | undefined): T[] {
-  if (!parts) return things
-  for (let at = 0; at < things.length; at += partSize) parts.report(things.slice(at, at + partSize))
+function sendPartialResults<T>(items: T[], partialResults: ResultProgressReporter<T[]> | undefined): T[] {
+  if (!partialResults) return items
+  for (let start = 0; start < items.length; start += partialResultSize)
+    partialResults.report(items.slice(start, start + partialResultSize))
   return []
 }
 
 /** What changes files, when the editor applies it. */
-function answerWithEdits(connection: Connection, { about, can, clientCommands, later }: Answering): void {
-  const actions = restOnRequest<CodeAction>()
-  connection.onCodeAction(asked => {
-    const all = about('code actions', asked, [], place => {
-      const found = codeActionsAt(place, place.range, asked.context, clientCommands())
-      for (const rule of place.snapshot.failedFixes) logFailure(connection, `the fixes of ${rule}`, undefined)
-      return found
+function registerCodeActionHandlers(
+  connection: Connection,
+  { withDocument, getCapabilities, hasClientCommands, withFallback }: RequestRunner,
+): void {
+  const actions = createResolveCache<CodeAction>()
+  connection.onCodeAction(params => {
+    const items = withDocument('code actions', params, [], context => {
+      const codeActions = getCodeActions(context, context.range, params.context, hasClientCommands())
+      for (const rule of context.snapshot.failedFixes) logError(connection, `the fixes of ${rule}`, undefined)
+      return codeActions
     })
-    const resolved = can()?.textDocument?.codeAction?.resolveSupport?.properties
-    return actions.withoutRest(all, resolved?.includes('edit') ? ['edit'] : [])
+    const resolvable = getCapabilities()?.textDocument?.codeAction?.resolveSupport?.properties
+    return actions.defer(items, resolvable?.includes('edit') ? ['edit'] : [])
   })
-  connection.onCodeActionResolve(action => later('code actions', action, () => actions.withRest(action)))
+  connection.onCodeActionResolve(action => withFallback('code actions', action, () => actions.resolve(action)))
 }

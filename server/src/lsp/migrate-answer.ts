@@ -1,13 +1,13 @@
 /** Answers what it takes to move the workspace to another release. */
-import { parseRelease } from '../core/catalog/release.ts'
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
-import { migrationMarkdown, migrationTo } from '../core/editor/cassandra-yaml/release-migration.ts'
-import { positionAt } from '../core/source/line-index.ts'
+import { parseVersion } from '../core/catalog/release.ts'
+import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
+import { computeMigration, renderMigrationReport } from '../core/editor/cassandra-yaml/release-migration.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import type { MigrateAnswer } from './custom-requests.ts'
-import { toWorkspaceEdit, type UriOf } from './to-lsp.ts'
+import type { MigrateResponse } from './custom-requests.ts'
+import { toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
 
-export const noMigration: MigrateAnswer = {
+export const failedMigrateResponse: MigrateResponse = {
   problem: 'The migration failed; see the log of Foretell.',
   release: '',
   findings: 0,
@@ -17,27 +17,34 @@ export const noMigration: MigrateAnswer = {
   markdown: '',
 }
 
-export function migrate(snapshot: Snapshot, wanted: string, today: string, uriOf: UriOf): MigrateAnswer {
-  const release = parseRelease(wanted)
-  if (!release)
+export function handleMigrate(
+  snapshot: Snapshot,
+  requestedVersion: string,
+  today: string,
+  toUri: UriResolver,
+): MigrateResponse {
+  const version = parseVersion(requestedVersion)
+  if (!version)
     return {
-      ...noMigration,
-      problem: `${wanted || 'Nothing'} is no release that is judged: ${releaseLines.join(', ')}.`,
+      ...failedMigrateResponse,
+      problem: `${requestedVersion || 'Nothing'} is no release that is judged: ${allVersionSeries.join(', ')}.`,
     }
-  const migration = migrationTo(snapshot, release, today)
-  const edit = migration.edits.length > 0 ? toWorkspaceEdit(migration.edits, uriOf) : undefined
+  const migration = computeMigration(snapshot, version, today)
+  const edit = migration.edits.length > 0 ? toWorkspaceEdit(migration.edits, toUri) : undefined
   return {
-    release: release.line,
-    findings: migration.findings,
-    settled: migration.settled,
+    release: version.series,
+    findings: migration.findingCount,
+    settled: migration.fixedCount,
     files: migration.files,
     ...(edit ? { edit } : {}),
     left: {
-      count: migration.left.length,
-      first: migration.left
+      count: migration.remaining.length,
+      first: migration.remaining
         .slice(0, 3)
-        .map(({ span, message }) => `${span.file.path}:${positionAt(span.file, span.start).line + 1}: ${message}`),
+        .map(
+          ({ span, message }) => `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1}: ${message}`,
+        ),
     },
-    markdown: migrationMarkdown(migration),
+    markdown: renderMigrationReport(migration),
   }
 }

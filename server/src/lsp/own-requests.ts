@@ -1,146 +1,153 @@
 /** The server's own requests and commands: which is answered by which feature of the core. */
 import type { CancellationToken, Connection, ExecuteCommandParams } from 'vscode-languageserver'
-import { ruleNamed, rulePage, ruleTitles } from '../core/help/rule-page.ts'
-import { clusterMaps } from '../core/reports/cluster-map.ts'
-import { smallestLossOf } from '../core/reports/smallest-loss.ts'
-import type { Answering } from './answering.ts'
-import { clusterTree } from './cluster-tree-answer.ts'
-import { compareWithBase, noComparison, readBase } from './compare-answer.ts'
+import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
+import { buildClusterMaps } from '../core/reports/cluster-map.ts'
+import { findSmallestFailure } from '../core/reports/smallest-loss.ts'
+import type { RequestRunner } from './answering.ts'
+import { buildClusterTree } from './cluster-tree-answer.ts'
+import { compareWithBase, emptyCompareResponse, loadBase } from './compare-answer.ts'
 import {
-  type ClusterMapsAnswer,
-  type ClusterTreeAnswer,
-  type CompareAnswer,
+  type ClusterMapsResponse,
+  type ClusterTreeResponse,
+  type CompareResponse,
   clusterMapsRequest,
   clusterTreeRequest,
   compareRequest,
-  type ExplainRuleAnswer,
+  type ExplainRuleResponse,
   explainRuleRequest,
-  type LosableThingAnswer,
-  losableThingsRequest,
-  type MigrateAnswer,
+  type FailureTargetItem,
+  failureTargetsRequest,
+  type MigrateResponse,
   migrateRequest,
-  type PlanAnswer,
+  type PlanResponse,
   planRequest,
-  type RestartPlanAnswer,
+  type RestartPlanResponse,
   restartPlanRequest,
-  type SimulateAnswer,
-  type SmallestLossAnswer,
+  type SimulateResponse,
+  type SmallestFailureResponse,
   simulateRequest,
-  smallestLossRequest,
+  smallestFailureRequest,
 } from './custom-requests.ts'
 import { runPageCommand } from './editor-commands.ts'
 import {
+  findStringProperty,
   fromCompareParams,
   fromPlanParams,
   fromSimulateParams,
-  fromSmallestLossParams,
-  textMember,
+  fromSmallestFailureParams,
 } from './from-lsp.ts'
-import { migrate, noMigration } from './migrate-answer.ts'
-import { answerPlan, noPlan } from './plan-answer.ts'
-import { currentSnapshot } from './session.ts'
-import { losableThings, restartPlanMarkdown, simulate } from './simulate-answer.ts'
-import { uriUnderRoots } from './uri-paths.ts'
+import { failedMigrateResponse, handleMigrate } from './migrate-answer.ts'
+import { failedPlanResponse, handlePlan } from './plan-answer.ts'
+import { getCurrentSnapshot } from './session.ts'
+import { handleSimulate, listFailureTargetItems, renderRestartPlan } from './simulate-answer.ts'
+import { pathToUri } from './uri-paths.ts'
 
-const noSimulation: SimulateAnswer = { problem: 'The simulation failed; see the log of Foretell.', markdown: '' }
+const failedSimulateResponse: SimulateResponse = {
+  problem: 'The simulation failed; see the log of Foretell.',
+  markdown: '',
+}
 
-export function answerOwnRequests(connection: Connection, answering: Answering): void {
-  const { overall } = answering
-  connection.onRequest(losableThingsRequest, (): LosableThingAnswer[] =>
-    overall('things to lose', [], session => losableThings(currentSnapshot(session))),
+export function registerCustomHandlers(connection: Connection, runner: RequestRunner): void {
+  const { withSession } = runner
+  connection.onRequest(failureTargetsRequest, (): FailureTargetItem[] =>
+    withSession('things to lose', [], session => listFailureTargetItems(getCurrentSnapshot(session))),
   )
-  connection.onRequest(simulateRequest, (params: unknown, cancelled: CancellationToken) =>
-    answering.inSlices('simulate', noSimulation, {
+  connection.onRequest(simulateRequest, (params: unknown, token: CancellationToken) =>
+    runner.withProgress('simulate', failedSimulateResponse, {
       params,
-      cancelled,
-      answer: session => simulate(currentSnapshot(session), fromSimulateParams(params), session.base),
+      token,
+      handler: session => handleSimulate(getCurrentSnapshot(session), fromSimulateParams(params), session.base),
     }),
   )
   connection.onRequest(
     clusterTreeRequest,
-    (): ClusterTreeAnswer =>
-      overall<ClusterTreeAnswer>('cluster tree', { clusters: [] }, session =>
-        clusterTree(currentSnapshot(session), session.inside.uriOf),
+    (): ClusterTreeResponse =>
+      withSession<ClusterTreeResponse>('cluster tree', { clusters: [] }, session =>
+        buildClusterTree(getCurrentSnapshot(session), session.main.toUri),
       ),
   )
   connection.onRequest(
     clusterMapsRequest,
-    (): ClusterMapsAnswer =>
-      overall<ClusterMapsAnswer>('cluster maps', { clusters: [] }, session => ({
-        clusters: clusterMaps(currentSnapshot(session)),
+    (): ClusterMapsResponse =>
+      withSession<ClusterMapsResponse>('cluster maps', { clusters: [] }, session => ({
+        clusters: buildClusterMaps(getCurrentSnapshot(session)),
       })),
   )
   connection.onRequest(
-    smallestLossRequest,
-    (params: unknown): SmallestLossAnswer =>
-      overall('smallest loss', { sets: [], says: noSimulation.problem! }, session =>
-        smallestLossOf(currentSnapshot(session), fromSmallestLossParams(params)),
+    smallestFailureRequest,
+    (params: unknown): SmallestFailureResponse =>
+      withSession('smallest loss', { sets: [], says: failedSimulateResponse.problem! }, session =>
+        findSmallestFailure(getCurrentSnapshot(session), fromSmallestFailureParams(params)),
       ),
   )
   connection.onRequest(
     restartPlanRequest,
-    (): RestartPlanAnswer =>
-      overall('restart plan', { markdown: '' }, session => ({
-        markdown: restartPlanMarkdown(currentSnapshot(session)),
+    (): RestartPlanResponse =>
+      withSession('restart plan', { markdown: '' }, session => ({
+        markdown: renderRestartPlan(getCurrentSnapshot(session)),
       })),
   )
-  connection.onRequest(explainRuleRequest, (params: unknown): ExplainRuleAnswer => {
-    const rule = ruleNamed(textMember(params, 'rule') ?? '')
-    return { markdown: rule ? rulePage(rule) : '', rules: ruleTitles() }
+  connection.onRequest(explainRuleRequest, (params: unknown): ExplainRuleResponse => {
+    const rule = findRuleById(findStringProperty(params, 'rule') ?? '')
+    return { markdown: rule ? renderRulePage(rule) : '', rules: listRuleTitles() }
   })
   connection.onRequest(
     migrateRequest,
-    (params: unknown): MigrateAnswer => migrationTo(answering, textMember(params, 'release') ?? ''),
+    (params: unknown): MigrateResponse => runMigrateRequest(runner, findStringProperty(params, 'release') ?? ''),
   )
   connection.onRequest(
     planRequest,
-    (params: unknown): PlanAnswer =>
-      overall('plan', noPlan, session =>
-        answerPlan(
-          currentSnapshot(session),
+    (params: unknown): PlanResponse =>
+      withSession('plan', failedPlanResponse, session =>
+        handlePlan(
+          getCurrentSnapshot(session),
           fromPlanParams(params),
-          path => session.inside.uriOf(path) ?? uriUnderRoots(session.roots, path),
+          path => session.main.toUri(path) ?? pathToUri(session.roots, path),
         ),
       ),
   )
-  answerComparisons(connection, answering)
-  connection.onExecuteCommand(params => runCommand(connection, answering, params))
+  registerCompareHandler(connection, runner)
+  connection.onExecuteCommand(params => runCommand(connection, runner, params))
 }
 
-function answerComparisons(connection: Connection, { overall }: Answering): void {
-  connection.onRequest(compareRequest, async (params: unknown): Promise<CompareAnswer> => {
-    const failed = 'The comparison failed; see the log of Foretell.'
-    const problem = await overall<Promise<string | undefined>>(
+function registerCompareHandler(connection: Connection, { withSession }: RequestRunner): void {
+  connection.onRequest(compareRequest, async (params: unknown): Promise<CompareResponse> => {
+    const errorMessage = 'The comparison failed; see the log of Foretell.'
+    const problem = await withSession<Promise<string | undefined>>(
       'files of a revision',
-      Promise.resolve(failed),
-      session => readBase(session, fromCompareParams(params)),
+      Promise.resolve(errorMessage),
+      session => loadBase(session, fromCompareParams(params)),
     )
-    if (problem !== undefined) return { ...noComparison, problem }
-    return overall('comparison', { ...noComparison, problem: failed }, compareWithBase)
+    if (problem !== undefined) return { ...emptyCompareResponse, problem }
+    return withSession('comparison', { ...emptyCompareResponse, problem: errorMessage }, compareWithBase)
   })
 }
 
-function migrationTo({ overall }: Answering, release: string): MigrateAnswer {
-  return overall('migration', noMigration, session =>
-    migrate(currentSnapshot(session), release, session.host.today(), session.inside.uriOf),
+function runMigrateRequest({ withSession }: RequestRunner, version: string): MigrateResponse {
+  return withSession('migration', failedMigrateResponse, session =>
+    handleMigrate(getCurrentSnapshot(session), version, session.host.today(), session.main.toUri),
   )
 }
 
 /** For editors without our commands. */
-async function runCommand(connection: Connection, answering: Answering, asked: ExecuteCommandParams) {
-  const first: unknown = asked.arguments?.[0]
-  if (asked.command === 'foretell.migrateToRelease')
-    return applyMigration(connection, answering, typeof first === 'string' ? first : '')
-  return (await runPageCommand(connection, answering, asked)) ?? null
+async function runCommand(connection: Connection, runner: RequestRunner, params: ExecuteCommandParams) {
+  const firstArgument: unknown = params.arguments?.[0]
+  if (params.command === 'foretell.migrateToRelease')
+    return applyMigration(connection, runner, typeof firstArgument === 'string' ? firstArgument : '')
+  return (await runPageCommand(connection, runner, params)) ?? null
 }
 
 /** What the client's command does, without asking and without the setting. */
-async function applyMigration(connection: Connection, answering: Answering, release: string): Promise<MigrateAnswer> {
-  const answer = migrationTo(answering, release)
-  if (!answer.edit) return answer
+async function applyMigration(
+  connection: Connection,
+  runner: RequestRunner,
+  version: string,
+): Promise<MigrateResponse> {
+  const response = runMigrateRequest(runner, version)
+  if (!response.edit) return response
   const { applied } = await connection.workspace.applyEdit({
-    label: `Migrate to Cassandra ${answer.release}`,
-    edit: answer.edit,
+    label: `Migrate to Cassandra ${response.release}`,
+    edit: response.edit,
   })
-  return applied ? answer : { ...answer, problem: 'The editor did not apply the changes.' }
+  return applied ? response : { ...response, problem: 'The editor did not apply the changes.' }
 }

@@ -4,10 +4,10 @@
  */
 
 /** Milliseconds for each node, and at most. */
-const waitingForNode = 0.3
-const longestWait = 2000
+const delayPerNode = 0.3
+const maxDelay = 2000
 
 /** Milliseconds; `least` in a workspace without nodes. */
-export function delayOfPass(least: number, nodes: number): number {
-  return Math.max(least, Math.min(least + nodes * waitingForNode, longestWait))
+export function computeDebounceDelay(minDelay: number, nodeCount: number): number {
+  return Math.max(minDelay, Math.min(minDelay + nodeCount * delayPerNode, maxDelay))
 }

@@ -11,82 +11,89 @@ import {
   ShowMessageNotification,
   type WorkspaceEdit,
 } from 'vscode-languageserver'
-import type { Slices } from '../core/control-flow/in-slices.ts'
-import { editsForMoves, type Move } from '../core/editor/rename/moved-files.ts'
-import { type Renaming, renameAt, renameableAt } from '../core/editor/rename/rename.ts'
-import type { Answering } from './answering.ts'
-import { contextOf, currentSnapshot, type Session } from './session.ts'
-import { toRange, toWorkspaceEdit, type UriOf } from './to-lsp.ts'
-import { pathUnderRoots, type Root } from './uri-paths.ts'
+import type { Task } from '../core/control-flow/in-slices.ts'
+import { type FileMove, getFileMoveEdits } from '../core/editor/rename/moved-files.ts'
+import { computeRename, prepareRename, type RenameResult } from '../core/editor/rename/rename.ts'
+import type { RequestRunner } from './answering.ts'
+import { findRequestContext, getCurrentSnapshot, type Session } from './session.ts'
+import { toRange, toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
+import { uriToPath, type WorkspaceRoot } from './uri-paths.ts'
 
-export function answerRenames(connection: Connection, { about, overall, can, inSlices }: Answering): void {
+export function registerRenameHandlers(
+  connection: Connection,
+  { withDocument, withSession, getCapabilities, withProgress }: RequestRunner,
+): void {
   connection.workspace.onWillRenameFiles(({ files }) =>
-    overall<WorkspaceEdit | null>('moving files', null, session => {
-      const edits = editsForMoves(currentSnapshot(session), movesUnder(session.roots, files))
-      return edits.length === 0 ? null : (toWorkspaceEdit(edits, session.inside.uriOf) ?? null)
+    withSession<WorkspaceEdit | null>('moving files', null, session => {
+      const edits = getFileMoveEdits(getCurrentSnapshot(session), toFileMoves(session.roots, files))
+      return edits.length === 0 ? null : (toWorkspaceEdit(edits, session.main.toUri) ?? null)
     }),
   )
-  connection.onPrepareRename(asked =>
-    about('rename', asked, null, ({ snapshot, path, offset }) => {
-      const what = renameableAt(snapshot, path, offset)
-      if (!what) return null
-      if (!what.ok) throw refusal(what.error)
-      return { range: toRange(what.value.span), placeholder: what.value.name }
+  connection.onPrepareRename(params =>
+    withDocument('rename', params, null, ({ snapshot, path, offset }) => {
+      const target = prepareRename(snapshot, path, offset)
+      if (!target) return null
+      if (!target.ok) throw createRequestFailedError(target.error)
+      return { range: toRange(target.value.span), placeholder: target.value.name }
     }),
   )
-  connection.onRenameRequest((params, cancelled) => {
-    const offset = about('rename', params, 0, place => place.offset)
+  connection.onRenameRequest((params, token) => {
+    const offset = withDocument('rename', params, 0, context => context.offset)
     // Previews that go by file do not show it, and many editors have none.
     const warn = (message: string) =>
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
-    const answer = (session: Session) => rename(session, params, offset, { can: can(), warn })
-    return inSlices<WorkspaceEdit | null>('rename', null, { params, cancelled, answer })
+    const handler = (session: Session) =>
+      handleRename(session, params, offset, { capabilities: getCapabilities(), warn })
+    return withProgress<WorkspaceEdit | null>('rename', null, { params, token, handler })
   })
 }
 
-function* rename(
+function* handleRename(
   session: Session,
   { textDocument, newName }: RenameParams,
   offset: number,
-  { can, warn }: { readonly can: ClientCapabilities | undefined; readonly warn: (message: string) => void },
-): Slices<WorkspaceEdit | null> {
-  const context = contextOf(session, textDocument.uri)
+  {
+    capabilities,
+    warn,
+  }: { readonly capabilities: ClientCapabilities | undefined; readonly warn: (message: string) => void },
+): Task<WorkspaceEdit | null> {
+  const context = findRequestContext(session, textDocument.uri)
   if (!context) return null
-  const { snapshot, file, uriOf } = context
-  const result = yield* renameAt(snapshot, file.path, offset, newName)
-  if (!result) throw refusal('Nothing here has a name that can be changed.')
-  if (!result.ok) throw refusal(result.error)
+  const { snapshot, file, toUri } = context
+  const result = yield* computeRename(snapshot, file.path, offset, newName)
+  if (!result) throw createRequestFailedError('Nothing here has a name that can be changed.')
+  if (!result.ok) throw createRequestFailedError(result.error)
   const renaming = result.value
   // Somebody may have typed meanwhile: then the places are those of before.
-  if (contextOf(session, textDocument.uri)?.snapshot !== snapshot)
+  if (findRequestContext(session, textDocument.uri)?.snapshot !== snapshot)
     throw new ResponseError(LSPErrorCodes.ContentModified, 'files have changed meanwhile')
   if (renaming.warning !== undefined) warn(renaming.warning)
-  const { documentChanges, changeAnnotationSupport } = can?.workspace?.workspaceEdit ?? {}
-  const isShownFirst = documentChanges && changeAnnotationSupport
-  return (isShownFirst ? annotatedEdit(renaming, uriOf) : toWorkspaceEdit(renaming.edits, uriOf)) ?? null
+  const { documentChanges, changeAnnotationSupport } = capabilities?.workspace?.workspaceEdit ?? {}
+  const supportsPreview = documentChanges && changeAnnotationSupport
+  return (supportsPreview ? toAnnotatedEdit(renaming, toUri) : toWorkspaceEdit(renaming.edits, toUri)) ?? null
 }
 
-function movesUnder(roots: readonly Root[], files: readonly FileRename[]): readonly Move[] {
+function toFileMoves(roots: readonly WorkspaceRoot[], files: readonly FileRename[]): readonly FileMove[] {
   return files.flatMap(({ oldUri, newUri }) => {
-    const [from, to] = [pathUnderRoots(roots, oldUri), pathUnderRoots(roots, newUri)]
+    const [from, to] = [uriToPath(roots, oldUri), uriToPath(roots, newUri)]
     return from === undefined || to === undefined ? [] : [{ from, to }]
   })
 }
 
-function refusal(reason: string): ResponseError<void> {
+function createRequestFailedError(reason: string): ResponseError<void> {
   return new ResponseError(LSPErrorCodes.RequestFailed, reason)
 }
 
 /** With what the editor shows before it changes anything: always where nodes that run would mind. */
-function annotatedEdit({ edits, title, warning }: Renaming, uriOf: UriOf): WorkspaceEdit | undefined {
-  const plain = toWorkspaceEdit(edits, uriOf)?.changes
-  if (!plain) return undefined
+function toAnnotatedEdit({ edits, title, warning }: RenameResult, toUri: UriResolver): WorkspaceEdit | undefined {
+  const changesByUri = toWorkspaceEdit(edits, toUri)?.changes
+  if (!changesByUri) return undefined
   const annotation: ChangeAnnotation = {
     label: title,
     needsConfirmation: warning !== undefined,
     ...(warning === undefined ? {} : { description: warning }),
   }
-  const documentChanges = Object.entries(plain).map(([uri, changes]) => ({
+  const documentChanges = Object.entries(changesByUri).map(([uri, changes]) => ({
     textDocument: { uri, version: null },
     edits: changes.map(change => ({ ...change, annotationId: 'rename' })),
   }))

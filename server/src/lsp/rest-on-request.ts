@@ -4,39 +4,39 @@
  */
 
 /** Lists that a client may still have on its screen. */
-const remembered = 4
+const maxCachedLists = 4
 /** More items than any list has. */
-const numbersOfAList = 100_000
+const idsPerList = 100_000
 
-export interface RestOnRequest<T> {
+export interface ResolveCache<T> {
   /** The items without these members, each with the number by which they are found again. */
-  withoutRest(items: readonly T[], later: readonly (keyof T & string)[]): T[]
+  defer(items: readonly T[], deferred: readonly (keyof T & string)[]): T[]
   /** The item with what it was answered without; as it is when its list is forgotten. */
-  withRest(item: T): T
+  resolve(item: T): T
 }
 
-export function restOnRequest<T extends { data?: unknown }>(): RestOnRequest<T> {
-  const lists = new Map<number, { readonly items: readonly T[]; readonly later: readonly (keyof T)[] }>()
-  let last = 0
+export function createResolveCache<T extends { data?: unknown }>(): ResolveCache<T> {
+  const lists = new Map<number, { readonly items: readonly T[]; readonly deferred: readonly (keyof T)[] }>()
+  let lastListId = 0
   return {
-    withoutRest(items, later) {
-      if (later.length === 0 || items.length === 0) return [...items]
-      const list = ++last
-      lists.set(list, { items, later })
-      lists.delete(list - remembered)
-      return items.map((item, at) => {
-        const names = Object.keys(item).filter(name => !later.some(each => each === name)) as (keyof T)[]
+    defer(items, deferred) {
+      if (deferred.length === 0 || items.length === 0) return [...items]
+      const listId = ++lastListId
+      lists.set(listId, { items, deferred })
+      lists.delete(listId - maxCachedLists)
+      return items.map((item, index) => {
+        const names = Object.keys(item).filter(name => !deferred.some(key => key === name)) as (keyof T)[]
         const kept = Object.fromEntries(names.map(name => [name, item[name]]))
-        return { ...kept, data: list * numbersOfAList + at } as unknown as T
+        return { ...kept, data: listId * idsPerList + index } as unknown as T
       })
     },
-    withRest(item) {
+    resolve(item) {
       const { data } = item
       if (typeof data !== 'number') return item
-      const list = lists.get(Math.floor(data / numbersOfAList))
-      const whole = list?.items[data % numbersOfAList]
-      if (!list || !whole) return item
-      const rest = list.later.filter(name => name in whole).map(name => [name, whole[name]])
+      const list = lists.get(Math.floor(data / idsPerList))
+      const complete = list?.items[data % idsPerList]
+      if (!list || !complete) return item
+      const rest = list.deferred.filter(name => name in complete).map(name => [name, complete[name]])
       return { ...item, ...Object.fromEntries(rest) }
     },
   }

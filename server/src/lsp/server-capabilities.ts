@@ -1,24 +1,28 @@
 /** What the server tells a client that it can do. */
 import { CodeActionKind, type ServerCapabilities, TextDocumentSyncKind } from 'vscode-languageserver'
-import { formattedAfter } from '../core/editor/formatting.ts'
+import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import { pageCommands } from './editor-commands.ts'
-import type { ColumnUnits } from './position-units.ts'
+import type { PositionEncoding } from './position-units.ts'
 
-export interface ClientAtHand {
+export interface ClientProfile {
   /** Clients with our extension have its commands; others ask the server to run them. */
   readonly hasCommands: boolean
-  readonly units: ColumnUnits
+  readonly encoding: PositionEncoding
   /** It asks for findings instead of being told. */
-  readonly asksForDiagnostics: boolean
+  readonly usesPullDiagnostics: boolean
 }
 
 /** Folders, too: a host is one. */
 const allFiles = { filters: [{ pattern: { glob: '**/*' } }] }
 
-export function capabilitiesFor({ hasCommands, units, asksForDiagnostics }: ClientAtHand): ServerCapabilities {
+export function buildServerCapabilities({
+  hasCommands,
+  encoding,
+  usesPullDiagnostics,
+}: ClientProfile): ServerCapabilities {
   return {
-    positionEncoding: units,
+    positionEncoding: encoding,
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: false },
     hoverProvider: true,
     completionProvider: { triggerCharacters: [':', ' ', '=', "'", ',', '/'], resolveProvider: true },
@@ -40,7 +44,7 @@ export function capabilitiesFor({ hasCommands, units, asksForDiagnostics }: Clie
     selectionRangeProvider: true,
     documentFormattingProvider: true,
     documentRangeFormattingProvider: { rangesSupport: true },
-    documentOnTypeFormattingProvider: { firstTriggerCharacter: formattedAfter },
+    documentOnTypeFormattingProvider: { firstTriggerCharacter: formatTriggerCharacter },
     signatureHelpProvider: { triggerCharacters: ['{', ',', ':'], retriggerCharacters: [' '] },
     semanticTokensProvider: {
       legend: { tokenTypes: [...semanticTokenKinds], tokenModifiers: [] },
@@ -48,7 +52,7 @@ export function capabilitiesFor({ hasCommands, units, asksForDiagnostics }: Clie
       range: true,
     },
     workspaceSymbolProvider: { resolveProvider: true },
-    ...(asksForDiagnostics
+    ...(usesPullDiagnostics
       ? { diagnosticProvider: { identifier: 'foretell', interFileDependencies: true, workspaceDiagnostics: true } }
       : {}),
     ...(hasCommands

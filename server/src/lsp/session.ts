@@ -5,47 +5,55 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
-import type { FindingHere } from '../core/findings/finding.ts'
+import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
-import { namedFiles } from '../core/workspace/declared-file.ts'
+import { listReferencedPaths } from '../core/workspace/declared-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace, isUnrelatedCandidate, type Workspace } from '../core/workspace/workspace.ts'
-import { type ClientSettings, defaultSettings, releaseOptions, type SettingsByFolder } from './client-settings.ts'
-import { diagnosticsByUri, diagnosticsOf } from './diagnostics.ts'
-import type { FileText, Host } from './host.ts'
-import { applyTo, type JudgedFiles, judgedBy } from './judged-files.ts'
-import { delayOfPass } from './pass-delay.ts'
-import { createPublished, type Published } from './published.ts'
-import type { UriOf } from './to-lsp.ts'
-import { keyOfUri, pathOutsideRoots, pathUnderRoots, type Root, rootOf, rootsOf, uriUnderRoots } from './uri-paths.ts'
-import { closeDocument, forgetDisk, openDocument, removeFolder, setOnDisk } from './workspace-files.ts'
+import { type ClientSettings, defaultSettings, type SettingsByFolder, toVersionOptions } from './client-settings.ts'
+import { groupDiagnosticsByUri, toDiagnostics } from './diagnostics.ts'
+import type { FileText, ServerHost } from './host.ts'
+import { createSyncedWorkspace, type SyncedWorkspace, syncWorkspace } from './judged-files.ts'
+import { computeDebounceDelay } from './pass-delay.ts'
+import { createDiagnosticsPublisher, type DiagnosticsPublisher } from './published.ts'
+import type { UriResolver } from './to-lsp.ts'
+import {
+  canonicalizeUri,
+  createRoots,
+  findRootUri,
+  pathToUri,
+  toStandalonePath,
+  uriToPath,
+  type WorkspaceRoot,
+} from './uri-paths.ts'
+import { clearDiskFiles, closeDocument, openDocument, removeFolder, setDiskFile } from './workspace-files.ts'
 
 /** The file that a request is about, in a snapshot of this moment. */
 export interface RequestContext {
   readonly snapshot: Snapshot
   readonly parsed: ParsedFile
   readonly file: SourceFile
-  readonly findings: readonly FindingHere[]
-  readonly uriOf: UriOf
+  readonly findings: readonly FindingAtOccurrence[]
+  readonly toUri: UriResolver
 }
 
 export interface SessionOutput {
   publish(uri: string, diagnostics: readonly Diagnostic[]): void
   /** Called after every pass, published or not. */
-  refreshed(snapshot: Snapshot): void
+  onRefreshed(snapshot: Snapshot): void
   /**
    * Files whose names promise nothing, but foretell.yaml names them: paths under the folders. Called when they change.
    */
   watch(paths: readonly string[]): void
   /** A pass or a read failed: name and place of the error, never a text of a file. */
-  failed(what: string, error: unknown): void
+  onError(label: string, error: unknown): void
 }
 
 export interface SessionOptions {
   /** From an edit to the pass over everything, in milliseconds: in a small workspace. */
   readonly debounce: number
-  readonly docsOf: (rule: string) => string
+  readonly getDocsUrl: (rule: string) => string
 }
 
 /** An open document, as the client opened it. */
@@ -57,61 +65,61 @@ interface OpenDocument {
 
 /** All that is remembered. Only the functions of this file change it. */
 export interface Session extends SettingsByFolder {
-  readonly host: Host
+  readonly host: ServerHost
   readonly output: SessionOutput
   readonly options: SessionOptions
   /** Under the client's folders: one workspace. */
-  readonly inside: JudgedFiles
+  readonly main: SyncedWorkspace
   /** Outside of them: each file alone. */
-  readonly outside: JudgedFiles
-  readonly published: Published
+  readonly standalone: SyncedWorkspace
+  readonly publisher: DiagnosticsPublisher
   /** By the key of the address. */
   readonly documents: Map<string, OpenDocument>
-  roots: readonly Root[]
+  roots: readonly WorkspaceRoot[]
   /** Paths that foretell.yaml names, whatever their names promise. */
-  named: ReadonlySet<string>
+  referencedPaths: ReadonlySet<string>
   settings: ClientSettings
   folderSettings: ReadonlyMap<string, ClientSettings>
   /** The workspaces have not been given the settings, or the date, of now. */
-  optionsAreOld: boolean
+  areOptionsStale: boolean
   /** The date that was judged by; empty before the first time. */
-  judgedOn: string
+  lastCheckDate: string
   /** Reads that are under way: nothing is published before all have ended. */
-  reading: number
+  pendingReads: number
   /** Goes up with every change of folders, so that a read for the folders before is given up. */
-  folderChange: number
+  folderGeneration: number
   stopped: boolean
   /** The revision that the folders are compared with. */
   base: { readonly name: string; readonly workspace: Workspace } | undefined
   /** Nodes at the last pass. */
-  nodes: number
+  nodeCount: number
   /** Calls off what is waiting: the pass, and what an edit changes at once. */
   cancelPass: (() => void) | undefined
-  cancelEdit: (() => void) | undefined
+  cancelIncrementalCheck: (() => void) | undefined
 }
 
-export function createSession(host: Host, output: SessionOutput, options: SessionOptions): Session {
+export function createSession(host: ServerHost, output: SessionOutput, options: SessionOptions): Session {
   return {
     host,
     output,
     options,
-    inside: judgedBy(createWorkspace({}, true)),
-    outside: judgedBy(createWorkspace({ isolated: true })),
-    published: createPublished((uri, diagnostics) => output.publish(uri, diagnostics)),
+    main: createSyncedWorkspace(createWorkspace({}, true)),
+    standalone: createSyncedWorkspace(createWorkspace({ isolated: true })),
+    publisher: createDiagnosticsPublisher((uri, diagnostics) => output.publish(uri, diagnostics)),
     documents: new Map(),
     roots: [],
-    named: new Set(),
+    referencedPaths: new Set(),
     settings: defaultSettings,
     folderSettings: new Map(),
-    optionsAreOld: true,
-    judgedOn: '',
-    reading: 0,
-    folderChange: 0,
+    areOptionsStale: true,
+    lastCheckDate: '',
+    pendingReads: 0,
+    folderGeneration: 0,
     stopped: false,
     base: undefined,
-    nodes: 0,
+    nodeCount: 0,
     cancelPass: undefined,
-    cancelEdit: undefined,
+    cancelIncrementalCheck: undefined,
   }
 }
 
@@ -120,86 +128,87 @@ export async function setFolders(
   session: Session,
   folders: readonly { readonly uri: string; readonly name: string }[],
 ): Promise<void> {
-  const change = ++session.folderChange
-  await whileReading(session, async () => {
+  const generation = ++session.folderGeneration
+  await trackRead(session, async () => {
     const documents = [...session.documents.values()]
-    for (const { uri, languageId } of documents) placeDocument(session, uri, undefined, languageId)
-    forgetDisk(session.inside.files)
-    session.named = new Set()
+    for (const { uri, languageId } of documents) syncDocument(session, uri, undefined, languageId)
+    clearDiskFiles(session.main.files)
+    session.referencedPaths = new Set()
     session.base = undefined
-    session.roots = rootsOf(folders)
-    session.optionsAreOld = true
-    for (const { uri, text, languageId } of documents) placeDocument(session, uri, text, languageId)
-    for (const root of session.roots) await readAll(session, await session.host.listFiles(root.uri), change)
+    session.roots = createRoots(folders)
+    session.areOptionsStale = true
+    for (const { uri, text, languageId } of documents) syncDocument(session, uri, text, languageId)
+    for (const root of session.roots) await readFiles(session, await session.host.listFiles(root.uri), generation)
   })
-  if (change === session.folderChange) publish(session)
+  if (generation === session.folderGeneration) runFullPass(session)
 }
 
 export function setSettings(session: Session, { settings, folderSettings }: SettingsByFolder): void {
   session.settings = settings
   session.folderSettings = folderSettings
-  session.optionsAreOld = true
-  schedule(session)
+  session.areOptionsStale = true
+  scheduleFullPass(session)
 }
 
 /** An edit, too, opens the document: with another text. */
-export function documentOpened(session: Session, { uri, text, languageId }: OpenDocument): void {
-  if (!session.documents.has(keyOfUri(uri))) session.published.repeat(uri)
-  session.documents.set(keyOfUri(uri), { uri, text, languageId })
-  placeDocument(session, uri, text, languageId)
-  schedule(session)
+export function handleDocumentChange(session: Session, { uri, text, languageId }: OpenDocument): void {
+  if (!session.documents.has(canonicalizeUri(uri))) session.publisher.invalidate(uri)
+  session.documents.set(canonicalizeUri(uri), { uri, text, languageId })
+  syncDocument(session, uri, text, languageId)
+  scheduleFullPass(session)
   // What else was typed meanwhile is read first: a slow machine judges fewer edits, not later ones.
-  session.cancelEdit ??= session.host.after(0, () => {
-    session.cancelEdit = undefined
-    publishEdits(session)
+  session.cancelIncrementalCheck ??= session.host.schedule(0, () => {
+    session.cancelIncrementalCheck = undefined
+    publishIncrementally(session)
   })
 }
 
-export function documentClosed(session: Session, uri: string): void {
-  const known = session.documents.get(keyOfUri(uri))
-  session.documents.delete(keyOfUri(uri))
-  placeDocument(session, uri, undefined, known?.languageId ?? '')
-  schedule(session)
+export function handleDocumentClose(session: Session, uri: string): void {
+  const document = session.documents.get(canonicalizeUri(uri))
+  session.documents.delete(canonicalizeUri(uri))
+  syncDocument(session, uri, undefined, document?.languageId ?? '')
+  scheduleFullPass(session)
 }
 
 /** Files or folders came, went or changed on disk. */
-export async function changedOnDisk(
+export async function handleDiskChanges(
   session: Session,
-  changes: readonly { readonly uri: string; readonly gone: boolean }[],
+  changes: readonly { readonly uri: string; readonly isDeleted: boolean }[],
 ): Promise<void> {
-  const change = session.folderChange
-  const { files } = session.inside
-  await whileReading(session, async () => {
-    const touched: string[] = []
-    for (const { uri, gone } of changes) {
-      const path = pathUnderRoots(session.roots, uri)
+  const generation = session.folderGeneration
+  const { files } = session.main
+  await trackRead(session, async () => {
+    const urisToRead: string[] = []
+    for (const { uri, isDeleted } of changes) {
+      const path = uriToPath(session.roots, uri)
       if (path === undefined) continue
       // What is there is read again, where it still counts.
-      setOnDisk(files, path, uri, undefined)
-      if (gone) removeFolder(files, path)
-      if (session.named.has(path)) touched.push(uri)
-      else if (!gone)
-        for (const one of await session.host.listFiles(rootOf(session.roots, uri)!, uri)) touched.push(one)
+      setDiskFile(files, path, uri, undefined)
+      if (isDeleted) removeFolder(files, path)
+      if (session.referencedPaths.has(path)) urisToRead.push(uri)
+      else if (!isDeleted)
+        for (const fileUri of await session.host.listFiles(findRootUri(session.roots, uri)!, uri))
+          urisToRead.push(fileUri)
     }
-    await readAll(session, touched, change)
+    await readFiles(session, urisToRead, generation)
   })
-  schedule(session)
+  scheduleFullPass(session)
 }
 
 /** The workspace of the folders as it is now, edits of this moment included. */
-export function currentSnapshot(session: Session): Snapshot {
+export function getCurrentSnapshot(session: Session): Snapshot {
   applyChanges(session)
-  return session.inside.workspace.snapshot()
+  return session.main.workspace.snapshot()
 }
 
 /** Undefined when the file is none that is judged. */
-export function contextOf(session: Session, uri: string): RequestContext | undefined {
+export function findRequestContext(session: Session, uri: string): RequestContext | undefined {
   applyChanges(session)
-  const path = pathUnderRoots(session.roots, uri)
-  const { workspace, uriOf } = path === undefined ? session.outside : session.inside
-  const name = path ?? pathOutsideRoots(uri, session.documents.get(keyOfUri(uri))?.languageId)
+  const path = uriToPath(session.roots, uri)
+  const { workspace, toUri } = path === undefined ? session.standalone : session.main
+  const workspacePath = path ?? toStandalonePath(uri, session.documents.get(canonicalizeUri(uri))?.languageId)
   const snapshot = workspace.snapshot()
-  const parsed = snapshot.parsed.get(name)
+  const parsed = snapshot.parsed.get(workspacePath)
   if (!parsed) return undefined
   return {
     snapshot,
@@ -207,9 +216,9 @@ export function contextOf(session: Session, uri: string): RequestContext | undef
     file: parsed.file,
     // Most requests need none, and then nothing is judged for them.
     get findings() {
-      return snapshot.findingsOf(name)
+      return snapshot.getFileFindings(workspacePath)
     },
-    uriOf,
+    toUri,
   }
 }
 
@@ -220,162 +229,164 @@ export function setBase(session: Session, base: Session['base']): void {
 export function stopSession(session: Session): void {
   session.stopped = true
   session.cancelPass?.()
-  session.cancelEdit?.()
+  session.cancelIncrementalCheck?.()
 }
 
 /** Gives the workspaces what changed since the last time. */
 function applyChanges(session: Session): void {
   const today = session.host.today()
   // Suppressions expire at midnight, with or without an edit.
-  if (today !== session.judgedOn) session.optionsAreOld = true
-  session.judgedOn = today
-  const options = session.optionsAreOld ? { today, ...releaseOptions(session) } : undefined
-  session.optionsAreOld = false
-  applyTo(session.inside, options)
+  if (today !== session.lastCheckDate) session.areOptionsStale = true
+  session.lastCheckDate = today
+  const options = session.areOptionsStale ? { today, ...toVersionOptions(session) } : undefined
+  session.areOptionsStale = false
+  syncWorkspace(session.main, options)
   if (options) session.base?.workspace.apply({ options })
-  applyTo(session.outside, options && { ...options, isolated: true })
+  syncWorkspace(session.standalone, options && { ...options, isolated: true })
 }
 
 /** What edits change in their own files, long before everything is judged again. */
-function publishEdits(session: Session): void {
-  if (session.stopped || session.reading > 0) return
-  const { inside, options, output, published } = session
+function publishIncrementally(session: Session): void {
+  if (session.stopped || session.pendingReads > 0) return
+  const { main, options, output, publisher } = session
   try {
     applyChanges(session)
-    for (const [path, findings] of inside.workspace.judgeEdits() ?? []) {
-      const uri = inside.uriOf(path)
-      if (uri !== undefined) published.updateOne(uri, diagnosticsOf(findings, inside.uriOf, options.docsOf))
+    for (const [path, findings] of main.workspace.checkEdits() ?? []) {
+      const uri = main.toUri(path)
+      if (uri !== undefined) publisher.updateFile(uri, toDiagnostics(findings, main.toUri, options.getDocsUrl))
     }
   } catch (error) {
-    output.failed('judging an edit', error)
+    output.onError('judging an edit', error)
   }
 }
 
 /** Judges everything and publishes it. Between two slices messages are read; an edit among them begins another pass. */
-function publish(session: Session): void {
-  if (session.stopped || session.reading > 0) return
+function runFullPass(session: Session): void {
+  if (session.stopped || session.pendingReads > 0) return
   // What was waiting is judged now.
   session.cancelPass?.()
   session.cancelPass = undefined
-  const { inside, host, output } = session
+  const { main, host, output } = session
   try {
     applyChanges(session)
-    if (readNamed(session, inside.workspace.snapshot())) return
-    const slices = inside.workspace.judge()
-    const next = () => {
+    if (loadReferencedFiles(session, main.workspace.snapshot())) return
+    const task = main.workspace.check()
+    const runNextStep = () => {
       session.cancelPass = undefined
       try {
-        const slice = slices.next()
-        if (slice.done) publishAll(session, slice.value)
-        else session.cancelPass = host.after(0, next)
+        const step = task.next()
+        if (step.done) publishAll(session, step.value)
+        else session.cancelPass = host.schedule(0, runNextStep)
       } catch (error) {
-        output.failed('judging the workspace', error)
+        output.onError('judging the workspace', error)
       }
     }
-    next()
+    runNextStep()
   } catch (error) {
-    output.failed('judging the workspace', error)
+    output.onError('judging the workspace', error)
   }
 }
 
 /** Of every file in which something is found, by address. */
-export function allDiagnostics(session: Session): ReadonlyMap<string, readonly Diagnostic[]> {
-  return diagnosticsIn(session, currentSnapshot(session))
+export function getAllDiagnostics(session: Session): ReadonlyMap<string, readonly Diagnostic[]> {
+  return collectDiagnostics(session, getCurrentSnapshot(session))
 }
 
-function diagnosticsIn({ inside, outside, options }: Session, snapshot: Snapshot) {
+function collectDiagnostics({ main, standalone, options }: Session, snapshot: Snapshot) {
   return new Map([
-    ...diagnosticsByUri(snapshot.findings, inside.uriOf, options.docsOf),
-    ...diagnosticsByUri(outside.workspace.snapshot().findings, outside.uriOf, options.docsOf),
+    ...groupDiagnosticsByUri(snapshot.findings, main.toUri, options.getDocsUrl),
+    ...groupDiagnosticsByUri(standalone.workspace.snapshot().findings, standalone.toUri, options.getDocsUrl),
   ])
 }
 
 function publishAll(session: Session, snapshot: Snapshot): void {
-  const { output, published } = session
-  session.nodes = snapshot.nodes.length
-  published.update(diagnosticsIn(session, snapshot))
-  for (const rule of snapshot.failedRules) output.failed(`the ${rule}`, undefined)
-  output.refreshed(snapshot)
+  const { output, publisher } = session
+  session.nodeCount = snapshot.nodes.length
+  publisher.update(collectDiagnostics(session, snapshot))
+  for (const rule of snapshot.failedRules) output.onError(`the ${rule}`, undefined)
+  output.onRefreshed(snapshot)
 }
 
 /** Whether foretell.yaml names files that have to be read first; then they are, and the pass begins again. */
-function readNamed(session: Session, snapshot: Snapshot): boolean {
-  const { host, named, roots, folderChange } = session
-  const paths = [...new Set(snapshot.declared.all.flatMap(namedFiles))]
-  const fresh = paths.filter(path => !named.has(path))
-  if (fresh.length > 0 || paths.length !== named.size) {
-    session.named = new Set(paths)
-    session.output.watch(paths.filter(path => !host.mayMatter(path)))
+function loadReferencedFiles(session: Session, snapshot: Snapshot): boolean {
+  const { host, referencedPaths, roots, folderGeneration } = session
+  const paths = [...new Set(snapshot.configs.all.flatMap(listReferencedPaths))]
+  const newPaths = paths.filter(path => !referencedPaths.has(path))
+  if (newPaths.length > 0 || paths.length !== referencedPaths.size) {
+    session.referencedPaths = new Set(paths)
+    session.output.watch(paths.filter(path => !host.isRelevantPath(path)))
   }
-  if (fresh.length === 0) return false
-  const uris = fresh.flatMap(path => uriUnderRoots(roots, path) ?? [])
-  void whileReading(session, () => readAll(session, uris, folderChange)).then(() => publish(session))
+  if (newPaths.length === 0) return false
+  const uris = newPaths.flatMap(path => pathToUri(roots, path) ?? [])
+  void trackRead(session, () => readFiles(session, uris, folderGeneration)).then(() => runFullPass(session))
   return true
 }
 
-function isWanted({ host, named }: Session, path: string): boolean {
-  return host.mayMatter(path) || named.has(path)
+function shouldLoad({ host, referencedPaths }: Session, path: string): boolean {
+  return host.isRelevantPath(path) || referencedPaths.has(path)
 }
 
 /** Publishes once nothing happened for a moment. */
-function schedule(session: Session): void {
+function scheduleFullPass(session: Session): void {
   session.cancelPass?.()
-  session.cancelPass = session.host.after(delayOfPass(session.options.debounce, session.nodes), () => {
+  session.cancelPass = session.host.schedule(computeDebounceDelay(session.options.debounce, session.nodeCount), () => {
     session.cancelPass = undefined
-    publish(session)
+    runFullPass(session)
   })
 }
 
-async function whileReading(session: Session, work: () => Promise<void>): Promise<void> {
-  session.reading++
+async function trackRead(session: Session, work: () => Promise<void>): Promise<void> {
+  session.pendingReads++
   try {
     await work()
   } catch (error) {
-    session.output.failed('reading files', error)
+    session.output.onError('reading files', error)
   } finally {
-    session.reading--
+    session.pendingReads--
   }
 }
 
 /** Files that are read at the same time. */
-const readAtOnce = 16
+const maxConcurrentReads = 16
 /** And parsed. */
-const parsedAtOnce = 8
+const parseBatchSize = 8
 
 /** Reads files from disk until the folders change again after `folderChange`. */
-async function readAll(session: Session, uris: readonly string[], folderChange: number): Promise<void> {
+async function readFiles(session: Session, uris: readonly string[], folderGeneration: number): Promise<void> {
   const queue = uris.filter(uri => {
-    const path = pathUnderRoots(session.roots, uri)
-    return path !== undefined && isWanted(session, path)
+    const path = uriToPath(session.roots, uri)
+    return path !== undefined && shouldLoad(session, path)
   })
-  let next = 0
-  const reader = async () => {
-    while (next < queue.length && folderChange === session.folderChange) {
-      const uri = queue[next++]!
-      const found = await readOne(session, uri)
-      const path = pathUnderRoots(session.roots, uri)
-      if (path === undefined || folderChange !== session.folderChange) continue
-      if (found && !session.named.has(path) && isUnrelatedCandidate({ path, ...found })) continue
-      setOnDisk(session.inside.files, path, uri, found)
+  let nextIndex = 0
+  const worker = async () => {
+    while (nextIndex < queue.length && folderGeneration === session.folderGeneration) {
+      const uri = queue[nextIndex++]!
+      const contents = await readFromHost(session, uri)
+      const path = uriToPath(session.roots, uri)
+      if (path === undefined || folderGeneration !== session.folderGeneration) continue
+      if (contents && !session.referencedPaths.has(path) && isUnrelatedCandidate({ path, ...contents })) continue
+      setDiskFile(session.main.files, path, uri, contents)
       // Files are parsed while they are read, and their texts forgotten.
-      if (session.inside.files.touched.size >= parsedAtOnce) applyChanges(session)
+      if (session.main.files.dirtyPaths.size >= parseBatchSize) applyChanges(session)
     }
   }
-  await Promise.all(Array.from({ length: Math.min(readAtOnce, queue.length) }, reader))
+  await Promise.all(Array.from({ length: Math.min(maxConcurrentReads, queue.length) }, worker))
 }
 
-async function readOne({ host, roots, named }: Session, uri: string): Promise<FileText | undefined> {
-  const path = pathUnderRoots(roots, uri)
-  return path !== undefined && named.has(path) ? host.readNamed(uri, rootOf(roots, uri)!) : host.readFile(uri)
+async function readFromHost({ host, roots, referencedPaths }: Session, uri: string): Promise<FileText | undefined> {
+  const path = uriToPath(roots, uri)
+  return path !== undefined && referencedPaths.has(path)
+    ? host.readReferencedFile(uri, findRootUri(roots, uri)!)
+    : host.readFile(uri)
 }
 
 /** Puts an open document where it belongs under the folders of now; without a text takes it away. */
-function placeDocument(session: Session, uri: string, text: string | undefined, languageId: string): void {
-  const path = pathUnderRoots(session.roots, uri)
+function syncDocument(session: Session, uri: string, text: string | undefined, languageId: string): void {
+  const path = uriToPath(session.roots, uri)
   // Old revisions and other views of a file are no files.
   if (path === undefined && !/^(?:file|untitled):/.test(uri)) return
-  const { files } = path === undefined ? session.outside : session.inside
-  const name = path ?? pathOutsideRoots(uri, languageId)
-  if (text === undefined) closeDocument(files, name)
-  else if (isWanted(session, name)) openDocument(files, name, uri, text)
+  const { files } = path === undefined ? session.standalone : session.main
+  const workspacePath = path ?? toStandalonePath(uri, languageId)
+  if (text === undefined) closeDocument(files, workspacePath)
+  else if (shouldLoad(session, workspacePath)) openDocument(files, workspacePath, uri, text)
 }

@@ -26,33 +26,33 @@ import {
 } from 'vscode-languageserver'
 import type * as editor from '../core/editor/editor-types.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
-import type { Finding, FindingHere } from '../core/findings/finding.ts'
-import type { RelatedPlace, Severity } from '../core/rules/rule.ts'
-import { lineText, positionAt } from '../core/source/line-index.ts'
+import type { Finding, FindingAtOccurrence } from '../core/findings/finding.ts'
+import type { RelatedLocation, Severity } from '../core/rules/rule.ts'
+import { getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import type { TextEdit } from '../core/source/text-edit.ts'
-import { type ColumnUnits, columnIn } from './position-units.ts'
+import { type PositionEncoding, toClientColumn } from './position-units.ts'
 
 /** The address of a file of the workspace; undefined when the client cannot open it. */
-export type UriOf = (path: string) => string | undefined
+export type UriResolver = (path: string) => string | undefined
 
 export function toRange(span: Span): Range {
   return { start: toPosition(span.file, span.start), end: toPosition(span.file, Math.max(span.start, span.end)) }
 }
 
 function toPosition(file: SourceFile, offset: number): Range['start'] {
-  const { line, column } = positionAt(file, offset)
+  const { line, column } = offsetToPosition(file, offset)
   return { line, character: column }
 }
 
-export function toLocation(span: Span, uriOf: UriOf): Location | undefined {
-  const uri = uriOf(span.file.path)
+export function toLocation(span: Span, toUri: UriResolver): Location | undefined {
+  const uri = toUri(span.file.path)
   return uri === undefined ? undefined : { uri, range: toRange(span) }
 }
 
-export function toLocations(spans: readonly Span[], uriOf: UriOf): Location[] {
-  return spans.flatMap(span => toLocation(span, uriOf) ?? [])
+export function toLocations(spans: readonly Span[], toUri: UriResolver): Location[] {
+  return spans.flatMap(span => toLocation(span, toUri) ?? [])
 }
 
 const severities: { readonly [S in Severity]: DiagnosticSeverity } = {
@@ -63,20 +63,24 @@ const severities: { readonly [S in Severity]: DiagnosticSeverity } = {
 }
 
 /** Other places of the same fault that a diagnostic leads to. */
-const placesListed = 10
+const maxRelatedOccurrences = 10
 
-export function toDiagnostic(finding: FindingHere, uriOf: UriOf, docsOf: (rule: string) => string): Diagnostic {
-  const related = [...finding.related, ...otherPlaces(finding)].flatMap(({ at, message }) => {
-    const location = toLocation(at, uriOf)
+export function toDiagnostic(
+  finding: FindingAtOccurrence,
+  toUri: UriResolver,
+  getDocsUrl: (rule: string) => string,
+): Diagnostic {
+  const related = [...finding.related, ...listOtherOccurrences(finding)].flatMap(({ span, message }) => {
+    const location = toLocation(span, toUri)
     return location ? [{ location, message }] : []
   })
-  const tags = tagsOf(finding)
+  const tags = getDiagnosticTags(finding)
   return {
     range: toRange(finding.span),
     severity: severities[finding.severity],
     source: 'foretell',
     code: finding.rule,
-    codeDescription: { href: docsOf(finding.rule) },
+    codeDescription: { href: getDocsUrl(finding.rule) },
     message: finding.message,
     ...(related.length ? { relatedInformation: related } : {}),
     ...(tags.length ? { tags } : {}),
@@ -87,20 +91,20 @@ export function toDiagnostic(finding: FindingHere, uriOf: UriOf, docsOf: (rule: 
  * Other files are named from their start: their lines move with every edit, and each diagnostic that leads there would
  * have to be sent again.
  */
-function otherPlaces({ span, places }: FindingHere): readonly RelatedPlace[] {
-  const others = places
-    .slice(0, placesListed + 1)
-    .filter(place => place.span !== span)
-    .slice(0, placesListed)
+function listOtherOccurrences({ span, occurrences }: FindingAtOccurrence): readonly RelatedLocation[] {
+  const others = occurrences
+    .slice(0, maxRelatedOccurrences + 1)
+    .filter(occurrence => occurrence.span !== span)
+    .slice(0, maxRelatedOccurrences)
   return others.map(({ span: { file, start, end } }) =>
     file === span.file
-      ? { at: { file, start, end }, message: 'the same fault' }
-      : { at: { file, start: 0, end: 0 }, message: 'the same fault in this file' },
+      ? { span: { file, start, end }, message: 'the same fault' }
+      : { span: { file, start: 0, end: 0 }, message: 'the same fault in this file' },
   )
 }
 
 /** A tag only changes how a place is drawn: struck through what a release drops, faded what does nothing. */
-function tagsOf({ rule, effect }: Finding): DiagnosticTag[] {
+function getDiagnosticTags({ rule, effect }: Finding): DiagnosticTag[] {
   if (/(?:deprecated|renamed)-/.test(rule)) return [DiagnosticTag.Deprecated]
   if (effect === 'tidies') return [DiagnosticTag.Unnecessary]
   return []
@@ -119,13 +123,13 @@ const completionKinds: { readonly [K in editor.CompletionKind]: CompletionItemKi
   snippet: CompletionItemKind.Snippet,
 }
 
-export function toCompletionItem(item: editor.CompletionItem, snippets: boolean): CompletionItem {
-  const snippet = item.snippet === true && snippets
-  const newText = item.snippet === true && !snippets ? withoutTabStops(item.insertText) : item.insertText
+export function toCompletionItem(item: editor.CompletionItem, supportsSnippets: boolean): CompletionItem {
+  const isSnippet = item.snippet === true && supportsSnippets
+  const newText = item.snippet === true && !supportsSnippets ? stripTabStops(item.insertText) : item.insertText
   return {
     label: item.label,
     kind: completionKinds[item.kind],
-    ...(snippet ? { insertTextFormat: InsertTextFormat.Snippet } : {}),
+    ...(isSnippet ? { insertTextFormat: InsertTextFormat.Snippet } : {}),
     textEdit: { range: toRange(item.replace), newText },
     ...(item.detail === undefined ? {} : { detail: item.detail }),
     ...(item.documentation === undefined
@@ -136,35 +140,35 @@ export function toCompletionItem(item: editor.CompletionItem, snippets: boolean)
 }
 
 /** A snippet's text for clients without snippets: `${1:word}` → `word`, `$1` → nothing. */
-export function withoutTabStops(snippet: string): string {
+export function stripTabStops(snippet: string): string {
   return snippet.replace(
     /\\([$}\\])|\$\{\d+:([^${}]*)\}|\$\{\d+\|([^,|${}]*)(?:,[^|${}]*)?\|\}|\$\{?\d+\}?/g,
-    (_, escaped, word, choice) => escaped ?? word ?? choice ?? '',
+    (_, escaped, placeholder, choice) => escaped ?? placeholder ?? choice ?? '',
   )
 }
 
 /** The command is worked out when it is asked for. */
-export function toCodeLens(lens: editor.CodeLens, uriOf: UriOf, clientCommands: boolean): CodeLens {
+export function toCodeLens(lens: editor.CodeLens, toUri: UriResolver, hasClientCommands: boolean): CodeLens {
   const range = toRange(lens.span)
   return {
     range,
     get command() {
-      const { title, command, places } = lens
+      const { title, command, locations } = lens
       if (command) return { title, command: command.name, arguments: [...command.arguments] }
-      if (!places || !clientCommands) return { title, command: '' }
-      const listed = [uriOf(lens.span.file.path), range.start, toLocations(places, uriOf)]
-      return { title, command: 'foretell.showPlaces', arguments: listed }
+      if (!locations || !hasClientCommands) return { title, command: '' }
+      const args = [toUri(lens.span.file.path), range.start, toLocations(locations, toUri)]
+      return { title, command: 'foretell.showPlaces', arguments: args }
     },
   }
 }
 
 export function toInlayHint(hint: editor.InlayHint): InlayHint {
-  const after = hint.side === 'after'
+  const isAfter = hint.side === 'after'
   return {
-    position: toPosition(hint.at.file, after ? hint.at.end : hint.at.start),
+    position: toPosition(hint.span.file, isAfter ? hint.span.end : hint.span.start),
     label: hint.text,
-    paddingLeft: after,
-    paddingRight: !after,
+    paddingLeft: isAfter,
+    paddingRight: !isAfter,
     ...(hint.tooltip === undefined ? {} : { tooltip: { kind: MarkupKind.Markdown, value: hint.tooltip } }),
   }
 }
@@ -195,25 +199,25 @@ export function toDocumentSymbol(symbol: editor.DocumentSymbol): DocumentSymbol 
 }
 
 /** An edit of the file that was asked about. */
-export function toTextEdit({ at, newText }: TextEdit): { readonly range: Range; readonly newText: string } {
-  return { range: toRange(at), newText }
+export function toTextEdit({ span, newText }: TextEdit): { readonly range: Range; readonly newText: string } {
+  return { range: toRange(span), newText }
 }
 
 /** Undefined when the client cannot open the file that it leads to. */
-export function toDocumentLink(link: editor.DocumentLink, uriOf: UriOf): DocumentLink | undefined {
-  const target = link.url ?? (link.path === undefined ? undefined : uriOf(link.path))
+export function toDocumentLink(link: editor.DocumentLink, toUri: UriResolver): DocumentLink | undefined {
+  const target = link.url ?? (link.path === undefined ? undefined : toUri(link.path))
   return target === undefined ? undefined : { range: toRange(link.span), target, tooltip: link.tooltip }
 }
 
 /** Undefined when a file of the edit has no address. */
-export function toWorkspaceEdit(edits: readonly TextEdit[], uriOf: UriOf): WorkspaceEdit | undefined {
+export function toWorkspaceEdit(edits: readonly TextEdit[], toUri: UriResolver): WorkspaceEdit | undefined {
   const changes: Record<string, { range: Range; newText: string }[]> = {}
-  for (const { at, newText } of edits) {
-    const uri = uriOf(at.file.path)
+  for (const { span, newText } of edits) {
+    const uri = toUri(span.file.path)
     if (uri === undefined) return undefined
     let list = changes[uri]
     if (!list) changes[uri] = list = []
-    list.push({ range: toRange(at), newText })
+    list.push({ range: toRange(span), newText })
   }
   return { changes }
 }
@@ -221,9 +225,9 @@ export function toWorkspaceEdit(edits: readonly TextEdit[], uriOf: UriOf): Works
 export function toCodeAction(
   fix: editor.QuickFix,
   diagnostics: readonly Diagnostic[],
-  uriOf: UriOf,
+  toUri: UriResolver,
 ): CodeAction | undefined {
-  const edit = toWorkspaceEdit(fix.edits, uriOf)
+  const edit = toWorkspaceEdit(fix.edits, toUri)
   if (!edit) return undefined
   return {
     title: fix.title,
@@ -264,25 +268,28 @@ export function toSignatureHelp({ label, parameters, activeParameter }: editor.S
  * The protocol's five numbers a token: lines and columns relative to the token before. A token over several lines is
  * left out.
  */
-export function toSemanticTokens(tokens: readonly editor.SemanticToken[], units: ColumnUnits): number[] {
+export function toSemanticTokens(tokens: readonly editor.SemanticToken[], encoding: PositionEncoding): number[] {
   const data: number[] = []
   let line = 0
   let column = 0
   for (const { span, kind } of tokens) {
     const { start, end } = toRange(span)
     if (start.line !== end.line) continue
-    const text = units === 'utf-16' ? '' : lineText(span.file, start.line)
-    const [from, to] = [columnIn(units, text, start.character), columnIn(units, text, end.character)]
-    if (start.line < line || (start.line === line && from < column)) continue
+    const text = encoding === 'utf-16' ? '' : getLineText(span.file, start.line)
+    const [startColumn, endColumn] = [
+      toClientColumn(encoding, text, start.character),
+      toClientColumn(encoding, text, end.character),
+    ]
+    if (start.line < line || (start.line === line && startColumn < column)) continue
     data.push(
       start.line - line,
-      start.line === line ? from - column : from,
-      to - from,
+      start.line === line ? startColumn - column : startColumn,
+      endColumn - startColumn,
       semanticTokenKinds.indexOf(kind),
       0,
     )
     line = start.line
-    column = from
+    column = startColumn
   }
   return data
 }
@@ -290,8 +297,8 @@ export function toSemanticTokens(tokens: readonly editor.SemanticToken[], units:
 /** Undefined when the client cannot open its place. */
 export function toWorkspaceSymbol(
   { name, kind, container, span }: editor.WorkspaceSymbol,
-  uriOf: UriOf,
+  toUri: UriResolver,
 ): (WorkspaceSymbol & { readonly location: Location }) | undefined {
-  const location = toLocation(span, uriOf)
+  const location = toLocation(span, toUri)
   return location ? { name, kind: symbolKinds[kind], location, containerName: container } : undefined
 }

@@ -2,42 +2,51 @@
 import type { SemanticTokens, SemanticTokensDelta } from 'vscode-languageserver'
 
 /** Documents whose last answer is remembered. */
-const remembered = 50
+const maxCachedDocuments = 50
 
-export interface TokensByEdits {
-  whole(uri: string, data: number[]): SemanticTokens
+export interface SemanticTokensCache {
+  full(uri: string, data: number[]): SemanticTokens
   /** What differs from the answer of that id; all tokens where that is forgotten. */
-  since(uri: string, id: string, data: number[]): SemanticTokensDelta | SemanticTokens
+  delta(uri: string, previousId: string, data: number[]): SemanticTokensDelta | SemanticTokens
 }
 
-export function tokensByEdits(): TokensByEdits {
-  const answers = new Map<string, SemanticTokens>()
+export function createSemanticTokensCache(): SemanticTokensCache {
+  const responses = new Map<string, SemanticTokens>()
   let count = 0
-  const whole = (uri: string, data: number[]): SemanticTokens => {
-    const answer = { resultId: String(++count), data }
-    answers.delete(uri)
-    answers.set(uri, answer)
-    const [oldest] = answers.keys()
-    if (answers.size > remembered) answers.delete(oldest!)
-    return answer
+  const full = (uri: string, data: number[]): SemanticTokens => {
+    const response = { resultId: String(++count), data }
+    responses.delete(uri)
+    responses.set(uri, response)
+    const [oldest] = responses.keys()
+    if (responses.size > maxCachedDocuments) responses.delete(oldest!)
+    return response
   }
   return {
-    whole,
-    since(uri, id, data) {
-      const before = answers.get(uri)
-      const now = whole(uri, data)
-      return before?.resultId === id ? { resultId: now.resultId!, edits: editsBetween(before.data, data) } : now
+    full,
+    delta(uri, previousId, data) {
+      const previous = responses.get(uri)
+      const current = full(uri, data)
+      return previous?.resultId === previousId
+        ? { resultId: current.resultId!, edits: diffTokens(previous.data, data) }
+        : current
     },
   }
 }
 
 /** One edit: what stands between the beginning and the end that both have. */
-function editsBetween(before: readonly number[], now: readonly number[]): SemanticTokensDelta['edits'] {
-  const shorter = Math.min(before.length, now.length)
+function diffTokens(previous: readonly number[], current: readonly number[]): SemanticTokensDelta['edits'] {
+  const minLength = Math.min(previous.length, current.length)
   let start = 0
-  while (start < shorter && before[start] === now[start]) start++
-  let end = 0
-  while (end < shorter - start && before.at(-1 - end) === now.at(-1 - end)) end++
-  if (before.length === now.length && start === now.length) return []
-  return [{ start, deleteCount: before.length - start - end, data: now.slice(start, now.length - end) }]
+  while (start < minLength && previous[start] === current[start]) start++
+  let suffixLength = 0
+  while (suffixLength < minLength - start && previous.at(-1 - suffixLength) === current.at(-1 - suffixLength))
+    suffixLength++
+  if (previous.length === current.length && start === current.length) return []
+  return [
+    {
+      start,
+      deleteCount: previous.length - start - suffixLength,
+      data: current.slice(start, current.length - suffixLength),
+    },
+  ]
 }

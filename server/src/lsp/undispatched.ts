@@ -1,7 +1,7 @@
 /** A request that was cancelled before its turn is answered so and never worked on. */
 import { type ConnectionStrategy, LSPErrorCodes, type ResponseMessage } from 'vscode-languageserver'
 
-export const dropCancelled: ConnectionStrategy = {
+export const dropCancelledRequests: ConnectionStrategy = {
   // The connection puts in the request's own number.
   cancelUndispatched: ({ jsonrpc }): ResponseMessage => ({
     jsonrpc,

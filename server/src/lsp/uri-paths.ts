@@ -6,9 +6,9 @@
  * unescaped `#` or `?`. With workarounds for both, this file was longer, each server bundle 11 kB larger, and mapping
  * 20,000 URIs to paths took about 180 ms instead of 40 ms.
  */
-import { withoutEnding } from '../core/strings/text-ends.ts'
+import { trimEndChars } from '../core/strings/text-ends.ts'
 
-export interface Root {
+export interface WorkspaceRoot {
   readonly uri: string
   /** Put before its paths; empty when there is one root only, so that paths are those of the command line. */
   readonly prefix: string
@@ -16,38 +16,41 @@ export interface Root {
    * On Windows, where a name is the same in capitals: each path as it came first, by its small letters. Undefined
    * elsewhere.
    */
-  readonly cases: Map<string, string> | undefined
+  readonly pathSpellings: Map<string, string> | undefined
 }
 
 /** A drive's letter or a server's name tells that an address is one of Windows. */
-const casesOf = (uri: string) =>
+const createPathSpellings = (uri: string) =>
   /^file:\/\/(?:\/[a-z](?::|%3A)|[^/])/i.test(uri) ? new Map<string, string>() : undefined
 
 /** One address, one key: percent signs decoded, drive letter in lower case, no slash at the end. */
-export function keyOfUri(uri: string): string {
+export function canonicalizeUri(uri: string): string {
   let decoded = uri
   try {
     if (uri.includes('%')) decoded = decodeURIComponent(uri)
   } catch {
     // A stray percent sign: the address stands for itself.
   }
-  const address = decoded.replace(
+  const normalized = decoded.replace(
     /^(file:\/\/\/)([A-Z]):/,
-    (_, start: string, drive: string) => `${start}${drive.toLowerCase()}:`,
+    (_, scheme: string, drive: string) => `${scheme}${drive.toLowerCase()}:`,
   )
-  return withoutEnding(address, '/')
+  return trimEndChars(normalized, '/')
 }
 
 /** Names roots apart when there are several: by folder name, numbered where it repeats. */
-export function rootsOf(folders: readonly { readonly uri: string; readonly name: string }[]): readonly Root[] {
-  if (folders.length === 1) return [{ uri: folders[0]!.uri, prefix: '', cases: casesOf(folders[0]!.uri) }]
-  const taken = new Set<string>()
+export function createRoots(
+  folders: readonly { readonly uri: string; readonly name: string }[],
+): readonly WorkspaceRoot[] {
+  if (folders.length === 1)
+    return [{ uri: folders[0]!.uri, prefix: '', pathSpellings: createPathSpellings(folders[0]!.uri) }]
+  const usedPrefixes = new Set<string>()
   return folders.map(({ uri, name }) => {
-    const plain = (name || lastSegment(uri)).replaceAll('/', '-')
-    let prefix = plain
-    for (let i = 2; taken.has(prefix); i++) prefix = `${plain}-${i}`
-    taken.add(prefix)
-    return { uri, prefix: `${prefix}/`, cases: casesOf(uri) }
+    const folderName = (name || getLastSegment(uri)).replaceAll('/', '-')
+    let prefix = folderName
+    for (let i = 2; usedPrefixes.has(prefix); i++) prefix = `${folderName}-${i}`
+    usedPrefixes.add(prefix)
+    return { uri, prefix: `${prefix}/`, pathSpellings: createPathSpellings(uri) }
   })
 }
 
@@ -55,52 +58,52 @@ export function rootsOf(folders: readonly { readonly uri: string; readonly name:
  * The path in the workspace of an address under one of the roots (the deepest, when they nest); undefined outside all
  * of them.
  */
-export function pathUnderRoots(roots: readonly Root[], uri: string): string | undefined {
-  const root = deepestRoot(roots, uri)
+export function uriToPath(roots: readonly WorkspaceRoot[], uri: string): string | undefined {
+  const root = findDeepestRoot(roots, uri)
   if (!root) return undefined
-  const path = root.prefix + keyOfUri(uri).slice(keyOfUri(root.uri).length + 1)
-  const known = root.cases?.get(path.toLowerCase())
-  if (known === undefined) root.cases?.set(path.toLowerCase(), path)
-  return known ?? path
+  const path = root.prefix + canonicalizeUri(uri).slice(canonicalizeUri(root.uri).length + 1)
+  const spelling = root.pathSpellings?.get(path.toLowerCase())
+  if (spelling === undefined) root.pathSpellings?.set(path.toLowerCase(), path)
+  return spelling ?? path
 }
 
 /** The address of the folder that an address lies under. */
-export function rootOf(roots: readonly Root[], uri: string): string | undefined {
-  return deepestRoot(roots, uri)?.uri
+export function findRootUri(roots: readonly WorkspaceRoot[], uri: string): string | undefined {
+  return findDeepestRoot(roots, uri)?.uri
 }
 
-function deepestRoot(roots: readonly Root[], uri: string): Root | undefined {
-  const key = keyOfUri(uri)
-  const above = roots.filter(root => {
-    const folder = `${keyOfUri(root.uri)}/`
-    return root.cases ? key.toLowerCase().startsWith(folder.toLowerCase()) : key.startsWith(folder)
+function findDeepestRoot(roots: readonly WorkspaceRoot[], uri: string): WorkspaceRoot | undefined {
+  const key = canonicalizeUri(uri)
+  const containing = roots.filter(root => {
+    const folder = `${canonicalizeUri(root.uri)}/`
+    return root.pathSpellings ? key.toLowerCase().startsWith(folder.toLowerCase()) : key.startsWith(folder)
   })
-  return above.reduce<Root | undefined>(
-    (best, root) => (best && keyOfUri(best.uri).length >= keyOfUri(root.uri).length ? best : root),
+  return containing.reduce<WorkspaceRoot | undefined>(
+    (best, root) => (best && canonicalizeUri(best.uri).length >= canonicalizeUri(root.uri).length ? best : root),
     undefined,
   )
 }
 
 /** The address of a path of the workspace; undefined when it lies under none of the roots. */
-export function uriUnderRoots(roots: readonly Root[], path: string): string | undefined {
+export function pathToUri(roots: readonly WorkspaceRoot[], path: string): string | undefined {
   const root = roots.find(({ prefix }) => path.startsWith(prefix))
   if (!root) return undefined
-  const inside = path.slice(root.prefix.length).split('/').map(encodeName).join('/')
-  return `${withoutEnding(root.uri, '/')}/${inside}`
+  const encodedPath = path.slice(root.prefix.length).split('/').map(encodeName).join('/')
+  return `${trimEndChars(root.uri, '/')}/${encodedPath}`
 }
 
 /** A path for a file outside every root; a document that was never saved gets the suffix of its language. */
-export function pathOutsideRoots(uri: string, languageId?: string): string {
-  const path = keyOfUri(uri)
+export function toStandalonePath(uri: string, languageId?: string): string {
+  const path = canonicalizeUri(uri)
     .replace(/^[a-z][a-z0-9+.-]*:(?:\/\/[^/]*)?/i, '')
     .replace(/^\/+/, '')
-  return uri.startsWith('untitled:') ? path + (suffixOfLanguage[languageId ?? ''] ?? '') : path
+  return uri.startsWith('untitled:') ? path + (extensionByLanguage[languageId ?? ''] ?? '') : path
 }
 
-const suffixOfLanguage: Readonly<Record<string, string>> = { cql: '.cql', wireguard: '.conf', yaml: '.yaml' }
+const extensionByLanguage: Readonly<Record<string, string>> = { cql: '.cql', wireguard: '.conf', yaml: '.yaml' }
 
-function lastSegment(uri: string): string {
-  const key = keyOfUri(uri)
+function getLastSegment(uri: string): string {
+  const key = canonicalizeUri(uri)
   return key.slice(key.lastIndexOf('/') + 1)
 }
 

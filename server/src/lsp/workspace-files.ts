@@ -13,11 +13,11 @@ export interface WorkspaceFiles {
   /** Texts of open documents by path. */
   readonly documents: Map<string, string>
   /** Addresses by path, as the client or the host wrote them. */
-  readonly addresses: Map<string, string>
+  readonly uris: Map<string, string>
   /** What was taken last, by path. */
-  readonly taken: Map<string, SourceFile>
+  readonly synced: Map<string, SourceFile>
   /** Paths at which something happened since then. */
-  readonly touched: Set<string>
+  readonly dirtyPaths: Set<string>
 }
 
 export interface FilesChange {
@@ -25,72 +25,72 @@ export interface FilesChange {
   readonly remove: readonly string[]
 }
 
-export function noFiles(): WorkspaceFiles {
+export function createWorkspaceFiles(): WorkspaceFiles {
   return {
     disk: new Map(),
     intern: createFileInterner(),
     documents: new Map(),
-    addresses: new Map(),
-    taken: new Map(),
-    touched: new Set(),
+    uris: new Map(),
+    synced: new Map(),
+    dirtyPaths: new Set(),
   }
 }
 
 export function openDocument(files: WorkspaceFiles, path: string, uri: string, text: string): void {
-  files.addresses.set(path, uri)
+  files.uris.set(path, uri)
   files.documents.set(path, text)
-  files.touched.add(path)
+  files.dirtyPaths.add(path)
 }
 
 export function closeDocument(files: WorkspaceFiles, path: string): void {
   files.documents.delete(path)
-  files.touched.add(path)
+  files.dirtyPaths.add(path)
 }
 
 /** `found` undefined: the file is gone from disk. */
-export function setOnDisk(files: WorkspaceFiles, path: string, uri: string, found: FileText | undefined): void {
-  if (!files.documents.has(path)) files.addresses.set(path, uri)
-  if (found === undefined) files.disk.delete(path)
-  else files.disk.set(path, files.intern({ path, ...found }))
-  files.touched.add(path)
+export function setDiskFile(files: WorkspaceFiles, path: string, uri: string, contents: FileText | undefined): void {
+  if (!files.documents.has(path)) files.uris.set(path, uri)
+  if (contents === undefined) files.disk.delete(path)
+  else files.disk.set(path, files.intern({ path, ...contents }))
+  files.dirtyPaths.add(path)
 }
 
 /** A folder is gone from disk, with everything in it. */
-export function removeFolder({ disk, touched }: WorkspaceFiles, folder: string): void {
+export function removeFolder({ disk, dirtyPaths }: WorkspaceFiles, folder: string): void {
   for (const path of [...disk.keys()]) {
     if (!path.startsWith(`${folder}/`)) continue
     disk.delete(path)
-    touched.add(path)
+    dirtyPaths.add(path)
   }
 }
 
-export function forgetDisk({ disk, touched }: WorkspaceFiles): void {
-  for (const path of disk.keys()) touched.add(path)
+export function clearDiskFiles({ disk, dirtyPaths }: WorkspaceFiles): void {
+  for (const path of disk.keys()) dirtyPaths.add(path)
   disk.clear()
 }
 
 /** What differs from the last time it was taken; undefined when nothing does. */
-export function takeChange({ disk, documents, taken, touched }: WorkspaceFiles): FilesChange | undefined {
+export function takeChange({ disk, documents, synced, dirtyPaths }: WorkspaceFiles): FilesChange | undefined {
   const set: SourceFile[] = []
   const remove: string[] = []
-  for (const path of touched) {
-    const now = currentFile(path, documents.get(path), disk.get(path))
-    const before = taken.get(path)
-    if (now === before || (now && before && isSame(now, before))) continue
-    if (now === undefined) {
+  for (const path of dirtyPaths) {
+    const current = resolveFile(path, documents.get(path), disk.get(path))
+    const previous = synced.get(path)
+    if (current === previous || (current && previous && hasSameContents(current, previous))) continue
+    if (current === undefined) {
       remove.push(path)
-      taken.delete(path)
+      synced.delete(path)
     } else {
-      set.push(now)
-      taken.set(path, now)
+      set.push(current)
+      synced.set(path, current)
     }
   }
-  touched.clear()
+  dirtyPaths.clear()
   return set.length || remove.length ? { set, remove } : undefined
 }
 
 /** A document that was not edited is what is on disk, with what its text does not show. */
-function currentFile(
+function resolveFile(
   path: string,
   document: string | undefined,
   onDisk: SourceFile | undefined,
@@ -98,6 +98,6 @@ function currentFile(
   return document === undefined || document === onDisk?.text ? onDisk : { path, text: document }
 }
 
-function isSame(a: SourceFile, b: SourceFile): boolean {
-  return a.text === b.text && a.unread === b.unread && a.malformedAt === b.malformedAt
+function hasSameContents(a: SourceFile, b: SourceFile): boolean {
+  return a.text === b.text && a.readError === b.readError && a.invalidUtf8Offset === b.invalidUtf8Offset
 }

@@ -3,7 +3,7 @@ import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
 import { tools } from './tools.ts'
 
 /** Characters of one answer: clients cut longer ones, or refuse them. */
-const longestAnswer = 60_000
+const maxResponseLength = 60_000
 
 const instructions = [
   'Foretell reads the configuration of Apache Cassandra clusters and of WireGuard meshes as files.',
@@ -14,16 +14,19 @@ const instructions = [
 ].join(' ')
 
 /** What a command of the command line answered: its exit status, standard output, and standard error. */
-export interface Answer {
+export interface CommandResult {
   readonly status: number
   readonly output: string
-  readonly complaints: string
+  readonly errorOutput: string
 }
 
 /** A server without a transport; `ask` runs the words of a command line. */
-export function toolServer(version: string, ask: (words: readonly string[]) => Promise<Answer>): McpServer {
+export function createMcpServer(
+  version: string,
+  runCommand: (argv: readonly string[]) => Promise<CommandResult>,
+): McpServer {
   const server = new McpServer({ name: 'foretell', title: 'Foretell', version }, { instructions })
-  for (const { name, title, description, input, words } of tools)
+  for (const { name, title, description, input, toArgv } of tools)
     server.registerTool(
       name,
       {
@@ -32,19 +35,22 @@ export function toolServer(version: string, ask: (words: readonly string[]) => P
         inputSchema: input,
         annotations: { readOnlyHint: true, idempotentHint: true, openWorldHint: false },
       },
-      async (given: Readonly<Record<string, unknown>>) => {
-        const { status, output, complaints } = await ask(words(given))
-        const text = [complaints.trimEnd(), output.trimEnd()].filter(part => part !== '').join('\n')
-        return { isError: status === 2 && output === '', content: [{ type: 'text' as const, text: shortened(text) }] }
+      async (args: Readonly<Record<string, unknown>>) => {
+        const { status, output, errorOutput } = await runCommand(toArgv(args))
+        const text = [errorOutput.trimEnd(), output.trimEnd()].filter(part => part !== '').join('\n')
+        return {
+          isError: status === 2 && output === '',
+          content: [{ type: 'text' as const, text: truncateResponse(text) }],
+        }
       },
     )
   return server
 }
 
-function shortened(text: string): string {
-  if (text.length <= longestAnswer) return text
-  const end = text.lastIndexOf('\n', longestAnswer)
-  const shown = text.slice(0, end > 0 ? end : longestAnswer)
-  const more = text.length - shown.length
-  return `${shown}\n\n… ${more} characters more: ask for a part, by path, cluster, keyspace or select.`
+function truncateResponse(text: string): string {
+  if (text.length <= maxResponseLength) return text
+  const end = text.lastIndexOf('\n', maxResponseLength)
+  const kept = text.slice(0, end > 0 ? end : maxResponseLength)
+  const omittedCount = text.length - kept.length
+  return `${kept}\n\n… ${omittedCount} characters more: ask for a part, by path, cluster, keyspace or select.`
 }

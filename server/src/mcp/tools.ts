@@ -3,42 +3,42 @@
  * answer. A tool only reads.
  */
 import { z } from 'zod/mini'
-import { releaseLines } from '../core/catalog/releases/release-lines.ts'
+import { allVersionSeries } from '../core/catalog/releases/release-lines.ts'
 
-export interface Tool {
+export interface ToolDefinition {
   readonly name: string
   readonly title: string
   readonly description: string
   readonly input: Readonly<Record<string, z.ZodMiniType>>
   /** The words of the command line that ask the same. */
-  words(given: Readonly<Record<string, unknown>>): readonly string[]
+  toArgv(args: Readonly<Record<string, unknown>>): readonly string[]
 }
 
-const text = (description: string) => z.optional(z.string().check(z.describe(description)))
-const texts = (description: string) => z.optional(z.array(z.string()).check(z.describe(description)))
+const optionalString = (description: string) => z.optional(z.string().check(z.describe(description)))
+const optionalStrings = (description: string) => z.optional(z.array(z.string()).check(z.describe(description)))
 
-const path = text('A folder below the root, relative to it. Without it everything is read.')
+const path = optionalString('A folder below the root, relative to it. Without it everything is read.')
 const format = z.optional(
   z.enum(['text', 'json']).check(z.describe('text: as people read it, and shorter (default). json: for a program.')),
 )
 const verbose = z.optional(z.boolean().check(z.describe('Leave nothing out of the text.')))
-const ofWorkspace = {
-  cassandra: text(
-    `Judge for this release instead of the recognised one: ${releaseLines.join(', ')}, or a patch level.`,
+const workspaceInputs = {
+  cassandra: optionalString(
+    `Judge for this release instead of the recognised one: ${allVersionSeries.join(', ')}, or a patch level.`,
   ),
-  cluster: text('Only this cluster.'),
+  cluster: optionalString('Only this cluster.'),
 }
-const ofRequests = {
-  keyspace: text('Only this keyspace.'),
-  level: text('Only this consistency level, such as LOCAL_QUORUM.'),
+const scenarioInputs = {
+  keyspace: optionalString('Only this keyspace.'),
+  level: optionalString('Only this consistency level, such as LOCAL_QUORUM.'),
   operation: z.optional(z.enum(['read', 'write', 'lwt', 'counter', 'batch', 'scan'])),
-  clientDatacenter: text('Only clients of this datacenter.'),
-  replication: text("A replication to try instead of the schema's: dc1:3,dc2:2 or 3 or SimpleStrategy:3."),
+  clientDatacenter: optionalString('Only clients of this datacenter.'),
+  replication: optionalString("A replication to try instead of the schema's: dc1:3,dc2:2 or 3 or SimpleStrategy:3."),
   verbose,
 }
 
 /** Option → key of the input. A value stands in the same word, so that it can never be taken for an option. */
-const optionNames: readonly (readonly [option: string, key: string])[] = [
+const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--cassandra', 'cassandra'],
   ['--cluster', 'cluster'],
   ['--keyspace', 'keyspace'],
@@ -54,38 +54,48 @@ const optionNames: readonly (readonly [option: string, key: string])[] = [
 ]
 
 /** Options that take several values as one word. */
-const joined = new Set(['--select', '--ignore', '--settings'])
+const commaSeparatedOptions = new Set(['--select', '--ignore', '--settings'])
 
-function wordsOf(command: string, given: Readonly<Record<string, unknown>>): readonly string[] {
-  const options = optionNames.flatMap(([option, key]) => {
-    const values = listOf(given[key])
-    const words = joined.has(option) && values.length > 0 ? [values.join(',')] : values
-    return words.map(word => `${option}=${word}`)
+function buildArgv(command: string, args: Readonly<Record<string, unknown>>): readonly string[] {
+  const options = optionInputKeys.flatMap(([option, key]) => {
+    const values = toStringArray(args[key])
+    const optionValues = commaSeparatedOptions.has(option) && values.length > 0 ? [values.join(',')] : values
+    return optionValues.map(value => `${option}=${value}`)
   })
-  const format = given.format === 'json' ? 'json' : 'pretty'
-  const flags = given.verbose === true ? ['--verbose'] : []
-  return [command, `--format=${format}`, ...flags, ...options, '--', ...listOf(given.paths), ...listOf(given.path)]
+  const format = args.format === 'json' ? 'json' : 'pretty'
+  const flags = args.verbose === true ? ['--verbose'] : []
+  return [
+    command,
+    `--format=${format}`,
+    ...flags,
+    ...options,
+    '--',
+    ...toStringArray(args.paths),
+    ...toStringArray(args.path),
+  ]
 }
 
-function listOf(value: unknown): readonly string[] {
+function toStringArray(value: unknown): readonly string[] {
   if (value === undefined) return []
   return Array.isArray(value) ? value.map(String) : [String(value)]
 }
 
-export const tools: readonly Tool[] = [
+export const tools: readonly ToolDefinition[] = [
   {
     name: 'check',
     title: 'Check configuration',
     description:
       'Says what is wrong in the configuration of Cassandra clusters and WireGuard meshes, what will break later, why, and what to do. Run it after every edit of cassandra.yaml, rackdc and topology properties, CQL keyspaces, JVM options, WireGuard .conf, or of the compose files, manifests and inventories that declare them.',
     input: {
-      paths: texts('Files or folders below the root whose findings are wanted; they are judged with all the others.'),
-      select: texts('Only these rules, or groups of them: "seeds", "mtu/left-to-chance".'),
-      ignore: texts('All but these rules or groups.'),
-      ...ofWorkspace,
+      paths: optionalStrings(
+        'Files or folders below the root whose findings are wanted; they are judged with all the others.',
+      ),
+      select: optionalStrings('Only these rules, or groups of them: "seeds", "mtu/left-to-chance".'),
+      ignore: optionalStrings('All but these rules or groups.'),
+      ...workspaceInputs,
       format,
     },
-    words: given => wordsOf('check', given),
+    toArgv: args => buildArgv('check', args),
   },
   {
     name: 'nodes',
@@ -94,12 +104,12 @@ export const tools: readonly Tool[] = [
       'Lists the clusters, datacenters, racks, nodes and keyspaces that the files describe, which files make each node, and what was left out and why. With settings: the value that each node really starts with, and the line to edit.',
     input: {
       path,
-      settings: texts('Settings of cassandra.yaml to show for every node; nested ones dotted.'),
+      settings: optionalStrings('Settings of cassandra.yaml to show for every node; nested ones dotted.'),
       verbose,
-      ...ofWorkspace,
+      ...workspaceInputs,
       format,
     },
-    words: given => wordsOf('nodes', given),
+    toArgv: args => buildArgv('nodes', args),
   },
   {
     name: 'simulate',
@@ -113,26 +123,26 @@ export const tools: readonly Tool[] = [
         .check(
           z.describe('What is down: node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B, gateway:NAME, or a unique name.'),
         ),
-      for: text('How long the outage lasts: 90s, 30m, 6h, 10d.'),
-      ...ofRequests,
-      ...ofWorkspace,
+      for: optionalString('How long the outage lasts: 90s, 30m, 6h, 10d.'),
+      ...scenarioInputs,
+      ...workspaceInputs,
       format,
     },
-    words: given => wordsOf('simulate', given),
+    toArgv: args => buildArgv('simulate', args),
   },
   {
     name: 'resilience',
     title: 'Show what keyspaces survive',
     description:
       'Says for each keyspace, consistency level and client datacenter how many nodes, racks, datacenters, tunnels and gateways may be lost, the smallest losses that break it, and which nodes may be restarted together.',
-    input: { path, ...ofRequests, ...ofWorkspace, format },
-    words: given => wordsOf('resilience', given),
+    input: { path, ...scenarioInputs, ...workspaceInputs, format },
+    toArgv: args => buildArgv('resilience', args),
   },
   {
     name: 'explain',
     title: 'Explain a rule',
     description: 'The page of one rule: why it matters, what to do, an example, and its sources.',
     input: { rule: z.string().check(z.describe('The id of a rule as in the findings, or a word to look for.')) },
-    words: given => ['explain', '--', String(given.rule)],
+    toArgv: args => ['explain', '--', String(args.rule)],
   },
 ]

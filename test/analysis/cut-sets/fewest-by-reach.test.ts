@@ -1,9 +1,9 @@
 /** What counting proves of a mesh with gaps, in which no two nodes reach the same. */
 import { expect, test } from 'vitest'
-import { resilienceRows } from '../../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
-import { type Network, route } from '../../../server/src/core/analysis/network/reachability.ts'
-import { routesOfPairs } from '../../../server/src/core/analysis/network/routes.ts'
-import { clusterShape, type PlacedReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
+import { type Network, routeKind } from '../../../server/src/core/analysis/network/reachability.ts'
+import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/routes.ts'
+import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
 
 test('smallest fatal sets are bounded by counting where nodes differ too much to be searched', () => {
   const nodes = Array.from({ length: 24 }, (_, i) => ({
@@ -12,31 +12,31 @@ test('smallest fatal sets are bounded by counting where nodes differ too much to
     rack: `r${i % 3}`,
     tokenCount: 16,
   }))
-  const shape = clusterShape(nodes)
+  const topology = createTopology(nodes)
   // Each node misses another one of the other datacenter.
   const routes = Int32Array.from({ length: 24 * 24 }, (_, i) =>
-    Math.abs(Math.floor(i / 24) - (i % 24)) === 12 ? route.none : route.underlay,
+    Math.abs(Math.floor(i / 24) - (i % 24)) === 12 ? routeKind.none : routeKind.underlay,
   )
   const network: Network = {
     hosts: nodes.map(({ name }) => name),
-    routes: routesOfPairs(routes),
+    routes: createPairwiseRoutes(routes),
     chains: [],
-    assuming: [],
+    assumptions: [],
   }
-  const three = { all: 3, transient: 0 }
-  const replication: PlacedReplication = {
+  const rf3 = { total: 3, transient: 0 }
+  const replication: RingReplication = {
     kind: 'networkTopology',
-    factors: new Map([
-      ['dc1', three],
-      ['dc2', three],
+    rfByDatacenter: new Map([
+      ['dc1', rf3],
+      ['dc2', rf3],
     ]),
   }
-  const [quorum, local] = resilienceRows(
-    { shape, network, partitioner: 'murmur3', release: '5.0' },
+  const [quorum, localQuorum] = computeResilienceRows(
+    { topology, network, partitioner: 'murmur3', version: '5.0' },
     [{ name: 'k', replication }],
     { operations: ['read'], levels: ['QUORUM', 'LOCAL_QUORUM'], clientDatacenters: ['dc1'] },
   )
   expect(quorum!.smallestFatal.nodes).toMatchObject({ size: null, atLeast: 2 })
-  expect(local!.smallestFatal.nodes).toMatchObject({ size: 2, basis: 'exact' })
-  expect(local!.smallestFatal.datacenters).toMatchObject({ size: null, basis: 'exact' })
+  expect(localQuorum!.smallestFatal.nodes).toMatchObject({ size: 2, basis: 'exact' })
+  expect(localQuorum!.smallestFatal.datacenters).toMatchObject({ size: null, basis: 'exact' })
 })

@@ -1,58 +1,65 @@
 /** Smallest fatal sets against the plain way: trying every combination of units, smallest first. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { resilienceRows } from '../../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
-import { type UnitKind, unitKinds } from '../../../server/src/core/analysis/cut-sets/unit-rows.ts'
-import { nodesTalk } from '../../../server/src/core/analysis/network/reach-after-loss.ts'
+import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/smallest-fatal-set.ts'
+import { type FailureUnitKind, failureUnitKinds } from '../../../server/src/core/analysis/cut-sets/unit-rows.ts'
+import { canNodesCommunicate } from '../../../server/src/core/analysis/network/reach-after-loss.ts'
 import {
-  gatewaysOf,
-  type Loss,
+  type Failure,
+  formatTunnelName,
+  listGateways,
+  listUsedTunnels,
   type Network,
-  route,
-  tunnelName,
-  tunnelsOf,
+  routeKind,
 } from '../../../server/src/core/analysis/network/reachability.ts'
-import { routesOfPairs } from '../../../server/src/core/analysis/network/routes.ts'
+import { createPairwiseRoutes } from '../../../server/src/core/analysis/network/routes.ts'
 import { placeReplicas } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
 import type { ConsistencyLevel, Operation } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import { answerTo } from '../../../server/src/core/analysis/requests/request-answer.ts'
-import { checksOf } from '../../../server/src/core/analysis/requests/request-checks.ts'
+import { evaluateRequirements } from '../../../server/src/core/analysis/requests/request-answer.ts'
+import { getRequirements } from '../../../server/src/core/analysis/requests/request-checks.ts'
 import {
-  type ClusterShape,
-  clusterShape,
-  type PlacedReplication,
+  type ClusterTopology,
+  createTopology,
+  type RingReplication,
 } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
-import { ringOf, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { buildTokenRing, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 
-interface Unit {
+interface FailureUnit {
   readonly name: string
   readonly hosts: readonly number[]
   readonly tunnel?: number
 }
 
-function unitsFor(kind: UnitKind, shape: ClusterShape, network: Network | undefined, client: string): Unit[] {
-  const group = (nameOf: (i: number) => string | undefined) => {
-    const found = new Map<string, number[]>()
-    shape.nodes.forEach((_, i) => {
-      const name = nameOf(i)
-      if (name !== undefined) found.set(name, [...(found.get(name) ?? []), i])
+function listFailureUnits(
+  kind: FailureUnitKind,
+  topology: ClusterTopology,
+  network: Network | undefined,
+  clientDatacenter: string,
+): FailureUnit[] {
+  const groupNodes = (getGroupName: (i: number) => string | undefined) => {
+    const hostsByName = new Map<string, number[]>()
+    topology.nodes.forEach((_, i) => {
+      const name = getGroupName(i)
+      if (name !== undefined) hostsByName.set(name, [...(hostsByName.get(name) ?? []), i])
     })
-    return [...found].map(([name, hosts]) => ({ name, hosts }))
+    return [...hostsByName].map(([name, hosts]) => ({ name, hosts }))
   }
   switch (kind) {
     case 'nodes':
-      return group(i => shape.nodes[i]!.name)
+      return groupNodes(i => topology.nodes[i]!.name)
     case 'racks':
-      return group(i => `${shape.nodes[i]!.datacenter}/${shape.nodes[i]!.rack}`)
+      return groupNodes(i => `${topology.nodes[i]!.datacenter}/${topology.nodes[i]!.rack}`)
     case 'datacenters':
-      return group(i => (shape.nodes[i]!.datacenter === client ? undefined : shape.nodes[i]!.datacenter))
+      return groupNodes(i =>
+        topology.nodes[i]!.datacenter === clientDatacenter ? undefined : topology.nodes[i]!.datacenter,
+      )
     case 'gateways':
-      return network ? gatewaysOf(network).map(host => ({ name: network.hosts[host]!, hosts: [host] })) : []
+      return network ? listGateways(network).map(host => ({ name: network.hosts[host]!, hosts: [host] })) : []
     case 'tunnels':
       return network
-        ? tunnelsOf(network).map(tunnel => ({
-            name: tunnelName(network.hosts, tunnel),
+        ? listUsedTunnels(network).map(tunnel => ({
+            name: formatTunnelName(network.hosts, tunnel),
             hosts: [],
             tunnel,
           }))
@@ -64,66 +71,76 @@ function unitsFor(kind: UnitKind, shape: ClusterShape, network: Network | undefi
  * Whether some range is unserved from the client's datacenter; when no coordinator is left, as its former ones would
  * see it.
  */
-function isFatal(
+function isCutSet(
   ring: TokenRing,
   network: Network | undefined,
-  replication: PlacedReplication,
-  client: string,
+  replication: RingReplication,
+  clientDatacenter: string,
   { operation, level }: { readonly operation: Operation; readonly level: ConsistencyLevel },
-  units: readonly Unit[],
+  units: readonly FailureUnit[],
 ): boolean {
-  const { shape } = ring
-  const loss: Loss = {
+  const { topology } = ring
+  const failure: Failure = {
     hosts: new Set(units.flatMap(unit => unit.hosts)),
     tunnels: new Set(units.flatMap(unit => (unit.tunnel === undefined ? [] : [unit.tunnel]))),
   }
-  const nodes = shape.nodes.flatMap((node, i) => (node.datacenter === client ? [i] : []))
-  const live = nodes.filter(node => !loss.hosts.has(node))
-  const checks = checksOf({ operation, level, datacenter: client }, replication, '5.0')
-  if (checks.kind === 'refused') throw new Error(checks.why)
+  const coordinators = topology.nodes.flatMap((node, i) => (node.datacenter === clientDatacenter ? [i] : []))
+  const liveCoordinators = coordinators.filter(node => !failure.hosts.has(node))
+  const requirements = getRequirements({ operation, level, datacenter: clientDatacenter }, replication, '5.0')
+  if (requirements.kind === 'refused') throw new Error(requirements.reason)
   const placement = placeReplicas(ring, replication)
-  const sees = (from: number) => {
-    const others: Loss = { hosts: new Set([...loss.hosts].filter(host => host !== from)), tunnels: loss.tunnels }
-    return shape.nodes.map((_, to) => !loss.hosts.has(to) && nodesTalk({ network }, others, from, to))
+  const computeView = (from: number) => {
+    const otherFailures: Failure = {
+      hosts: new Set([...failure.hosts].filter(host => host !== from)),
+      tunnels: failure.tunnels,
+    }
+    return topology.nodes.map(
+      (_, to) => !failure.hosts.has(to) && canNodesCommunicate({ network }, otherFailures, from, to),
+    )
   }
-  const views = (live.length > 0 ? live : nodes).map(sees)
-  const owners = shape.ownersOfDatacenter[shape.datacenters.indexOf(client)]!
-  const serves = (view: readonly boolean[], position: number) => {
-    const members = [...placement.replicas.subarray(position * placement.copies, (position + 1) * placement.copies)]
-    const within = (dc: string | null) => members.filter(node => dc === null || shape.nodes[node]!.datacenter === dc)
-    const alive = (dc: string | null) => within(dc).filter(node => view[node]).length
+  const views = (liveCoordinators.length > 0 ? liveCoordinators : coordinators).map(computeView)
+  const owners = topology.ownersByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
+  const isAvailable = (view: readonly boolean[], position: number) => {
+    const replicas = [
+      ...placement.replicas.subarray(position * placement.replicaCount, (position + 1) * placement.replicaCount),
+    ]
+    const listReplicas = (dc: string | null) =>
+      replicas.filter(node => dc === null || topology.nodes[node]!.datacenter === dc)
+    const alive = (dc: string | null) => listReplicas(dc).filter(node => view[node]).length
     // One of the replicas in each other datacenter passes a write on.
-    const taking = (dc: string | null) =>
-      shape.datacenters
+    const receiving = (dc: string | null) =>
+      topology.datacenters
         .filter(name => dc === null || dc === name)
         .map(name => {
-          const reached = within(name).filter(node => view[node])
-          if (name === client) return reached.length
-          const passed = reached.map(a => reached.filter(b => nodesTalk({ network }, loss, a, b)).length)
-          return Math.max(0, ...passed)
+          const reached = listReplicas(name).filter(node => view[node])
+          if (name === clientDatacenter) return reached.length
+          const forwardedCounts = reached.map(
+            a => reached.filter(b => canNodesCommunicate({ network }, failure, a, b)).length,
+          )
+          return Math.max(0, ...forwardedCounts)
         })
         .reduce((a, b) => a + b, 0)
-    const answer = answerTo(checks.checks, {
+    const result = evaluateRequirements(requirements.requirements, {
       alive,
-      taking,
+      receiving,
       fullAlive: alive,
-      placed: dc => within(dc).length,
+      placed: dc => listReplicas(dc).length,
       // A datacenter of one node has no second one for the batchlog.
       localNodes: owners.length < 2 ? 0 : owners.length,
       localAlive: owners.filter(node => view[node]).length,
-      everyNode: true,
+      reachesAllNodes: true,
     })
-    return answer.kind === 'ok'
+    return result.kind === 'ok'
   }
   const positions = [...ring.owners.keys()]
   return operation === 'scan'
-    ? !views.some(view => positions.every(position => serves(view, position)))
-    : positions.some(position => !views.some(view => serves(view, position)))
+    ? !views.some(view => positions.every(position => isAvailable(view, position)))
+    : positions.some(position => !views.some(view => isAvailable(view, position)))
 }
 
-function combinations<T>(items: readonly T[], size: number): T[][] {
+function listCombinations<T>(items: readonly T[], size: number): T[][] {
   if (size === 0) return [[]]
-  return items.flatMap((item, i) => combinations(items.slice(i + 1), size - 1).map(rest => [item, ...rest]))
+  return items.flatMap((item, i) => listCombinations(items.slice(i + 1), size - 1).map(rest => [item, ...rest]))
 }
 
 const levels: ConsistencyLevel[] = [
@@ -152,42 +169,44 @@ describe('smallest fatal sets', () => {
         randomCluster(5).chain(cluster =>
           fc.tuple(
             fc.constant(cluster),
-            randomNetwork(cluster.shape),
+            randomNetwork(cluster.topology),
             randomReplication,
             fc.constantFrom(...requests),
             fc.nat(1),
           ),
         ),
-        ([{ shape }, network, replication, request, which]) => {
-          const ring = ringOf(shape)
-          const client = shape.datacenters[which % shape.datacenters.length]!
-          const [row] = resilienceRows(
-            { shape, ring, partitioner: 'murmur3', release: '5.0', ...(network ? { network } : {}) },
+        ([{ topology }, network, replication, request, clientIndex]) => {
+          const ring = buildTokenRing(topology)
+          const clientDatacenter = topology.datacenters[clientIndex % topology.datacenters.length]!
+          const [row] = computeResilienceRows(
+            { topology, ring, partitioner: 'murmur3', version: '5.0', ...(network ? { network } : {}) },
             [{ name: 'k', replication }],
-            { operations: [request.operation], levels: [request.level], clientDatacenters: [client] },
+            { operations: [request.operation], levels: [request.level], clientDatacenters: [clientDatacenter] },
           )
-          for (const kind of unitKinds) {
-            const units = unitsFor(kind, shape, network, client).sort((a, b) => (a.name < b.name ? -1 : 1))
-            const got = row!.smallestFatal[kind]
-            let found: string[][] = []
+          for (const kind of failureUnitKinds) {
+            const units = listFailureUnits(kind, topology, network, clientDatacenter).sort((a, b) =>
+              a.name < b.name ? -1 : 1,
+            )
+            const actual = row!.smallestFatal[kind]
+            let expectedSets: string[][] = []
             let size = 0
-            const upTo = Math.min(units.length, 5)
-            for (; size <= upTo; size++) {
-              found = combinations(units, size)
-                .filter(set => isFatal(ring, network, replication, client, request, set))
+            const maxSize = Math.min(units.length, 5)
+            for (; size <= maxSize; size++) {
+              expectedSets = listCombinations(units, size)
+                .filter(set => isCutSet(ring, network, replication, clientDatacenter, request, set))
                 .map(set => set.map(unit => unit.name))
-              if (found.length > 0) break
+              if (expectedSets.length > 0) break
             }
-            if (found.length > 0)
-              expect({ kind, ...got }).toEqual({
+            if (expectedSets.length > 0)
+              expect({ kind, ...actual }).toEqual({
                 kind,
                 size,
-                count: found.length,
-                sets: found.slice(0, 10),
+                count: expectedSets.length,
+                sets: expectedSets.slice(0, 10),
                 basis: 'exact',
               })
-            else if (units.length <= upTo) expect({ kind, size: got.size }).toEqual({ kind, size: null })
-            else expect(got.size ?? 99, kind).toBeGreaterThan(upTo)
+            else if (units.length <= maxSize) expect({ kind, size: actual.size }).toEqual({ kind, size: null })
+            else expect(actual.size ?? 99, kind).toBeGreaterThan(maxSize)
           }
         },
       ),
@@ -203,21 +222,28 @@ describe('smallest fatal sets', () => {
       tokens: [BigInt(i)],
       tokenCount: 1,
     }))
-    const shape = clusterShape(nodes)
+    const topology = createTopology(nodes)
     const keyspaces = [
       {
         name: 'k',
-        replication: { kind: 'networkTopology', factors: new Map([['dc2', { all: 1, transient: 0 }]]) } as const,
+        replication: {
+          kind: 'networkTopology',
+          rfByDatacenter: new Map([['dc2', { total: 1, transient: 0 }]]),
+        } as const,
       },
     ]
-    const ask = (ring: TokenRing | undefined) =>
-      resilienceRows({ shape, partitioner: 'murmur3', release: '5.0', ...(ring ? { ring } : {}) }, keyspaces, {
-        operations: ['batch'],
-        levels: ['ANY', 'ONE'],
-        clientDatacenters: ['dc1'],
-      })
-    const [any, one] = ask(ringOf(shape))
-    expect(any!.smallestFatal.nodes).toEqual({
+    const computeRows = (ring: TokenRing | undefined) =>
+      computeResilienceRows(
+        { topology, partitioner: 'murmur3', version: '5.0', ...(ring ? { ring } : {}) },
+        keyspaces,
+        {
+          operations: ['batch'],
+          levels: ['ANY', 'ONE'],
+          clientDatacenters: ['dc1'],
+        },
+      )
+    const [atAny, atOne] = computeRows(buildTokenRing(topology))
+    expect(atAny!.smallestFatal.nodes).toEqual({
       size: 2,
       count: 3,
       sets: [
@@ -227,8 +253,8 @@ describe('smallest fatal sets', () => {
       ],
       basis: 'exact',
     })
-    expect(one!.smallestFatal.nodes).toEqual({ size: 1, count: 1, sets: [['d']], basis: 'exact' })
-    expect(ask(undefined)[0]!.smallestFatal.nodes.size).toBe(2)
+    expect(atOne!.smallestFatal.nodes).toEqual({ size: 1, count: 1, sets: [['d']], basis: 'exact' })
+    expect(computeRows(undefined)[0]!.smallestFatal.nodes.size).toBe(2)
   })
 
   it('without tokens are no larger than with any, and the same where they are exact', () => {
@@ -237,29 +263,34 @@ describe('smallest fatal sets', () => {
         randomCluster(7).chain(cluster =>
           fc.tuple(
             fc.constant(cluster),
-            randomNetwork(cluster.shape),
+            randomNetwork(cluster.topology),
             randomReplication,
             fc.constantFrom(...requests),
             fc.nat(1),
           ),
         ),
-        ([{ shape, nodes }, network, replication, { operation, level }, which]) => {
-          const client = shape.datacenters[which % shape.datacenters.length]!
-          const blind = clusterShape(nodes.map(({ tokens: _, ...node }) => node))
-          const common = { partitioner: 'murmur3', release: '5.0', ...(network ? { network } : {}) } as const
-          const filter = { operations: [operation], levels: [level], clientDatacenters: [client] }
-          const [exact] = resilienceRows(
-            { ...common, shape, ring: ringOf(shape) },
+        ([{ topology, nodes }, network, replication, { operation, level }, clientIndex]) => {
+          const clientDatacenter = topology.datacenters[clientIndex % topology.datacenters.length]!
+          const tokenlessTopology = createTopology(nodes.map(({ tokens: _, ...node }) => node))
+          const common = { partitioner: 'murmur3', version: '5.0', ...(network ? { network } : {}) } as const
+          const filter = { operations: [operation], levels: [level], clientDatacenters: [clientDatacenter] }
+          const [withTokens] = computeResilienceRows(
+            { ...common, topology, ring: buildTokenRing(topology) },
             [{ name: 'k', replication }],
             filter,
           )
-          const [free] = resilienceRows({ ...common, shape: blind }, [{ name: 'k', replication }], filter)
-          for (const kind of unitKinds) {
-            const [a, b] = [free!.smallestFatal[kind], exact!.smallestFatal[kind]]
-            if (a.basis === 'exact') expect({ kind, size: a.size }).toEqual({ kind, size: b.size })
-            else expect(a.size ?? a.atLeast, kind).toBeLessThanOrEqual(b.size ?? b.atLeast ?? 99)
-            expect(free!.tolerates[kind], kind).toBeLessThanOrEqual(exact!.tolerates[kind])
-            for (const set of a.sets) expect(b.count === 1 ? b.sets : [set]).toContainEqual(set)
+          const [withoutTokens] = computeResilienceRows(
+            { ...common, topology: tokenlessTopology },
+            [{ name: 'k', replication }],
+            filter,
+          )
+          for (const kind of failureUnitKinds) {
+            const [estimated, actual] = [withoutTokens!.smallestFatal[kind], withTokens!.smallestFatal[kind]]
+            if (estimated.basis === 'exact') expect({ kind, size: estimated.size }).toEqual({ kind, size: actual.size })
+            else
+              expect(estimated.size ?? estimated.atLeast, kind).toBeLessThanOrEqual(actual.size ?? actual.atLeast ?? 99)
+            expect(withoutTokens!.tolerates[kind], kind).toBeLessThanOrEqual(withTokens!.tolerates[kind])
+            for (const set of estimated.sets) expect(actual.count === 1 ? actual.sets : [set]).toContainEqual(set)
           }
         },
       ),
@@ -275,20 +306,20 @@ describe('smallest fatal sets', () => {
       tokens: [BigInt(i)],
       tokenCount: 1,
     }))
-    const shape = clusterShape(nodes)
-    const factors = new Map(shape.datacenters.map(name => [name, { all: 3, transient: 0 }]))
-    const routes = new Int32Array(81).fill(route.tunnel)
+    const topology = createTopology(nodes)
+    const rfByDatacenter = new Map(topology.datacenters.map(name => [name, { total: 3, transient: 0 }]))
+    const routes = new Int32Array(81).fill(routeKind.tunnel)
     // n5 and n9 do not list each other.
-    routes[4 * 9 + 8] = routes[8 * 9 + 4] = route.none
+    routes[4 * 9 + 8] = routes[8 * 9 + 4] = routeKind.none
     const network: Network = {
       hosts: nodes.map(node => node.name),
-      routes: routesOfPairs(routes),
+      routes: createPairwiseRoutes(routes),
       chains: [],
-      assuming: [],
+      assumptions: [],
     }
-    const rows = resilienceRows(
-      { shape, ring: ringOf(shape), network, partitioner: 'murmur3', release: '5.0' },
-      [{ name: 'k', replication: { kind: 'networkTopology', factors } }],
+    const rows = computeResilienceRows(
+      { topology, ring: buildTokenRing(topology), network, partitioner: 'murmur3', version: '5.0' },
+      [{ name: 'k', replication: { kind: 'networkTopology', rfByDatacenter } }],
       { operations: ['read'], levels: ['ONE', 'TWO', 'THREE'], clientDatacenters: ['dc1'] },
     )
     expect(rows.map(({ smallestFatal: { nodes, racks } }) => [nodes.size, nodes.count, racks.size])).toEqual([
@@ -306,13 +337,18 @@ describe('smallest fatal sets', () => {
       { name: 'b', datacenter: 'dc2', rack: 'r', tokens: [1n], tokenCount: 1 },
       { name: 'd', datacenter: 'dc2', rack: 'r', tokens: [], tokenCount: 0, coordinates: false as const },
     ]
-    const shape = clusterShape(nodes)
-    const routes = new Int32Array(9).fill(route.tunnel)
-    const network: Network = { hosts: ['a', 'b', 'd'], routes: routesOfPairs(routes), chains: [], assuming: [] }
-    const factors = new Map([['dc1', { all: 1, transient: 0 }]])
-    const [row] = resilienceRows(
-      { shape, ring: ringOf(shape), network, partitioner: 'murmur3', release: '5.0' },
-      [{ name: 'k', replication: { kind: 'networkTopology', factors } }],
+    const topology = createTopology(nodes)
+    const routes = new Int32Array(9).fill(routeKind.tunnel)
+    const network: Network = {
+      hosts: ['a', 'b', 'd'],
+      routes: createPairwiseRoutes(routes),
+      chains: [],
+      assumptions: [],
+    }
+    const rfByDatacenter = new Map([['dc1', { total: 1, transient: 0 }]])
+    const [row] = computeResilienceRows(
+      { topology, ring: buildTokenRing(topology), network, partitioner: 'murmur3', version: '5.0' },
+      [{ name: 'k', replication: { kind: 'networkTopology', rfByDatacenter } }],
       { operations: ['read'], levels: ['ONE'], clientDatacenters: ['dc2'] },
     )
     expect(row!.smallestFatal.tunnels).toMatchObject({ size: 1, sets: [['a/b']] })
@@ -327,21 +363,21 @@ describe('smallest fatal sets', () => {
       tokens: [BigInt(i)],
       tokenCount: 1,
     }))
-    const shape = clusterShape(nodes)
+    const topology = createTopology(nodes)
     const size = nodes.length
     const chains = nodes.flatMap((_, a) =>
       nodes.map((_, b) => ({ via: [size + a, size + b], tunnels: [false, true, false] })),
     )
     const network: Network = {
       hosts: [...nodes.map(node => node.name), ...nodes.map(node => `gw-${node.name}`)],
-      routes: routesOfPairs(Int32Array.from({ length: size * size }, (_, i) => i)),
+      routes: createPairwiseRoutes(Int32Array.from({ length: size * size }, (_, i) => i)),
       chains,
-      assuming: [],
+      assumptions: [],
     }
-    const factors = new Map([['dc2', { all: 7, transient: 0 }]])
-    const [row] = resilienceRows(
-      { shape, ring: ringOf(shape), network, partitioner: 'murmur3', release: '5.0' },
-      [{ name: 'k', replication: { kind: 'networkTopology', factors } }],
+    const rfByDatacenter = new Map([['dc2', { total: 7, transient: 0 }]])
+    const [row] = computeResilienceRows(
+      { topology, ring: buildTokenRing(topology), network, partitioner: 'murmur3', version: '5.0' },
+      [{ name: 'k', replication: { kind: 'networkTopology', rfByDatacenter } }],
       { operations: ['read'], levels: ['ONE'], clientDatacenters: ['dc1'] },
     )
     expect(row!.smallestFatal.gateways).toEqual({ size: null, atLeast: 7, count: null, sets: [], basis: 'bounds' })
@@ -349,7 +385,7 @@ describe('smallest fatal sets', () => {
   })
 
   it('names gateways and their tunnel also without tokens', () => {
-    const shape = clusterShape(
+    const topology = createTopology(
       Array.from({ length: 10 }, (_, i) => ({
         name: `n${i}`,
         datacenter: i < 5 ? 'dc1' : 'dc2',
@@ -357,36 +393,36 @@ describe('smallest fatal sets', () => {
         tokenCount: 16,
       })),
     )
-    const size = shape.nodes.length
+    const size = topology.nodes.length
     const network: Network = {
-      hosts: [...shape.nodes.map(node => node.name), 'gw1', 'gw2'],
-      routes: routesOfPairs(
+      hosts: [...topology.nodes.map(node => node.name), 'gw1', 'gw2'],
+      routes: createPairwiseRoutes(
         Int32Array.from({ length: size * size }, (_, i) =>
-          Math.floor(i / size) < 5 === i % size < 5 ? route.underlay : Math.floor(i / size) < 5 ? 0 : 1,
+          Math.floor(i / size) < 5 === i % size < 5 ? routeKind.underlay : Math.floor(i / size) < 5 ? 0 : 1,
         ),
       ),
       chains: [
         { via: [10, 11], tunnels: [false, true, false] },
         { via: [11, 10], tunnels: [false, true, false] },
       ],
-      assuming: [],
+      assumptions: [],
     }
-    const replication: PlacedReplication = {
+    const replication: RingReplication = {
       kind: 'networkTopology',
-      factors: new Map([
-        ['dc1', { all: 3, transient: 0 }],
-        ['dc2', { all: 3, transient: 0 }],
+      rfByDatacenter: new Map([
+        ['dc1', { total: 3, transient: 0 }],
+        ['dc2', { total: 3, transient: 0 }],
       ]),
     }
-    const [quorum, local] = resilienceRows(
-      { shape, network, partitioner: 'murmur3', release: '5.0' },
+    const [quorum, localQuorum] = computeResilienceRows(
+      { topology, network, partitioner: 'murmur3', version: '5.0' },
       [{ name: 'k', replication }],
       { operations: ['read'], levels: ['QUORUM', 'LOCAL_QUORUM'], clientDatacenters: ['dc1'] },
     )
     expect(quorum!.smallestFatal.gateways).toEqual({ size: 1, count: null, sets: [['gw1'], ['gw2']], basis: 'exact' })
     expect(quorum!.smallestFatal.tunnels).toEqual({ size: 1, count: null, sets: [['gw1/gw2']], basis: 'exact' })
     expect(quorum!.smallestFatal.nodes).toMatchObject({ size: 3, sets: [], basis: 'exact' })
-    expect(local!.smallestFatal.tunnels).toEqual({ size: null, count: 0, sets: [], basis: 'exact' })
+    expect(localQuorum!.smallestFatal.tunnels).toEqual({ size: null, count: 0, sets: [], basis: 'exact' })
     expect(quorum!.tolerates).toMatchObject({ gateways: 0, tunnels: 0, nodes: 2 })
   })
 })

@@ -1,21 +1,21 @@
 /** Every number that hovers cite, to the published digit. */
 import { describe, expect, it } from 'vitest'
 import {
-  convictionSeconds,
-  freshConvictionSeconds,
+  computeConvictionSeconds,
+  computeStartupConvictionSeconds,
 } from '../../../server/src/core/analysis/failure/failure-detection.ts'
-import { calculatedHeap } from '../../../server/src/core/analysis/failure/heap-sizing.ts'
+import { computeDefaultHeap } from '../../../server/src/core/analysis/failure/heap-sizing.ts'
 import {
-  choose,
-  expectedNeighbours,
-  freshWithin,
-  lossOfIndependentFailures,
-  lossOfSimultaneousFailures,
-  outagesPerCentury,
-  quorumSummary,
-  staleReadProbability,
+  binomialCoefficient,
+  computeExpectedNeighbors,
+  computeFreshReadProbability,
+  computeIndependentLossProbability,
+  computeOutagesPerCentury,
+  computeSimultaneousLossProbability,
+  computeStaleReadProbability,
+  summarizeQuorum,
 } from '../../../server/src/core/analysis/failure/outage-probability.ts'
-import { timelineOf } from '../../../server/src/core/analysis/failure/timeline.ts'
+import { buildTimeline } from '../../../server/src/core/analysis/failure/timeline.ts'
 
 describe('vnodes and outages (Lynch and Snyder 2018)', () => {
   it.each([
@@ -24,7 +24,7 @@ describe('vnodes and outages (Lynch and Snyder 2018)', () => {
     [16, '40.641'],
     [256, '64.000'],
   ] as const)('%i tokens: %s neighbours', (tokens, expected) => {
-    expect(expectedNeighbours({ nodes: 96, tokens, replicationFactor: 3 }).toFixed(3)).toBe(expected)
+    expect(computeExpectedNeighbors({ nodes: 96, tokens, replicationFactor: 3 }).toFixed(3)).toBe(expected)
   })
   it.each([
     [12.5, '0.747712'],
@@ -33,7 +33,7 @@ describe('vnodes and outages (Lynch and Snyder 2018)', () => {
     [100, '47.749343'],
     [200, '190.522373'],
   ] as const)('%d failures: %s outages a century', (rate, expected) => {
-    expect(outagesPerCentury({ nodes: 96, tokens: 256, replicationFactor: 3 }, rate).toFixed(6)).toBe(expected)
+    expect(computeOutagesPerCentury({ nodes: 96, tokens: 256, replicationFactor: 3 }, rate).toFixed(6)).toBe(expected)
   })
 })
 
@@ -41,10 +41,10 @@ describe('copysets (Cidon et al. 2013)', () => {
   it.each([
     [5000 / 3, 4, '0.1568'],
     [25000 / 3, 4, '0.7814'],
-    [5000 * choose(11, 2), 3, '22.808'],
+    [5000 * binomialCoefficient(11, 2), 3, '22.808'],
     [(5000 * 8000) / 3, 5, '99.99965'],
   ] as const)('%d sets: %s %%', (sets, digits, expected) => {
-    expect((100 * lossOfSimultaneousFailures(5000, 3, 50, sets)).toFixed(digits)).toBe(expected)
+    expect((100 * computeSimultaneousLossProbability(5000, 3, 50, sets)).toFixed(digits)).toBe(expected)
   })
 })
 
@@ -57,17 +57,22 @@ describe('loss by independent failures (Kleppmann 2017)', () => {
     [10000, '2.553e-3'],
   ] as const)('%i nodes: %s', (nodes, expected) => {
     const digits = expected.indexOf('e') - 2
-    expect(lossOfIndependentFailures(nodes, 3, 256 * nodes, 0.001).toExponential(digits)).toBe(expected)
+    expect(computeIndependentLossProbability(nodes, 3, 256 * nodes, 0.001).toExponential(digits)).toBe(expected)
   })
 })
 
 describe('staleness (PBS)', () => {
   it('N=3 R=W=1', () => {
-    expect(staleReadProbability(3, 1, 1).toFixed(4)).toBe('0.6667')
-    expect([2, 3, 5, 10].map(k => freshWithin(3, 1, 1, k).toFixed(4))).toEqual(['0.5556', '0.7037', '0.8683', '0.9827'])
+    expect(computeStaleReadProbability(3, 1, 1).toFixed(4)).toBe('0.6667')
+    expect([2, 3, 5, 10].map(k => computeFreshReadProbability(3, 1, 1, k).toFixed(4))).toEqual([
+      '0.5556',
+      '0.7037',
+      '0.8683',
+      '0.9827',
+    ])
   })
   it('N=3 R=1 W=2', () => {
-    expect([1, 2, 5].map(k => freshWithin(3, 1, 2, k).toFixed(3))).toEqual(['0.667', '0.889', '0.996'])
+    expect([1, 2, 5].map(k => computeFreshReadProbability(3, 1, 2, k).toFixed(3))).toEqual(['0.667', '0.889', '0.996'])
   })
 })
 
@@ -79,7 +84,7 @@ describe('heap (cassandra-env.sh)', () => {
     [16, 4096, 800],
     [32, 8192, 800],
   ] as const)('%i GiB: %i/%i', (gib, heap, newSize) => {
-    expect(calculatedHeap(gib * 1024, 8)).toEqual({ heap, newSize })
+    expect(computeDefaultHeap(gib * 1024, 8)).toEqual({ heap, newSize })
   })
 })
 
@@ -90,37 +95,37 @@ describe('failure detection', () => {
     [12, '27.6'],
     [16, '36.8'],
   ] as const)('phi %i: %s s', (phi, expected) => {
-    expect(convictionSeconds(phi).toFixed(1)).toBe(expected)
-    expect(freshConvictionSeconds(phi)).toBeCloseTo(2 * convictionSeconds(phi), 9)
+    expect(computeConvictionSeconds(phi).toFixed(1)).toBe(expected)
+    expect(computeStartupConvictionSeconds(phi)).toBeCloseTo(2 * computeConvictionSeconds(phi), 9)
   })
 })
 
 describe('single datacenter', () => {
   it('RF 3, QUORUM', () => {
-    expect(quorumSummary(3, 2, 2)).toEqual({ quorum: 2, consistent: true, survives: 1, durableLoss: 1 })
-    expect(quorumSummary(3, 1, 1)).toEqual({ quorum: 2, consistent: false, survives: 2, durableLoss: 0 })
+    expect(summarizeQuorum(3, 2, 2)).toEqual({ quorum: 2, consistent: true, survives: 1, durableLoss: 1 })
+    expect(summarizeQuorum(3, 1, 1)).toEqual({ quorum: 2, consistent: false, survives: 2, durableLoss: 0 })
   })
 })
 
 describe('timeline', () => {
   it('tells conviction, the end of hints, and of tombstones', () => {
-    const all = timelineOf({})
-    expect(all.map(({ after, event }) => [Math.round(after * 10) / 10, event])).toEqual([
+    const timeline = buildTimeline({})
+    expect(timeline.map(({ after, event }) => [Math.round(after * 10) / 10, event])).toEqual([
       [18.4, 'convicted'],
       [10800, 'hints-stop'],
       [864000, 'tombstones-expire'],
       [864000, 'hints-expire'],
     ])
-    expect(timelineOf({}, 3600).map(each => each.event)).toEqual(['convicted'])
+    expect(buildTimeline({}, 3600).map(entry => entry.event)).toEqual(['convicted'])
   })
   it('hints expire early when gc_grace_seconds is short', () => {
-    const all = timelineOf({
+    const timeline = buildTimeline({
       tables: [
         { name: 'shop.carts', gcGraceSeconds: 3600 },
         { name: 'shop.users', gcGraceSeconds: 864000 },
       ],
     })
-    expect(all.map(each => each.event)).toEqual(['convicted', 'tombstones-expire', 'hints-expire', 'hints-stop'])
-    expect(all[1]!.tables).toEqual(['shop.carts'])
+    expect(timeline.map(entry => entry.event)).toEqual(['convicted', 'tombstones-expire', 'hints-expire', 'hints-stop'])
+    expect(timeline[1]!.tables).toEqual(['shop.carts'])
   })
 })

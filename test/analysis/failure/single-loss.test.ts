@@ -3,19 +3,19 @@
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { allCopiesInOneRack } from '../../../server/src/core/analysis/failure/copies-in-units.ts'
-import type { LossKind, LossQuestion } from '../../../server/src/core/analysis/failure/single-loss.ts'
-import { fatalAlone } from '../../../server/src/core/analysis/failure/single-loss-search.ts'
-import { type LossUnit, lossOf } from '../../../server/src/core/analysis/network/reachability.ts'
+import { findRacksWithAllReplicas } from '../../../server/src/core/analysis/failure/copies-in-units.ts'
+import type { SingleFailureKind, SingleFailureQuery } from '../../../server/src/core/analysis/failure/single-loss.ts'
+import { findSinglePointsOfFailure } from '../../../server/src/core/analysis/failure/single-loss-search.ts'
+import { type FailureUnit, resolveFailureUnits } from '../../../server/src/core/analysis/network/reachability.ts'
 import type { ConsistencyLevel } from '../../../server/src/core/analysis/requests/consistency-level.ts'
-import { checksOf } from '../../../server/src/core/analysis/requests/request-checks.ts'
+import { getRequirements } from '../../../server/src/core/analysis/requests/request-checks.ts'
 import {
-  type ClusterShape,
-  clusterShape,
-  type PlacedReplication,
+  type ClusterTopology,
+  createTopology,
+  type RingReplication,
 } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
-import { ringOf, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import { simulateLoss } from '../../../server/src/core/simulation/simulated-loss.ts'
+import { buildTokenRing, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { simulateFailure } from '../../../server/src/core/simulation/simulated-loss.ts'
 import { randomCluster, randomReplication } from '../random-clusters.ts'
 
 const levels: readonly ConsistencyLevel[] = [
@@ -30,64 +30,64 @@ const levels: readonly ConsistencyLevel[] = [
   'LOCAL_SERIAL',
 ]
 
-function question(
-  shape: ClusterShape,
+function createQuery(
+  topology: ClusterTopology,
   ring: TokenRing | undefined,
-  replication: PlacedReplication,
+  replication: RingReplication,
   level: ConsistencyLevel,
-  client: string,
-): LossQuestion {
-  const checks = checksOf({ operation: 'read', level, datacenter: client }, replication, '5.0')
+  clientDatacenter: string,
+): SingleFailureQuery {
+  const requirements = getRequirements({ operation: 'read', level, datacenter: clientDatacenter }, replication, '5.0')
   return {
-    shape,
+    topology,
     ring,
     replication,
-    checks: checks.kind === 'checks' ? checks.checks : [],
-    complete: true,
-    racksUnknown: new Set(),
-    client,
+    requirements: requirements.kind === 'checks' ? requirements.requirements : [],
+    isComplete: true,
+    datacentersWithUnknownRacks: new Set(),
+    clientDatacenter,
   }
 }
 
 /** Units of a kind, by datacenter, that leave the client's datacenter a coordinator. */
-function units(
-  shape: ClusterShape,
-  kind: LossKind,
+function listFailureUnits(
+  topology: ClusterTopology,
+  kind: SingleFailureKind,
   client: string,
-): readonly { readonly datacenter: string; readonly unit: LossUnit }[] {
-  const all: { datacenter: string; unit: LossUnit }[] =
+): readonly { readonly datacenter: string; readonly unit: FailureUnit }[] {
+  const candidates: { datacenter: string; unit: FailureUnit }[] =
     kind === 'node'
-      ? shape.nodes.map(({ name, datacenter }) => ({ datacenter, unit: { kind, name } }))
+      ? topology.nodes.map(({ name, datacenter }) => ({ datacenter, unit: { kind, name } }))
       : kind === 'datacenter'
-        ? shape.datacenters.filter(name => name !== client).map(name => ({ datacenter: name, unit: { kind, name } }))
-        : shape.racks.map(({ datacenter, name }) => ({
-            datacenter: shape.datacenters[datacenter]!,
-            unit: { kind: 'rack', datacenter: shape.datacenters[datacenter]!, rack: name },
+        ? topology.datacenters.filter(name => name !== client).map(name => ({ datacenter: name, unit: { kind, name } }))
+        : topology.racks.map(({ datacenter, name }) => ({
+            datacenter: topology.datacenters[datacenter]!,
+            unit: { kind: 'rack', datacenter: topology.datacenters[datacenter]!, rack: name },
           }))
-  const own = shape.nodesOfDatacenter[shape.datacenters.indexOf(client)]!
-  return all.filter(({ unit }) => {
-    const { loss } = lossOf(shape, undefined, [unit])
-    return own.some(node => !loss.hosts.has(node))
+  const coordinators = topology.nodesByDatacenter[topology.datacenters.indexOf(client)]!
+  return candidates.filter(({ unit }) => {
+    const { failure } = resolveFailureUnits(topology, undefined, [unit])
+    return coordinators.some(node => !failure.hosts.has(node))
   })
 }
 
-const nameOf = (unit: LossUnit) => (unit.kind === 'rack' ? unit.rack : unit.kind === 'tunnel' ? '' : unit.name)
-const severalRacks = (shape: ClusterShape, datacenter: string) =>
-  new Set(shape.nodes.filter(node => node.datacenter === datacenter).map(({ rack }) => rack)).size > 1
+const getUnitName = (unit: FailureUnit) => (unit.kind === 'rack' ? unit.rack : unit.kind === 'tunnel' ? '' : unit.name)
+const hasMultipleRacks = (topology: ClusterTopology, datacenter: string) =>
+  new Set(topology.nodes.filter(node => node.datacenter === datacenter).map(({ rack }) => rack)).size > 1
 
-function broken(
-  shape: ClusterShape,
+function isUnavailable(
+  topology: ClusterTopology,
   ring: TokenRing,
-  replication: PlacedReplication,
+  replication: RingReplication,
   level: ConsistencyLevel,
   client: string,
-  lost: readonly LossUnit[],
+  failedUnits: readonly FailureUnit[],
 ): boolean {
-  const { loss } = lossOf(shape, undefined, lost)
-  const { outcomes } = simulateLoss(
-    { shape, ring, partitioner: 'murmur3', release: '5.0' },
+  const { failure } = resolveFailureUnits(topology, undefined, failedUnits)
+  const { outcomes } = simulateFailure(
+    { topology, ring, partitioner: 'murmur3', version: '5.0' },
     [{ name: 'shop', replication }],
-    loss,
+    failure,
     {
       operations: ['read'],
       levels: [level],
@@ -97,37 +97,43 @@ function broken(
   return outcomes[0]!.verdict !== 'survives'
 }
 
-const situation = fc.tuple(randomCluster(), randomReplication, fc.constantFrom(...levels), fc.nat(1))
+const scenario = fc.tuple(randomCluster(), randomReplication, fc.constantFrom(...levels), fc.nat(1))
 
 describe('one lost thing', () => {
   test.each(['node', 'rack', 'datacenter'] as const)(
     '%s: with known tokens, fatal units are those that the simulator calls fatal',
     kind => {
       fc.assert(
-        fc.property(situation, ([{ nodes, shape }, replication, level, number]) => {
-          const client = shape.datacenters[number % shape.datacenters.length]!
-          const ring = ringOf(clusterShape(nodes))
-          if (broken(shape, ring, replication, level, client, [])) return
-          const found = fatalAlone(question(ring.shape, ring, replication, level, client), kind)
-          for (const datacenter of shape.datacenters) {
-            if (kind === 'rack' && !severalRacks(shape, datacenter)) continue
-            const fatal = units(shape, kind, client)
+        fc.property(scenario, ([{ nodes, topology }, replication, level, clientIndex]) => {
+          const client = topology.datacenters[clientIndex % topology.datacenters.length]!
+          const ring = buildTokenRing(createTopology(nodes))
+          if (isUnavailable(topology, ring, replication, level, client, [])) return
+          const results = findSinglePointsOfFailure(createQuery(ring.topology, ring, replication, level, client), kind)
+          for (const datacenter of topology.datacenters) {
+            if (kind === 'rack' && !hasMultipleRacks(topology, datacenter)) continue
+            const breaking = listFailureUnits(topology, kind, client)
               .filter(
-                each => each.datacenter === datacenter && broken(shape, ring, replication, level, client, [each.unit]),
+                candidate =>
+                  candidate.datacenter === datacenter &&
+                  isUnavailable(topology, ring, replication, level, client, [candidate.unit]),
               )
-              .map(({ unit }) => nameOf(unit))
-            const here = found.find(each => each.datacenter === datacenter)
+              .map(({ unit }) => getUnitName(unit))
+            const localResult = results.find(result => result.datacenter === datacenter)
             if (kind === 'node') {
               // Nodes whose loss leaves nobody to ask are not judged by the simulator.
-              const judged = units(shape, kind, client).filter(each => each.datacenter === datacenter).length
-              if (judged > 0) expect(here !== undefined).toBe(fatal.length > 0)
+              const simulatedCount = listFailureUnits(topology, kind, client).filter(
+                candidate => candidate.datacenter === datacenter,
+              ).length
+              if (simulatedCount > 0) expect(localResult !== undefined).toBe(breaking.length > 0)
             } else {
-              const judged = new Set(
-                units(shape, kind, client)
-                  .filter(each => each.datacenter === datacenter)
-                  .map(({ unit }) => nameOf(unit)),
+              const simulatedNames = new Set(
+                listFailureUnits(topology, kind, client)
+                  .filter(candidate => candidate.datacenter === datacenter)
+                  .map(({ unit }) => getUnitName(unit)),
               )
-              expect([...(here?.units ?? [])].filter(name => judged.has(name)).sort()).toEqual([...fatal].sort())
+              expect([...(localResult?.units ?? [])].filter(name => simulatedNames.has(name)).sort()).toEqual(
+                [...breaking].sort(),
+              )
             }
           }
         }),
@@ -140,24 +146,29 @@ describe('one lost thing', () => {
     '%s: without tokens, certain holds in every ring and silence means that none breaks',
     kind => {
       fc.assert(
-        fc.property(situation, ([{ nodes, shape }, replication, level, number]) => {
-          const client = shape.datacenters[number % shape.datacenters.length]!
-          const ring = ringOf(clusterShape(nodes))
-          if (replication.kind === 'simple' || broken(shape, ring, replication, level, client, [])) return
-          const found = fatalAlone(question(shape, undefined, replication, level, client), kind)
-          for (const datacenter of shape.datacenters) {
-            if (kind === 'rack' && !severalRacks(shape, datacenter)) continue
-            const candidates = units(shape, kind, client).filter(each => each.datacenter === datacenter)
-            const all =
+        fc.property(scenario, ([{ nodes, topology }, replication, level, clientIndex]) => {
+          const client = topology.datacenters[clientIndex % topology.datacenters.length]!
+          const ring = buildTokenRing(createTopology(nodes))
+          if (replication.kind === 'simple' || isUnavailable(topology, ring, replication, level, client, [])) return
+          const results = findSinglePointsOfFailure(createQuery(topology, undefined, replication, level, client), kind)
+          for (const datacenter of topology.datacenters) {
+            if (kind === 'rack' && !hasMultipleRacks(topology, datacenter)) continue
+            const candidates = listFailureUnits(topology, kind, client).filter(
+              candidate => candidate.datacenter === datacenter,
+            )
+            const unitCount =
               kind === 'rack'
-                ? shape.racks.filter(rack => shape.datacenters[rack.datacenter] === datacenter).length
+                ? topology.racks.filter(rack => topology.datacenters[rack.datacenter] === datacenter).length
                 : candidates.length
-            const fatal = candidates.filter(each => broken(shape, ring, replication, level, client, [each.unit]))
-            const here = found.find(each => each.datacenter === datacenter)
-            if (!here) expect(fatal).toEqual([])
-            else if (here.certainty === 'certain' && candidates.length === all && kind !== 'node')
-              expect(fatal.length).toBeGreaterThan(0)
-            if (here && kind === 'rack') for (const { unit } of fatal) expect(here.units).toContain(nameOf(unit))
+            const breaking = candidates.filter(candidate =>
+              isUnavailable(topology, ring, replication, level, client, [candidate.unit]),
+            )
+            const localResult = results.find(result => result.datacenter === datacenter)
+            if (!localResult) expect(breaking).toEqual([])
+            else if (localResult.certainty === 'certain' && candidates.length === unitCount && kind !== 'node')
+              expect(breaking.length).toBeGreaterThan(0)
+            if (localResult && kind === 'rack')
+              for (const { unit } of breaking) expect(localResult.units).toContain(getUnitName(unit))
           }
         }),
         { numRuns: 150, seed: 8 },
@@ -167,28 +178,28 @@ describe('one lost thing', () => {
 
   test('SimpleStrategy: data in one rack is data that the rack alone breaks at ONE', () => {
     fc.assert(
-      fc.property(randomCluster(), fc.integer({ min: 2, max: 3 }), ({ nodes, shape }, all) => {
-        const ring = ringOf(clusterShape(nodes))
-        const replication: PlacedReplication = { kind: 'simple', factor: { all, transient: 0 } }
-        const found = allCopiesInOneRack(ring, replication)
-        const fatal = shape.racks.flatMap((rack, i) => {
-          const datacenter = shape.datacenters[rack.datacenter]!
-          const other = shape.datacenters.find(name =>
-            shape.nodes.some(node => node.datacenter === name && (name !== datacenter || node.rack !== rack.name)),
+      fc.property(randomCluster(), fc.integer({ min: 2, max: 3 }), ({ nodes, topology }, rf) => {
+        const ring = buildTokenRing(createTopology(nodes))
+        const replication: RingReplication = { kind: 'simple', rf: { total: rf, transient: 0 } }
+        const concentration = findRacksWithAllReplicas(ring, replication)
+        const breaking = topology.racks.flatMap((rack, i) => {
+          const datacenter = topology.datacenters[rack.datacenter]!
+          const client = topology.datacenters.find(name =>
+            topology.nodes.some(node => node.datacenter === name && (name !== datacenter || node.rack !== rack.name)),
           )
-          return other !== undefined &&
-            broken(shape, ring, replication, 'ONE', other, [{ kind: 'rack', datacenter, rack: rack.name }])
+          return client !== undefined &&
+            isUnavailable(topology, ring, replication, 'ONE', client, [{ kind: 'rack', datacenter, rack: rack.name }])
             ? [i]
             : []
         })
-        const judged = found.racks.filter(rack =>
-          shape.nodes.some(
+        const reportedRacks = concentration.racks.filter(rack =>
+          topology.nodes.some(
             node =>
-              node.datacenter !== shape.datacenters[shape.racks[rack]!.datacenter] ||
-              node.rack !== shape.racks[rack]!.name,
+              node.datacenter !== topology.datacenters[topology.racks[rack]!.datacenter] ||
+              node.rack !== topology.racks[rack]!.name,
           ),
         )
-        expect([...judged].sort()).toEqual([...fatal].sort())
+        expect([...reportedRacks].sort()).toEqual([...breaking].sort())
       }),
       { numRuns: 100, seed: 9 },
     )

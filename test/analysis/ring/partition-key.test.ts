@@ -3,18 +3,18 @@ import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
+  computeKeyToken,
+  encodeJavaUtf8,
   type KeyType,
   keyTypes,
-  partitionKey,
   serializeColumn,
-  tokenOfKey,
-  utf8,
+  serializePartitionKey,
 } from '../../../server/src/core/analysis/ring/partition-key.ts'
-import { randomPartitionerToken } from '../../../server/src/core/analysis/ring/random-partitioner-token.ts'
+import { computeRandomPartitionerToken } from '../../../server/src/core/analysis/ring/random-partitioner-token.ts'
 
-const hexOf = (type: KeyType, value: string) => {
+const serializeToHex = (type: KeyType, value: string) => {
   const column = serializeColumn({ type, value })
-  return column.kind === 'bytes' ? Buffer.from(column.bytes).toString('hex') : column.why
+  return column.kind === 'bytes' ? Buffer.from(column.bytes).toString('hex') : column.reason
 }
 
 describe('partition keys', () => {
@@ -31,7 +31,7 @@ describe('partition keys', () => {
     ['boolean', 'FALSE', '00'],
     ['float', '1.5', '3fc00000'],
   ] as const)('%s %s', (type, value, expected) => {
-    expect(hexOf(type, value)).toBe(expected)
+    expect(serializeToHex(type, value)).toBe(expected)
   })
   it.each([
     ['int', '2147483648'],
@@ -47,13 +47,16 @@ describe('partition keys', () => {
     ['varint', '1.5'],
     ['decimal', '.'],
   ] as const)('refuses %s %s', (type, value) => {
-    expect(tokenOfKey([{ type, value }])).toEqual({ kind: 'refused', why: `${JSON.stringify(value)} is no ${type}` })
+    expect(computeKeyToken([{ type, value }])).toEqual({
+      kind: 'refused',
+      reason: `${JSON.stringify(value)} is no ${type}`,
+    })
   })
   it('answers on any text', () => {
     fc.assert(
       fc.property(fc.constantFrom(...keyTypes), fc.string(), (type, value) =>
         ['bytes', 'refused'].includes(
-          partitionKey([
+          serializePartitionKey([
             { type, value },
             { type: 'int', value: '1' },
           ]).kind,
@@ -63,7 +66,9 @@ describe('partition keys', () => {
   })
   it('encodes text as Buffer does', () => {
     fc.assert(
-      fc.property(fc.string({ unit: 'grapheme' }), text => Buffer.from(utf8(text)).equals(Buffer.from(text, 'utf8'))),
+      fc.property(fc.string({ unit: 'grapheme' }), text =>
+        Buffer.from(encodeJavaUtf8(text)).equals(Buffer.from(text, 'utf8')),
+      ),
     )
   })
 })
@@ -73,17 +78,17 @@ describe('RandomPartitioner', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), key => {
         const digest = BigInt.asIntN(128, BigInt(`0x${createHash('md5').update(key).digest('hex')}`))
-        expect(randomPartitionerToken(key)).toBe(digest < 0n ? -digest : digest)
+        expect(computeRandomPartitionerToken(key)).toBe(digest < 0n ? -digest : digest)
       }),
     )
   })
   it('takes the absolute value', () => {
-    expect(randomPartitionerToken(new Uint8Array())).toBe(-1n)
-    expect(tokenOfKey([{ type: 'text', value: 'key' }], 'random')).toEqual({
+    expect(computeRandomPartitionerToken(new Uint8Array())).toBe(-1n)
+    expect(computeKeyToken([{ type: 'text', value: 'key' }], 'random')).toEqual({
       kind: 'token',
       token: 0x3c6e0b8a9c15224a8228b9a98ca1531dn,
     })
-    expect(randomPartitionerToken(utf8('a'))).toBe(0x0cc175b9c0f1b6a831c399e269772661n)
-    expect(randomPartitionerToken(utf8('b'))).toBe((1n << 128n) - 0x92eb5ffee6ae2fec3ad71c777531578fn)
+    expect(computeRandomPartitionerToken(encodeJavaUtf8('a'))).toBe(0x0cc175b9c0f1b6a831c399e269772661n)
+    expect(computeRandomPartitionerToken(encodeJavaUtf8('b'))).toBe((1n << 128n) - 0x92eb5ffee6ae2fec3ad71c777531578fn)
   })
 })

@@ -2,39 +2,39 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  type Distances,
-  requestTime,
+  computeMinLatency,
+  type LatencyModel,
   type TimedRequest,
   timedOperations,
 } from '../../../server/src/core/analysis/time/request-time.ts'
 
 const names = ['dc1', 'dc2', 'dc3']
 const factors = fc.record(Object.fromEntries(names.map(name => [name, fc.integer({ min: 0, max: 5 })])))
-const trips = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 3, maxLength: 3 })
+const roundTrips = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 3, maxLength: 3 })
 
 /** dc1-dc2, dc1-dc3, dc2-dc3. */
-const between = (millis: readonly number[]) => (one: string, other: string) =>
-  millis[names.indexOf(one) + names.indexOf(other) - 1]
+const createRoundTripLookup = (millis: readonly number[]) => (from: string, to: string) =>
+  millis[names.indexOf(from) + names.indexOf(to) - 1]
 
-function distances(
+function createDistances(
   replicas: Record<string, number>,
   millis: readonly number[],
-  lost: Record<string, number>,
-): Distances {
-  const placed = Object.entries(replicas).filter(([, all]) => all > 0)
+  downReplicas: Record<string, number>,
+): LatencyModel {
+  const replicated = Object.entries(replicas).filter(([, rf]) => rf > 0)
   return {
     replication: {
       kind: 'networkTopology',
-      factors: new Map(placed.map(([name, all]) => [name, { all, transient: 0 }])),
+      rfByDatacenter: new Map(replicated.map(([name, rf]) => [name, { total: rf, transient: 0 }])),
     },
-    lost: new Map(Object.entries(lost)),
+    failedReplicas: new Map(Object.entries(downReplicas)),
     localMillis: 1,
-    between: between(millis),
+    getRoundTrip: createRoundTripLookup(millis),
     tokenAware: true,
   }
 }
 
-const request = fc.record({
+const randomRequest = fc.record({
   operation: fc.constantFrom(...timedOperations),
   level: fc.constantFrom('ONE', 'QUORUM', 'LOCAL_QUORUM', 'EACH_QUORUM', 'ALL'),
   serial: fc.constantFrom('SERIAL', 'LOCAL_SERIAL'),
@@ -42,41 +42,44 @@ const request = fc.record({
   clientDatacenter: fc.constantFrom(...names),
 }) as fc.Arbitrary<TimedRequest>
 
-const floorOf = (of: Distances, asked: TimedRequest) => requestTime(of, asked)?.floorMillis ?? Number.POSITIVE_INFINITY
+const getMinLatency = (distances: LatencyModel, request: TimedRequest) =>
+  computeMinLatency(distances, request)?.minMillis ?? Number.POSITIVE_INFINITY
 
 test('a loss never makes a request faster', () => {
   fc.assert(
-    fc.property(factors, trips, factors, request, (replicas, millis, lost, asked) => {
+    fc.property(factors, roundTrips, factors, randomRequest, (replicas, millis, downReplicas, request) => {
       // A counter without a replica in its datacenter is led elsewhere, which may be nearer to the others.
-      fc.pre(asked.operation !== 'counter')
-      const whole = floorOf(distances(replicas, millis, {}), asked)
-      expect(floorOf(distances(replicas, millis, lost), asked)).toBeGreaterThanOrEqual(whole)
+      fc.pre(request.operation !== 'counter')
+      const healthyLatency = getMinLatency(createDistances(replicas, millis, {}), request)
+      expect(getMinLatency(createDistances(replicas, millis, downReplicas), request)).toBeGreaterThanOrEqual(
+        healthyLatency,
+      )
     }),
   )
 })
 
 test('nor does a longer link', () => {
   fc.assert(
-    fc.property(factors, trips, trips, request, (replicas, millis, more, asked) => {
-      fc.pre(asked.operation !== 'counter')
-      const longer = millis.map((each, at) => each + more[at]!)
-      const near = floorOf(distances(replicas, millis, {}), asked)
-      expect(floorOf(distances(replicas, longer, {}), asked)).toBeGreaterThanOrEqual(near)
+    fc.property(factors, roundTrips, roundTrips, randomRequest, (replicas, millis, delays, request) => {
+      fc.pre(request.operation !== 'counter')
+      const longer = millis.map((roundTrip, index) => roundTrip + delays[index]!)
+      const baseline = getMinLatency(createDistances(replicas, millis, {}), request)
+      expect(getMinLatency(createDistances(replicas, longer, {}), request)).toBeGreaterThanOrEqual(baseline)
     }),
   )
 })
 
 test('what is decided without another datacenter needs no link', () => {
   fc.assert(
-    fc.property(factors, trips, fc.constantFrom('v1', 'v2'), (replicas, millis, paxos) => {
+    fc.property(factors, roundTrips, fc.constantFrom('v1', 'v2'), (replicas, millis, paxos) => {
       fc.pre(replicas.dc1! > 0)
-      const asked = {
+      const request = {
         operation: 'lwt',
         level: 'LOCAL_QUORUM',
         serial: 'LOCAL_SERIAL',
         clientDatacenter: 'dc1',
       } as const
-      expect(floorOf(distances(replicas, millis, {}), { ...asked, paxos })).toBeLessThanOrEqual(4)
+      expect(getMinLatency(createDistances(replicas, millis, {}), { ...request, paxos })).toBeLessThanOrEqual(4)
     }),
   )
 })

@@ -3,74 +3,78 @@
  * Cassandra's own.
  */
 import { describe, expect, test } from 'vitest'
-import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { refusalsOfLoading } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
-import { validateStart } from '../../../server/src/core/validation/cassandra-yaml/start/start-validation.ts'
+import { findLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
+import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/start/start-validation.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { fileQuestions, propertyQuestions, type Question, retryQuestions } from './questions.ts'
+import { loadFileCases, loadPropertyCases, loadRetryCases, type RecordedCase } from './questions.ts'
 
 /** L, S or A, as Cassandra would say. */
-function verdictOf(text: string, line: ReleaseLine): string {
+function predictVerdict(text: string, series: VersionSeries): string {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text })
-  if (yaml.problems.length > 0 || refusalsOfLoading(yaml, line).length > 0) return 'L'
-  return validateStart(yaml, line).some(refusal => !refusal.later) ? 'S' : 'A'
+  if (yaml.problems.length > 0 || findLoadErrors(yaml, series).length > 0) return 'L'
+  return validateStartup(yaml, series).some(error => !error.isLateCheck) ? 'S' : 'A'
 }
 
 /** Whether the product, asked as `check --isolated --cassandra` asks it, says that the file is refused. */
-function isRefusedByFindings(text: string, line: ReleaseLine): boolean {
+function isRejectedByFindings(text: string, series: VersionSeries): boolean {
   const workspace = createWorkspace({
     today: '2026-06-01',
     isolated: true,
-    statedRelease: { stated: true, line, candidates: [line] },
+    versionOverride: { stated: true, series, candidates: [series] },
   })
   workspace.apply({ set: [{ path: 'cassandra.yaml', text }] })
   return workspace.snapshot().findings.some(finding => finding.effect === 'refuses')
 }
 
-function disagreements(
-  questions: Iterable<Question>,
-  answer: (yaml: string) => string,
-): { readonly asked: number; readonly wrong: string[] } {
-  const wrong: string[] = []
-  let asked = 0
-  for (const { name, yaml, verdict } of questions) {
-    asked++
-    const mine = answer(yaml)
-    if (mine !== verdict && !(verdict === 'R' && mine !== 'A'))
-      wrong.push(`${name}: Cassandra ${verdict}, Foretell ${mine}`)
+function findMismatches(
+  cases: Iterable<RecordedCase>,
+  predict: (yaml: string) => string,
+): { readonly total: number; readonly mismatches: string[] } {
+  const mismatches: string[] = []
+  let total = 0
+  for (const { name, yaml, verdict } of cases) {
+    total++
+    const predicted = predict(yaml)
+    if (predicted !== verdict && !(verdict === 'R' && predicted !== 'A'))
+      mismatches.push(`${name}: Cassandra ${verdict}, Foretell ${predicted}`)
   }
-  return { asked, wrong }
+  return { total, mismatches }
 }
 
-describe.each(releaseLines)('Cassandra %s', line => {
+describe.each(allVersionSeries)('Cassandra %s', series => {
   test('every property with every value', () => {
-    const { asked, wrong } = disagreements(propertyQuestions(line), yaml => verdictOf(yaml, line))
-    expect(wrong).toEqual([])
-    expect(asked).toBeGreaterThan(3000)
+    const { total, mismatches } = findMismatches(loadPropertyCases(series), yaml => predictVerdict(yaml, series))
+    expect(mismatches).toEqual([])
+    expect(total).toBeGreaterThan(3000)
   })
 
   test('combinations of settings', () => {
-    const { asked, wrong } = disagreements(fileQuestions('combinations.jsonl', line), yaml => verdictOf(yaml, line))
-    expect(wrong).toEqual([])
-    expect(asked).toBeGreaterThan(100)
+    const { total, mismatches } = findMismatches(loadFileCases('combinations.jsonl', series), yaml =>
+      predictVerdict(yaml, series),
+    )
+    expect(mismatches).toEqual([])
+    expect(total).toBeGreaterThan(100)
   })
 
   test('files of real repositories', () => {
-    const { asked, wrong } = disagreements(fileQuestions('corpus.jsonl', line), yaml => verdictOf(yaml, line))
-    expect(wrong).toEqual([])
-    expect(asked).toBeGreaterThan(30)
+    const { total, mismatches } = findMismatches(loadFileCases('corpus.jsonl', series), yaml =>
+      predictVerdict(yaml, series),
+    )
+    expect(mismatches).toEqual([])
+    expect(total).toBeGreaterThan(30)
   })
 
   test('findings say so too', () => {
-    const questions = [...fileQuestions('combinations.jsonl', line), ...fileQuestions('corpus.jsonl', line)]
-    const { wrong } = disagreements(questions, yaml => (isRefusedByFindings(yaml, line) ? 'R' : 'A'))
-    expect(wrong).toEqual([])
+    const cases = [...loadFileCases('combinations.jsonl', series), ...loadFileCases('corpus.jsonl', series)]
+    const { mismatches } = findMismatches(cases, yaml => (isRejectedByFindings(yaml, series) ? 'R' : 'A'))
+    expect(mismatches).toEqual([])
   })
 })
 
 test('strategies of retries in 6.0', () => {
-  const { asked, wrong } = disagreements(retryQuestions(), yaml => verdictOf(yaml, '6.0'))
-  expect(wrong).toEqual([])
-  expect(asked).toBeGreaterThan(180)
+  const { total, mismatches } = findMismatches(loadRetryCases(), yaml => predictVerdict(yaml, '6.0'))
+  expect(mismatches).toEqual([])
+  expect(total).toBeGreaterThan(180)
 })

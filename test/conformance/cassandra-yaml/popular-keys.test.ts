@@ -5,15 +5,15 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { isReleaseLine } from '../../../server/src/core/catalog/release.ts'
-import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { findProperty, topClass } from '../../../server/src/core/catalog/settings-catalogue.ts'
-import { firstPatchOf } from '../../../server/src/core/catalog/settings-since-patch.ts'
+import { isVersionSeries } from '../../../server/src/core/catalog/release.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { findConfigProperty, rootConfigClass } from '../../../server/src/core/catalog/settings-catalogue.ts'
+import { findFirstPatchWithSetting } from '../../../server/src/core/catalog/settings-since-patch.ts'
 
 const [header = '', ...rows] = readFileSync(join(import.meta.dirname, 'popular-keys.tsv'), 'utf8')
   .trim()
   .split('\n')
-const lines = header.split('\t').slice(1).filter(isReleaseLine)
+const tableSeries = header.split('\t').slice(1).filter(isVersionSeries)
 
 /** 5.0.9 and 6.0-alpha2 are newer than the sources that were read. */
 const changedSince = new Map([
@@ -24,20 +24,20 @@ const changedSince = new Map([
   ['password_validator 6.0', 'REFUSED'],
 ])
 
-function answer(line: ReleaseLine, key: string): string {
-  const found = findProperty(line, topClass, key)
-  if (!found) return 'REFUSED'
-  return found.renamed && found.name !== key ? `alias->${found.name}` : 'accepted'
+function classifyKey(series: VersionSeries, key: string): string {
+  const property = findConfigProperty(series, rootConfigClass, key)
+  if (!property) return 'REFUSED'
+  return property.renamed && property.name !== key ? `alias->${property.name}` : 'accepted'
 }
 
-test.each(rows.map(row => [row.split('\t')[0]!, row.split('\t').slice(1)] as const))('%s', (key, said) => {
-  const wanted = lines.map(
-    (line, i) => changedSince.get(`${key} ${line}`) ?? /^(?:REFUSED|accepted|alias->\w+)/.exec(said[i]!)![0],
+test.each(rows.map(row => [row.split('\t')[0]!, row.split('\t').slice(1)] as const))('%s', (key, cells) => {
+  const expected = tableSeries.map(
+    (series, i) => changedSince.get(`${key} ${series}`) ?? /^(?:REFUSED|accepted|alias->\w+)/.exec(cells[i]!)![0],
   )
-  expect(lines.map(line => answer(line, key))).toEqual(wanted)
-  for (const [i, line] of lines.entries()) {
-    const since = /\(>=\d+\.\d+\.(\d+)\)/.exec(said[i]!)?.[1]
-    if (since !== undefined && line !== '6.0') expect(firstPatchOf(line, key)).toBe(Number(since))
+  expect(tableSeries.map(series => classifyKey(series, key))).toEqual(expected)
+  for (const [i, series] of tableSeries.entries()) {
+    const since = /\(>=\d+\.\d+\.(\d+)\)/.exec(cells[i]!)?.[1]
+    if (since !== undefined && series !== '6.0') expect(findFirstPatchWithSetting(series, key)).toBe(Number(since))
   }
 })
 

@@ -16,7 +16,7 @@ const files = new Map(
 )
 
 /** Operation of the command line → operation as it was measured. */
-const measuredAs = {
+const recordedOperationNames = {
   read: 'read',
   write: 'write',
   lwt: 'lwt_update',
@@ -48,50 +48,50 @@ const withPaxos2 = new Map(
 
 describe.each(['3.11.19', '4.1.10', '5.0.9'])('%s', version => {
   const golden: Golden = JSON.parse(readFileSync(join(import.meta.dirname, `outcomes-${version}.json`), 'utf8'))
-  const line = /^\d+\.\d+/.exec(version)![0]
+  const series = /^\d+\.\d+/.exec(version)![0]
 
   const scenarios = Object.entries(golden.outcomes)
   const variants = version.startsWith('3') ? ['v1'] : ['v1', 'v2']
-  test.each(variants.flatMap(paxos => scenarios.map(([scenario, measured]) => [scenario, paxos, measured] as const)))(
+  test.each(variants.flatMap(paxos => scenarios.map(([scenario, recorded]) => [scenario, paxos, recorded] as const)))(
     '%s, paxos %s',
-    async (scenario, paxos, measured) => {
-      const lost =
+    async (scenario, paxos, recorded) => {
+      const failureArgs =
         scenario === 'none'
           ? []
           : scenario
               .replace('lost:', '')
               .split('+')
               .flatMap(name => ['--lose', `node:${name}`])
-      const wrong: string[] = []
+      const mismatches: string[] = []
       let compared = 0
-      for (const [operation, plain] of Object.entries(measuredAs)) {
-        const name = paxos === 'v2' ? `${plain}@paxos_v2` : plain
-        const answer = await runCommand(
-          ['simulate', '--format', 'json', '--cassandra', line, '--operation', operation, ...lost],
+      for (const [operation, recordedName] of Object.entries(recordedOperationNames)) {
+        const name = paxos === 'v2' ? `${recordedName}@paxos_v2` : recordedName
+        const run = await runCommand(
+          ['simulate', '--format', 'json', '--cassandra', series, '--operation', operation, ...failureArgs],
           paxos === 'v2' ? withPaxos2 : files,
         )
-        const outcomes: readonly Outcome[] = JSON.parse(answer.output).clusters[0].outcomes
+        const outcomes: readonly Outcome[] = JSON.parse(run.output).clusters[0].outcomes
         for (const outcome of outcomes) {
           const level = outcome.commitLevel ? `${outcome.level}/${outcome.commitLevel}` : outcome.level
-          const result = measured[outcome.clientDatacenter]?.[outcome.keyspace]?.[name]?.[level]
+          const result = recorded[outcome.clientDatacenter]?.[outcome.keyspace]?.[name]?.[level]
           if (result === undefined) continue
-          const served = golden.results[result]!.split(' ; ').map(each => each.startsWith('ok='))
-          const expected = served.every(Boolean) ? 'survives' : served.some(Boolean) ? 'partial' : 'fails'
+          const succeeded = golden.results[result]!.split(' ; ').map(group => group.startsWith('ok='))
+          const expected = succeeded.every(Boolean) ? 'survives' : succeeded.some(Boolean) ? 'partial' : 'fails'
           compared++
           if (outcome.verdict !== expected || outcome.ring.basis !== 'exact')
-            wrong.push(
+            mismatches.push(
               `${outcome.clientDatacenter} ${outcome.keyspace} ${name} ${level}: ${golden.results[result]}, but ${outcome.verdict}: ${outcome.because}`,
             )
         }
       }
-      expect(wrong).toEqual([])
+      expect(mismatches).toEqual([])
       expect(compared).toBeGreaterThan(paxos === 'v2' ? 40 : 100)
     },
   )
 })
 
 test('replicas of keys and ranges of the ring, in the order of the server', async () => {
-  const placed: {
+  const placements: {
     readonly nodes: readonly { readonly name: string }[]
     readonly keys: readonly { readonly table: string; readonly key: unknown; readonly token: string }[]
     readonly keyspaces: Readonly<
@@ -104,29 +104,29 @@ test('replicas of keys and ranges of the ring, in the order of the server', asyn
       >
     >
   } = JSON.parse(readFileSync(join(import.meta.dirname, 'placements.json'), 'utf8'))
-  const names = (indexes: readonly number[]) => indexes.map(index => placed.nodes[index]!.name)
-  const ask = async (...words: string[]) =>
-    JSON.parse((await runCommand(['replicas', '--format', 'json', ...words], files)).output).clusters
-  for (const { keyspace, ranges } of await ask()) {
-    const expected = placed.keyspaces[keyspace]!.ring.map(([after, upTo, replicas]) => ({
+  const getNodeNames = (indexes: readonly number[]) => indexes.map(index => placements.nodes[index]!.name)
+  const runReplicas = async (...args: string[]) =>
+    JSON.parse((await runCommand(['replicas', '--format', 'json', ...args], files)).output).clusters
+  for (const { keyspace, ranges } of await runReplicas()) {
+    const expected = placements.keyspaces[keyspace]!.ring.map(([after, upTo, replicas]) => ({
       after,
       upTo,
-      replicas: names(replicas),
+      replicas: getNodeNames(replicas),
     }))
     expect(new Set(ranges.map((range: unknown) => JSON.stringify(range))), keyspace).toEqual(
       new Set(expected.map(range => JSON.stringify(range))),
     )
   }
-  const whole = placed.keys.flatMap(({ key, token }, i) =>
+  const intKeys = placements.keys.flatMap(({ key, token }, i) =>
     Number.isInteger(key) ? [{ key: key as number, token, i }] : [],
   )
-  for (const { key, token, i } of whole.slice(0, 40)) {
-    for (const answer of await ask('--key', String(key), '--type', 'int')) {
-      expect(answer.token).toBe(token)
-      expect(answer.replicas, `${answer.keyspace} ${key}`).toEqual(
-        names(placed.keyspaces[answer.keyspace]!.replicas[i]!),
+  for (const { key, token, i } of intKeys.slice(0, 40)) {
+    for (const result of await runReplicas('--key', String(key), '--type', 'int')) {
+      expect(result.token).toBe(token)
+      expect(result.replicas, `${result.keyspace} ${key}`).toEqual(
+        getNodeNames(placements.keyspaces[result.keyspace]!.replicas[i]!),
       )
     }
   }
-  expect(whole.length).toBeGreaterThan(40)
+  expect(intKeys.length).toBeGreaterThan(40)
 })

@@ -1,38 +1,38 @@
 /** The measured cluster of six nodes, as every conformance test of this folder sees it. */
 import { readFileSync } from 'node:fs'
-import { clusterShape, type PlacedReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
-import { ringOf } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
+import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
 
 /** A file of verdicts beside this one. */
-export const read = (name: string) => JSON.parse(readFileSync(new URL(name, import.meta.url), 'utf8'))
+export const readRecording = (name: string) => JSON.parse(readFileSync(new URL(name, import.meta.url), 'utf8'))
 
 /** Nodes, tokens and placements of the cluster as its servers told them. */
-export const measured: {
+export const recordedCluster: {
   nodes: { name: string; dc: string; rack: string; tokens: string[] }[]
   keys: { table: string; key: unknown; token: string }[]
   keyspaces: Record<
     string,
     { replication: Record<string, string>; replicas: number[][]; ring: [string, string, number[]][] }
   >
-} = read('placements.json')
+} = readRecording('placements.json')
 
-export const shape = clusterShape(
-  measured.nodes.map(n => ({
-    name: n.name,
-    datacenter: n.dc,
-    rack: n.rack,
-    tokens: n.tokens.map(BigInt),
-    tokenCount: n.tokens.length,
+export const topology = createTopology(
+  recordedCluster.nodes.map(node => ({
+    name: node.name,
+    datacenter: node.dc,
+    rack: node.rack,
+    tokens: node.tokens.map(BigInt),
+    tokenCount: node.tokens.length,
   })),
 )
-export const ring = ringOf(shape)
+export const ring = buildTokenRing(topology)
 
 /** The replication map of a keyspace as the simulator takes it. */
-export function replicationOf(options: Record<string, string>): PlacedReplication {
+export function toRingReplication(options: Record<string, string>): RingReplication {
   const factors = Object.entries(options)
     .filter(([name]) => name !== 'class')
-    .map(([name, value]) => [name, { all: Number(value), transient: 0 }] as const)
+    .map(([name, value]) => [name, { total: Number(value), transient: 0 }] as const)
   return options.class!.endsWith('SimpleStrategy')
-    ? { kind: 'simple', factor: factors[0]![1] }
-    : { kind: 'networkTopology', factors: new Map(factors) }
+    ? { kind: 'simple', rf: factors[0]![1] }
+    : { kind: 'networkTopology', rfByDatacenter: new Map(factors) }
 }

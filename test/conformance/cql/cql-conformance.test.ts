@@ -2,51 +2,54 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/file.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
-import { judgeCqlText } from '../../../server/src/core/validation/cql/grammar/statement.ts'
-import { judgeKeyspaceStatement } from '../../../server/src/core/validation/cql/keyspace-statement.ts'
+import { validateCqlText } from '../../../server/src/core/validation/cql/grammar/statement.ts'
+import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/keyspace-statement.ts'
 import type { Replication } from '../../../server/src/core/validation/cql/replication.ts'
-import { effectiveFactors, readReplication } from '../../../server/src/core/validation/cql/replication-map.ts'
-import { stockServerState } from '../../../server/src/core/validation/cql/server-state.ts'
-import { deprecatedOptions, judgeTableStatement } from '../../../server/src/core/validation/cql/table-statement.ts'
-import { takesSyntax, takesTableOptions } from './judge.ts'
+import { getEffectiveFactors, readReplication } from '../../../server/src/core/validation/cql/replication-map.ts'
+import { createDefaultServerState } from '../../../server/src/core/validation/cql/server-state.ts'
+import {
+  findDeprecatedTableOptions,
+  validateTableStatement,
+} from '../../../server/src/core/validation/cql/table-statement.ts'
+import { acceptsSyntax, acceptsTableOptions } from './judge.ts'
 
-const read = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, name), 'utf8')) as unknown[]
+const readRecording = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, name), 'utf8')) as unknown[]
 
-type Verdict = readonly [verdicts: string, statement: string]
-type Answer = readonly [
-  line: ReleaseLine,
+type ParserResult = readonly [verdicts: string, statement: string]
+type ServerResponse = readonly [
+  series: VersionSeries,
   nodes: '1' | '3+3',
-  number: number,
+  statementNumber: number,
   statement: string,
-  answer: 'accepted' | 'refused',
+  response: 'accepted' | 'refused',
   warnings: number,
   ...rest: (string | Record<string, string>)[],
 ]
 
-test.each(releaseLines.map((line, i) => [line, i] as const))(
+test.each(allVersionSeries.map((series, i) => [series, i] as const))(
   '%s: the parser in the jars takes and refuses the same statements',
-  (line, i) => {
-    const different = (read('syntax.json') as Verdict[]).filter(([verdicts, statement]) => {
-      return takesSyntax(statement, line) !== (verdicts[i] === 'a')
+  (series, i) => {
+    const mismatches = (readRecording('syntax.json') as ParserResult[]).filter(([verdicts, statement]) => {
+      return acceptsSyntax(statement, series) !== (verdicts[i] === 'a')
     })
-    expect(different.map(([verdicts, statement]) => `${verdicts[i]} ${JSON.stringify(statement)}`)).toEqual([])
+    expect(mismatches.map(([verdicts, statement]) => `${verdicts[i]} ${JSON.stringify(statement)}`)).toEqual([])
   },
 )
 
-test.each(releaseLines.map((line, i) => [line, i] as const))(
+test.each(allVersionSeries.map((series, i) => [series, i] as const))(
   '%s: the validators in the jars take and refuse the same options of tables',
-  (line, i) => {
-    const different = (read('table-options.json') as Verdict[]).filter(
-      ([verdicts, statement]) => takesTableOptions(statement, line) !== (verdicts[i] !== 'r'),
+  (series, i) => {
+    const mismatches = (readRecording('table-options.json') as ParserResult[]).filter(
+      ([verdicts, statement]) => acceptsTableOptions(statement, series) !== (verdicts[i] !== 'r'),
     )
-    expect(different.map(([verdicts, statement]) => `${verdicts[i]} ${statement}`)).toEqual([])
+    expect(mismatches.map(([verdicts, statement]) => `${verdicts[i]} ${statement}`)).toEqual([])
   },
 )
 
-const datacentersOf = {
+const datacentersByLayout = {
   '1': new Map([['dc1', 1]]),
   '3+3': new Map([
     ['dc1', 3],
@@ -55,86 +58,92 @@ const datacentersOf = {
 } as const
 
 /** What stood on the servers before a statement ran, by its number; the recording made these keyspaces first. */
-function before(number: number, name: string): Replication | 'none' | undefined {
-  const simple = (factor: number) => mapOf(`{'class': 'SimpleStrategy', 'replication_factor': ${factor}}`)
-  const system: Record<string, number> = { system_auth: 1, system_distributed: 3, system_traces: 2 }
-  if (name in system) return simple(system[name]!)
+function getPriorReplication(statementNumber: number, name: string): Replication | 'none' | undefined {
+  const createSimpleStrategy = (factor: number) =>
+    parseReplicationMap(`{'class': 'SimpleStrategy', 'replication_factor': ${factor}}`)
+  const systemFactors: Record<string, number> = { system_auth: 1, system_distributed: 3, system_traces: 2 }
+  if (name in systemFactors) return createSimpleStrategy(systemFactors[name]!)
   if (name.startsWith('system_')) return undefined
-  if (number === 231) return simple(1)
-  if (number === 230 || number === 232 || number === 233) return simple(2)
-  if (number >= 212 && number <= 229) return mapOf("{'class': 'NetworkTopologyStrategy', 'dc1': 1}")
-  if (number === 185 || number === 186 || number === 188) return simple(1)
+  if (statementNumber === 231) return createSimpleStrategy(1)
+  if (statementNumber === 230 || statementNumber === 232 || statementNumber === 233) return createSimpleStrategy(2)
+  if (statementNumber >= 212 && statementNumber <= 229)
+    return parseReplicationMap("{'class': 'NetworkTopologyStrategy', 'dc1': 1}")
+  if (statementNumber === 185 || statementNumber === 186 || statementNumber === 188) return createSimpleStrategy(1)
   return 'none'
 }
 
-function mapOf(map: string): Replication {
+function parseReplicationMap(map: string): Replication {
   const statement = parseCql({ path: 'a.cql', text: `CREATE KEYSPACE a WITH replication = ${map};` })
     .statements[0] as CqlKeyspaceStatement
   return readReplication(statement.properties[0], '4.0')!
 }
 
 /** Refused for what only the running server knows: other keyspaces, the session, cassandra.yaml. */
-const knownToTheServerOnly =
+const serverStateErrorPattern =
   /doesn't exist|does not exist|No keyspace has been specified|Memtable configuration "nope"|accord\.enabled/
 
-function judged([line, nodes, number, text]: Answer):
+function predictResponse([series, nodes, statementNumber, text]: ServerResponse):
   | { answer: string; warnings: number; factors?: Record<string, number> }
   | undefined {
-  const syntax = judgeCqlText(text, line)
+  const syntax = validateCqlText(text, series)
   if (syntax.accepted === false) return { answer: 'refused', warnings: 0 }
   const statement = parseCql({ path: 'a.cql', text }).statements[0]
   if (!syntax.accepted || !statement) return undefined
   if (statement.kind === 'create-keyspace' || statement.kind === 'alter-keyspace') {
-    const datacenters = datacentersOf[nodes]
-    const { refusals, warnings, replication } = judgeKeyspaceStatement(
+    const datacenters = datacentersByLayout[nodes]
+    const { errors, warnings, replication } = validateKeyspaceStatement(
       statement,
-      stockServerState(line, datacenters, before(number, statement.name!.text) as Replication),
+      createDefaultServerState(
+        series,
+        datacenters,
+        getPriorReplication(statementNumber, statement.name!.text) as Replication,
+      ),
     )
-    if (refusals.length > 0) return { answer: 'refused', warnings: 0 }
-    const factors = replication && effectiveFactors(replication, datacenters.keys(), line)
-    return { answer: 'accepted', warnings: warnings.length, ...(factors ? { factors: totals(factors) } : {}) }
+    if (errors.length > 0) return { answer: 'refused', warnings: 0 }
+    const factors = replication && getEffectiveFactors(replication, datacenters.keys(), series)
+    return { answer: 'accepted', warnings: warnings.length, ...(factors ? { factors: getTotalFactors(factors) } : {}) }
   }
   if (statement.kind === 'create-table' || statement.kind === 'alter-table') {
-    if (judgeTableStatement(statement, line).length > 0) return { answer: 'refused', warnings: 0 }
-    return { answer: 'accepted', warnings: deprecatedOptions(statement, line).length * 2 }
+    if (validateTableStatement(statement, series).length > 0) return { answer: 'refused', warnings: 0 }
+    return { answer: 'accepted', warnings: findDeprecatedTableOptions(statement, series).length * 2 }
   }
   return undefined
 }
 
-const totals = (factors: ReadonlyMap<string, { total: number }>) =>
+const getTotalFactors = (factors: ReadonlyMap<string, { total: number }>) =>
   Object.fromEntries([...factors].map(([name, { total }]) => [name, total]).sort())
 
 test('running servers accept, refuse and warn the same', () => {
-  const answers = read('answers.json') as Answer[]
-  const different: unknown[] = []
+  const responses = readRecording('answers.json') as ServerResponse[]
+  const mismatches: unknown[] = []
   let compared = 0
-  for (const row of answers) {
+  for (const row of responses) {
     const message = row.find((part, i) => i > 5 && typeof part === 'string') as string | undefined
-    const ours = judged(row)
-    if (!ours || (message && knownToTheServerOnly.test(message))) continue
+    const predicted = predictResponse(row)
+    if (!predicted || (message && serverStateErrorPattern.test(message))) continue
     compared++
-    const [line, nodes, number, statement, answer, warnings] = row
-    if (ours.answer !== answer || ours.warnings !== warnings)
-      different.push([line, nodes, number, statement, answer, warnings, message, ours])
+    const [series, nodes, statementNumber, statement, answer, warnings] = row
+    if (predicted.answer !== answer || predicted.warnings !== warnings)
+      mismatches.push([series, nodes, statementNumber, statement, answer, warnings, message, predicted])
   }
-  expect(different).toEqual([])
+  expect(mismatches).toEqual([])
   expect(compared).toBeGreaterThan(1300)
 })
 
 test('replication maps end as the servers stored them', () => {
-  const different: unknown[] = []
-  for (const row of read('answers.json') as Answer[]) {
+  const mismatches: unknown[] = []
+  for (const row of readRecording('answers.json') as ServerResponse[]) {
     const stored = row.find((part, i) => i > 5 && typeof part === 'object') as Record<string, string> | undefined
     if (stored?.class !== 'NetworkTopologyStrategy') continue
-    const { class: _, ...written } = stored
-    const theirs = Object.fromEntries(
-      Object.entries(written)
+    const { class: _, ...options } = stored
+    const expected = Object.fromEntries(
+      Object.entries(options)
         .map(([name, factor]) => [name, Number(factor)])
         .sort(),
     )
-    const ours = judged(row)?.factors
-    if (ours && JSON.stringify(ours) !== JSON.stringify(theirs))
-      different.push([row[0], row[1], row[2], row[3], theirs, ours])
+    const predicted = predictResponse(row)?.factors
+    if (predicted && JSON.stringify(predicted) !== JSON.stringify(expected))
+      mismatches.push([row[0], row[1], row[2], row[3], expected, predicted])
   }
-  expect(different).toEqual([])
+  expect(mismatches).toEqual([])
 })

@@ -4,39 +4,41 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { refusalOfOption, takesNextWord } from '../../../server/src/core/validation/java/java-option.ts'
+import { takesSeparateArgument, validateJavaOption } from '../../../server/src/core/validation/java/java-option.ts'
 
 const { options }: { readonly options: Readonly<Record<string, string>> } = JSON.parse(
   readFileSync(join(import.meta.dirname, 'options.json'), 'utf8'),
 )
-const javas = [11, 17, 21]
+const javaVersions = [11, 17, 21]
 const locks = ['diagnostic', 'experimental'] as const
 /** The flag that unlocks others is before itself. */
-const before = (option: string) => ({
+const getPriorState = (option: string) => ({
   ignoresUnknown: false,
   unlocked: new Set(locks.filter(lock => option.toLowerCase().includes(`unlock${lock}`))),
 })
 
 /** The start script cuts at blanks. */
-function asHandedOver(option: string): readonly string[] {
-  const [first = '', ...others] = option.split(' ')
-  return takesNextWord(first) ? [option] : [first, ...others]
+function splitArguments(option: string): readonly string[] {
+  const [first = '', ...rest] = option.split(' ')
+  return takesSeparateArgument(first) ? [option] : [first, ...rest]
 }
 
-const answers = Object.entries(options).flatMap(([option, verdicts]) =>
-  javas.map((java, i) => ({
+const results = Object.entries(options).flatMap(([option, verdicts]) =>
+  javaVersions.map((java, i) => ({
     option: `${java} ${option}`,
-    isRefused: verdicts[i] === 'r',
-    foretold: asHandedOver(option).some(word => refusalOfOption(word, [java], before(option)) !== undefined),
+    isRejected: verdicts[i] === 'r',
+    isPredicted: splitArguments(option).some(
+      argument => validateJavaOption(argument, [java], getPriorState(option)) !== undefined,
+    ),
   })),
 )
 
 test('nothing that a Java takes is called refused', () => {
-  expect(answers.filter(one => one.foretold && !one.isRefused).map(one => one.option)).toEqual([])
-  expect(answers.length).toBeGreaterThan(1000)
+  expect(results.filter(result => result.isPredicted && !result.isRejected).map(result => result.option)).toEqual([])
+  expect(results.length).toBeGreaterThan(1000)
 })
 
-const leftOpen: Readonly<Record<string, RegExp>> = {
+const knownGaps: Readonly<Record<string, RegExp>> = {
   'flags that a Java of another maker may have': /-XX:(?:Foo|GCHeap|PreBlock|JVMCI|Shenandoah)/,
   'options that another virtual machine has, or an older Java': /-(?:X(?:conc|dock|gcpolicy|nov|rsx|share$|sqn)|zero)/,
   'what came with one Java': /^1[17] --/,
@@ -46,7 +48,7 @@ const leftOpen: Readonly<Record<string, RegExp>> = {
 }
 
 test('what a Java refuses is told, but for a few kinds', () => {
-  const missed = answers.filter(one => one.isRefused && !one.foretold).map(one => one.option)
-  const isOpen = (option: string) => Object.values(leftOpen).some(kind => kind.test(option))
-  expect(missed.filter(option => !isOpen(option))).toEqual([])
+  const missed = results.filter(result => result.isRejected && !result.isPredicted).map(result => result.option)
+  const isKnownGap = (option: string) => Object.values(knownGaps).some(pattern => pattern.test(option))
+  expect(missed.filter(option => !isKnownGap(option))).toEqual([])
 })

@@ -10,7 +10,7 @@ export interface GeneratedRing {
   racks: Record<string, string[]>
 }
 
-export function generatedNodes(ring: GeneratedRing): RingNode[] {
+export function generateRingNodes(ring: GeneratedRing): RingNode[] {
   let state = BigInt(ring.seed)
   const next = () => {
     state = BigInt.asUintN(64, state + 0x9e3779b97f4a7c15n)
@@ -20,11 +20,11 @@ export function generatedNodes(ring: GeneratedRing): RingNode[] {
     return BigInt.asIntN(64, z ^ (z >> 31n))
   }
   return Array.from({ length: ring.nodes }, (_, i) => {
-    const number = i + 1
+    const nodeNumber = i + 1
     const datacenter = ring.dcs[i % ring.dcs.length]!
     const racks = ring.racks[datacenter]!
     return {
-      name: `10.${(number >> 16) & 255}.${(number >> 8) & 255}.${number & 255}`,
+      name: `10.${(nodeNumber >> 16) & 255}.${(nodeNumber >> 8) & 255}.${nodeNumber & 255}`,
       datacenter,
       rack: racks[Math.floor(i / ring.dcs.length) % racks.length]!,
       tokens: Array.from({ length: ring.vnodes }, next),

@@ -3,20 +3,20 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import {
-  type Placement,
-  placedRanges,
+  getTokenReplicas,
+  listReplicatedRanges,
   placeReplicas,
-  replicasOfToken,
+  type ReplicaPlacement,
 } from '../../../server/src/core/analysis/replicas/replica-placement.ts'
 import {
-  clusterShape,
-  type PlacedReplication,
+  createTopology,
   type RingNode,
+  type RingReplication,
 } from '../../../server/src/core/analysis/ring/cluster-shape.ts'
-import { murmur3Token } from '../../../server/src/core/analysis/ring/murmur3.ts'
-import { type KeyType, partitionKey } from '../../../server/src/core/analysis/ring/partition-key.ts'
-import { ringOf } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import { type GeneratedRing, generatedNodes } from './generated-rings.ts'
+import { computeMurmur3Token } from '../../../server/src/core/analysis/ring/murmur3.ts'
+import { type KeyType, serializePartitionKey } from '../../../server/src/core/analysis/ring/partition-key.ts'
+import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
+import { type GeneratedRing, generateRingNodes } from './generated-rings.ts'
 
 interface Keyspace {
   name: string
@@ -28,26 +28,26 @@ interface Keyspace {
   samples?: { index: number; token: string; replicas: string[] }[]
 }
 
-const read = (name: string) => JSON.parse(readFileSync(new URL(name, import.meta.url), 'utf8'))
+const readRecording = (name: string) => JSON.parse(readFileSync(new URL(name, import.meta.url), 'utf8'))
 
-function replicationOf(keyspace: Keyspace): PlacedReplication {
+function toRingReplication(keyspace: Keyspace): RingReplication {
   const factors = Object.entries(keyspace.options).map(
-    ([name, value]) => [name, { all: Number(value), transient: 0 }] as const,
+    ([name, value]) => [name, { total: Number(value), transient: 0 }] as const,
   )
   return keyspace.strategy === 'SimpleStrategy'
-    ? { kind: 'simple', factor: factors[0]![1] }
-    : { kind: 'networkTopology', factors: new Map(factors) }
+    ? { kind: 'simple', rf: factors[0]![1] }
+    : { kind: 'networkTopology', rfByDatacenter: new Map(factors) }
 }
 
-function canonicalSha256(placement: Placement): string {
+function hashPlacement(placement: ReplicaPlacement): string {
   const hash = createHash('sha256')
   let text = ''
-  for (const range of placedRanges(placement)) text += `${range.upTo}:${range.replicas.join(',')}\n`
+  for (const range of listReplicatedRanges(placement)) text += `${range.upTo}:${range.replicas.join(',')}\n`
   return hash.update(text, 'utf8').digest('hex')
 }
 
 describe('small rings', () => {
-  for (const topology of read('small.json').topologies) {
+  for (const topology of readRecording('small.json').topologies) {
     it(topology.name, () => {
       const nodes: RingNode[] = topology.nodes.map(
         (node: { address: string; dc: string; rack: string; tokens: string[] }) => ({
@@ -58,12 +58,12 @@ describe('small rings', () => {
           tokenCount: node.tokens.length,
         }),
       )
-      const ring = ringOf(clusterShape(nodes))
+      const ring = buildTokenRing(createTopology(nodes))
       for (const keyspace of topology.keyspaces as Keyspace[]) {
-        const placement = placeReplicas(ring, replicationOf(keyspace))
-        expect(canonicalSha256(placement), keyspace.name).toBe(keyspace.sha256)
+        const placement = placeReplicas(ring, toRingReplication(keyspace))
+        expect(hashPlacement(placement), keyspace.name).toBe(keyspace.sha256)
         for (const [token, replicas] of Object.entries(keyspace.lookups ?? {})) {
-          expect([...replicasOfToken(placement, BigInt(token))], `${keyspace.name} ${token}`).toEqual(replicas)
+          expect([...getTokenReplicas(placement, BigInt(token))], `${keyspace.name} ${token}`).toEqual(replicas)
         }
       }
     })
@@ -71,17 +71,17 @@ describe('small rings', () => {
 })
 
 describe('large rings', () => {
-  for (const topology of read('large.json').topologies as (GeneratedRing & {
+  for (const topology of readRecording('large.json').topologies as (GeneratedRing & {
     keyspaces: Keyspace[]
     tokensSha256: string
   })[]) {
     it(topology.name, () => {
-      const nodes = generatedNodes(topology)
+      const nodes = generateRingNodes(topology)
       const tokens = nodes.flatMap(node => node.tokens!.map(token => `${token}\n`)).join('')
       expect(createHash('sha256').update(tokens).digest('hex')).toBe(topology.tokensSha256)
-      const ring = ringOf(clusterShape(nodes))
+      const ring = buildTokenRing(createTopology(nodes))
       for (const keyspace of topology.keyspaces) {
-        expect(canonicalSha256(placeReplicas(ring, replicationOf(keyspace))), keyspace.name).toBe(keyspace.sha256)
+        expect(hashPlacement(placeReplicas(ring, toRingReplication(keyspace))), keyspace.name).toBe(keyspace.sha256)
       }
     })
   }
@@ -90,14 +90,14 @@ describe('large rings', () => {
 describe('keys', () => {
   it('has the bytes and the token of every key', () => {
     const keys: { type: string | string[]; value: string | string[]; hex: string; token: string }[] =
-      read('murmur3.json').keys
+      readRecording('murmur3.json').keys
     for (const { type, value, hex, token } of keys) {
       const types = [type].flat() as KeyType[]
       const values = [value].flat()
-      const key = partitionKey(types.map((each, i) => ({ type: each, value: values[i]! })))
-      if (key.kind === 'refused') throw new Error(`${types} ${values}: ${key.why}`)
+      const key = serializePartitionKey(types.map((keyType, i) => ({ type: keyType, value: values[i]! })))
+      if (key.kind === 'refused') throw new Error(`${types} ${values}: ${key.reason}`)
       expect(Buffer.from(key.bytes).toString('hex'), `${types} ${values}`).toBe(hex)
-      expect(String(murmur3Token(key.bytes)), `${types} ${values}`).toBe(token)
+      expect(String(computeMurmur3Token(key.bytes)), `${types} ${values}`).toBe(token)
     }
     expect(keys.length).toBeGreaterThanOrEqual(217)
   })

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { calculate } from '../../../server/src/core/calculator/calculate.ts'
-import { comparisonsOf, labResults, measuredPage } from '../../lab/measured-page.ts'
+import { runCalculation } from '../../../server/src/core/calculator/calculate.ts'
+import { compareMeasurements, readLabResults, renderMeasuredTimesPage } from '../../lab/measured-page.ts'
 import { unwrap } from '../../unwrap.ts'
 
-const results = labResults()
+const results = readLabResults()
 
 describe.each(results)('$version', measured => {
   const { requests, delayMillis } = measured
@@ -15,17 +15,17 @@ describe.each(results)('$version', measured => {
     const { client: clientDatacenter, operation, level, serial, paxos, measuredMs, foretoldMs } = row
     const links = [{ between: ['dc1', 'dc2'], roundTripMs: delayMillis }]
     const inputs = { replication: { dc1: 2, dc2: 1 }, links, clientDatacenter, operation, level, serial, paxos }
-    const now = unwrap(calculate('latency', JSON.stringify(inputs)))
-    expect(now).toMatchObject({ answers: { floorMs: foretoldMs } })
+    const calculated = unwrap(runCalculation('latency', JSON.stringify(inputs)))
+    expect(calculated).toMatchObject({ values: { floorMs: foretoldMs } })
     expect(measuredMs).toBeGreaterThanOrEqual(foretoldMs)
     expect(measuredMs).toBeLessThanOrEqual(1.1 * foretoldMs + 50)
   })
 
-  test.each(comparisonsOf(measured).hints)('hints: $what', row => {
+  test.each(compareMeasurements(measured).hints)('hints: $what', row => {
     expect(row).toMatchObject({ verdict: 'agrees' })
   })
 })
 
 test('the page shows these results: UPDATE=1 npm run lab writes it', () => {
-  expect(readFileSync('docs/measured-times.md', 'utf8')).toBe(measuredPage(results))
+  expect(readFileSync('docs/measured-times.md', 'utf8')).toBe(renderMeasuredTimesPage(results))
 })

@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { calculate } from '../../../server/src/core/calculator/calculate.ts'
+import { runCalculation } from '../../../server/src/core/calculator/calculate.ts'
 import { unwrap } from '../../unwrap.ts'
 
-interface WorkedAnswer {
+interface WorkedExample {
   readonly id: string
   readonly fn: string
   readonly inputs: unknown
@@ -16,43 +16,47 @@ interface WorkedAnswer {
 }
 
 const files = readdirSync(import.meta.dirname).filter(name => name.endsWith('.jsonl'))
-const answersIn = (file: string) =>
+const readExamples = (file: string) =>
   readFileSync(join(import.meta.dirname, file), 'utf8')
     .trim()
     .split('\n')
-    .map(line => JSON.parse(line) as WorkedAnswer)
+    .map(line => JSON.parse(line) as WorkedExample)
 
-function answered({ fn, inputs }: WorkedAnswer): { readonly [name: string]: unknown } {
-  return unwrap(calculate(fn, JSON.stringify(inputs))).answers
+function calculateExample({ fn, inputs }: WorkedExample): { readonly [name: string]: unknown } {
+  return unwrap(runCalculation(fn, JSON.stringify(inputs))).values
 }
 
-function isNear(wanted: unknown, got: unknown, { abs = 0, rel = 0 }: NonNullable<WorkedAnswer['tolerance']>): boolean {
-  if (typeof wanted === 'number')
-    return typeof got === 'number' && Math.abs(wanted - got) <= Math.max(abs, rel * Math.abs(wanted), 1e-9)
-  if (typeof wanted !== 'object' || wanted === null) return wanted === got
-  const parts = got as { readonly [name: string]: unknown }
-  return Object.entries(wanted).every(([name, part]) => isNear(part, parts[name], { abs, rel }))
+function isWithinTolerance(
+  expected: unknown,
+  actual: unknown,
+  { abs = 0, rel = 0 }: NonNullable<WorkedExample['tolerance']>,
+): boolean {
+  if (typeof expected === 'number')
+    return typeof actual === 'number' && Math.abs(expected - actual) <= Math.max(abs, rel * Math.abs(expected), 1e-9)
+  if (typeof expected !== 'object' || expected === null) return expected === actual
+  const fields = actual as { readonly [name: string]: unknown }
+  return Object.entries(expected).every(([name, field]) => isWithinTolerance(field, fields[name], { abs, rel }))
 }
 
 test.each(files)('%s', file => {
-  const wrong = answersIn(file).flatMap(worked => {
-    const answers = answered(worked)
-    const differing = Object.keys(worked.expect).filter(
-      name => !isNear(worked.expect[name], answers[name], worked.tolerance ?? {}),
+  const mismatches = readExamples(file).flatMap(example => {
+    const answers = calculateExample(example)
+    const differing = Object.keys(example.expect).filter(
+      name => !isWithinTolerance(example.expect[name], answers[name], example.tolerance ?? {}),
     )
-    return differing.map(name => `${worked.id} ${name}: ${worked.expect[name]}, not ${answers[name]}`)
+    return differing.map(name => `${example.id} ${name}: ${example.expect[name]}, not ${answers[name]}`)
   })
-  expect(wrong).toEqual([])
+  expect(mismatches).toEqual([])
 })
 
 describe('what real clusters took', () => {
-  const measured = answersIn('latency.jsonl').filter(({ measuredMinMs }) => measuredMinMs !== undefined)
+  const measured = readExamples('latency.jsonl').filter(({ measuredMinMs }) => measuredMinMs !== undefined)
 
   test('lies between the floor and a little more', () => {
     expect(measured.length).toBeGreaterThan(50)
-    const outside = measured.filter(worked => {
-      const { floorMs } = answered(worked) as { readonly floorMs: number }
-      return worked.measuredMinMs! < floorMs || worked.measuredMinMs! > 1.1 * floorMs + 50
+    const outside = measured.filter(example => {
+      const { floorMs } = calculateExample(example) as { readonly floorMs: number }
+      return example.measuredMinMs! < floorMs || example.measuredMinMs! > 1.1 * floorMs + 50
     })
     expect(outside.map(({ id }) => id)).toEqual([])
   })

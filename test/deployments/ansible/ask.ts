@@ -5,75 +5,79 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { compareSite, type Measured } from './compare-site.ts'
-import type { MeasuredText } from './compare-text.ts'
-import { randomSite } from './random-site.ts'
+import { compareSite, type RecordedSite } from './compare-site.ts'
+import type { RecordedText } from './compare-text.ts'
+import { generateSite } from './random-site.ts'
 
-const [folder = '', python = 'python3', ...words] = process.argv.slice(2)
-const option = (name: string, usual: number) =>
-  words.includes(`--${name}`) ? Number(words[words.indexOf(`--${name}`) + 1]) : usual
-const first = option('seed', 1)
-const seeds = Array.from({ length: option('count', 500) }, (_, i) => first + i)
-const committed = 40
+const [folder = '', python = 'python3', ...args] = process.argv.slice(2)
+const readOption = (name: string, defaultValue: number) =>
+  args.includes(`--${name}`) ? Number(args[args.indexOf(`--${name}`) + 1]) : defaultValue
+const firstSeed = readOption('seed', 1)
+const seeds = Array.from({ length: readOption('count', 500) }, (_, i) => firstSeed + i)
+const maxRecordedSeed = 40
 
-type Answer = Readonly<Record<string, Readonly<Record<string, MeasuredText>>>>
+type RenderResult = Readonly<Record<string, Readonly<Record<string, RecordedText>>>>
 
 /** Two machines, whose facts and secrets differ. */
 const machines = [0, 1]
 
-function question(seed: number, machine: number): string {
-  const site = randomSite(seed)
-  const place = join(folder, `${seed}-${machine}`)
+function prepareRequest(seed: number, machine: number): string {
+  const site = generateSite(seed)
+  const siteFolder = join(folder, `${seed}-${machine}`)
   for (const [path, text] of site.files(`secret-${machine}`)) {
-    mkdirSync(dirname(join(place, path)), { recursive: true })
-    writeFileSync(join(place, path), text)
+    mkdirSync(dirname(join(siteFolder, path)), { recursive: true })
+    writeFileSync(join(siteFolder, path), text)
   }
   const facts = Object.fromEntries(
     site.hosts.map((host, i) => [host, { ansible_default_ipv4: { address: `203.0.113.${10 * machine + i}` } }]),
   )
   const { inventory, templates } = site
-  return JSON.stringify({ folder: place, inventory, roles: ['cassandra'], templates, facts })
+  return JSON.stringify({ folder: siteFolder, inventory, roles: ['cassandra'], templates, facts })
 }
 
 rmSync(folder, { recursive: true, force: true })
-const questions = seeds.flatMap(seed => machines.map(machine => question(seed, machine)))
-const asked = spawnSync(python, [join(process.cwd(), 'test/deployments/ansible/ask-ansible.py')], {
-  input: `${questions.join('\n')}\n`,
+const requests = seeds.flatMap(seed => machines.map(machine => prepareRequest(seed, machine)))
+const child = spawnSync(python, [join(process.cwd(), 'test/deployments/ansible/ask-ansible.py')], {
+  input: `${requests.join('\n')}\n`,
   encoding: 'utf8',
   maxBuffer: 1 << 28,
 })
-if (asked.status !== 0) throw new Error(asked.stderr.slice(-2000))
-const answers = asked.stdout
+if (child.status !== 0) throw new Error(child.stderr.slice(-2000))
+const results = child.stdout
   .trim()
   .split('\n')
-  .map(line => JSON.parse(line) as Answer)
+  .map(line => JSON.parse(line) as RenderResult)
 
 /** What both machines say, once. */
-function together(all: readonly Answer[]): Measured {
-  const [one] = all
+function mergeResults(machineResults: readonly RenderResult[]): RecordedSite {
+  const [firstResult] = machineResults
   return Object.fromEntries(
-    Object.entries(one!).map(([host, texts]) => [
+    Object.entries(firstResult!).map(([host, texts]) => [
       host,
       Object.fromEntries(
-        Object.keys(texts).map(template => [template, [...new Set(all.map(answer => answer[host]![template]!))]]),
+        Object.keys(texts).map(template => [
+          template,
+          [...new Set(machineResults.map(result => result[host]![template]!))],
+        ]),
       ),
     ]),
   )
 }
 
-const measured = new Map(
-  seeds.map((seed, i) => [seed, together(machines.map(machine => answers[i * machines.length + machine]!))]),
+const recordings = new Map(
+  seeds.map((seed, i) => [seed, mergeResults(machines.map(machine => results[i * machines.length + machine]!))]),
 )
-const compared = seeds.map(seed => compareSite(seed, measured.get(seed)!))
-const sum = (of: 'texts' | 'failed' | 'open') => compared.reduce((total, one) => total + one[of], 0)
-const wrong = compared.flatMap(one => one.wrong)
-for (const one of wrong.slice(0, Number(process.env.SHOW ?? 5))) console.log(`${one}\n`)
+const comparisons = seeds.map(seed => compareSite(seed, recordings.get(seed)!))
+const sum = (field: 'texts' | 'failed' | 'open') =>
+  comparisons.reduce((total, comparison) => total + comparison[field], 0)
+const mismatches = comparisons.flatMap(comparison => comparison.wrong)
+for (const mismatch of mismatches.slice(0, Number(process.env.SHOW ?? 5))) console.log(`${mismatch}\n`)
 console.log(
-  `${sum('texts') - wrong.length} of ${sum('texts')} texts agree; Ansible fails on ${sum('failed')}, ${sum('open')} hold something unknown`,
+  `${sum('texts') - mismatches.length} of ${sum('texts')} texts agree; Ansible fails on ${sum('failed')}, ${sum('open')} hold something unknown`,
 )
 if (process.env.UPDATE) {
-  const kept = Object.fromEntries([...measured].filter(([seed]) => seed <= committed))
+  const recorded = Object.fromEntries([...recordings].filter(([seed]) => seed <= maxRecordedSeed))
   mkdirSync('test/conformance/deployments', { recursive: true })
-  writeFileSync('test/conformance/deployments/ansible.json', `${JSON.stringify(kept)}\n`)
+  writeFileSync('test/conformance/deployments/ansible.json', `${JSON.stringify(recorded)}\n`)
 }
-process.exitCode = wrong.length > 0 ? 1 : 0
+process.exitCode = mismatches.length > 0 ? 1 : 0

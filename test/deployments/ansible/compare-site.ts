@@ -1,14 +1,14 @@
 /** The files that a drawn repository gives each host, beside what Ansible made of it. */
 
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
-import { gatherDeployments } from '../../../server/src/core/deployments/gather-deployments.ts'
-import { differenceOf, type MeasuredText } from './compare-text.ts'
-import { randomSite } from './random-site.ts'
+import { collectDeployments } from '../../../server/src/core/deployments/gather-deployments.ts'
+import { describeMismatch, type RecordedText } from './compare-text.ts'
+import { generateSite } from './random-site.ts'
 
 /** By host, then by template: the text on each machine, or the one that all have. */
-export type Measured = Readonly<Record<string, Readonly<Record<string, readonly MeasuredText[]>>>>
+export type RecordedSite = Readonly<Record<string, Readonly<Record<string, readonly RecordedText[]>>>>
 
-export interface Comparison {
+export interface SiteComparison {
   readonly texts: number
   /** Texts on which Ansible fails, and those that hold something unknown here. */
   readonly failed: number
@@ -16,18 +16,18 @@ export interface Comparison {
   readonly wrong: readonly string[]
 }
 
-export function compareSite(seed: number, measured: Measured): Comparison {
-  const site = randomSite(seed)
+export function compareSite(seed: number, recorded: RecordedSite): SiteComparison {
+  const site = generateSite(seed)
   const files = [...site.files(undefined)].map(([path, text]) => ({ path, text }))
-  const nodes = gatherDeployments(files, new GenerationalCache()).flatMap(deployment => deployment.nodes)
+  const nodes = collectDeployments(files, new GenerationalCache()).flatMap(deployment => deployment.nodes)
   const texts = site.hosts.flatMap(host => {
     const node = nodes.find(({ name }) => name === host)
     return [node?.cassandraYaml, node?.rackdc].map((file, i) => {
       const template = site.templates[i]!
-      const theirs = measured[host]![template]!
-      const difference = file ? differenceOf(file.text, theirs) : 'missing'
+      const expected = recorded[host]![template]!
+      const difference = file ? describeMismatch(file.text, expected) : 'missing'
       return {
-        failed: theirs.includes(null),
+        failed: expected.includes(null),
         open: /\{[{%]/.test(file?.text ?? ''),
         wrong: difference && `${seed} ${host} ${template}: ${difference}\n${file?.text}`,
       }

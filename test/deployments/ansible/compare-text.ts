@@ -4,55 +4,55 @@
  */
 
 /** Null where Ansible fails. */
-export type MeasuredText = string | null
+export type RecordedText = string | null
 
 /** An open loop is one placeholder. */
-const tag = /\{%[-+]?\s*for\b[\s\S]*?\{%[-+]?\s*endfor\s*[-+]?%\}\n?|\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}/g
+const tagPattern = /\{%[-+]?\s*for\b[\s\S]*?\{%[-+]?\s*endfor\s*[-+]?%\}\n?|\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}/g
 
 /** Undefined when the two agree; else what is wrong. */
-export function differenceOf(ours: string, measured: readonly MeasuredText[]): string | undefined {
-  const isOpen = tag.test(ours)
-  tag.lastIndex = 0
-  if (measured.includes(null)) return isOpen ? undefined : 'Ansible fails, and nothing is unknown here'
-  const expression = expressionOf(ours)
-  const wrong = measured.findIndex(text => !expression.test(text!))
-  if (wrong >= 0) return `not what Ansible makes: ${JSON.stringify(measured[wrong])}`
+export function describeMismatch(rendered: string, recorded: readonly RecordedText[]): string | undefined {
+  const hasPlaceholder = tagPattern.test(rendered)
+  tagPattern.lastIndex = 0
+  if (recorded.includes(null)) return hasPlaceholder ? undefined : 'Ansible fails, and nothing is unknown here'
+  const pattern = buildPattern(rendered)
+  const mismatchIndex = recorded.findIndex(text => !pattern.test(text!))
+  if (mismatchIndex >= 0) return `not what Ansible makes: ${JSON.stringify(recorded[mismatchIndex])}`
   // In an open branch may stand what Ansible would fail on.
   let depth = 0
-  for (const [found] of ours.matchAll(tag)) {
-    const isEnd = /^\{%[-+]?\s*endif/.test(found)
-    if (depth === 0 && !secretsAndFacts.test(found)) return `needlessly unknown: ${found}`
+  for (const [tag] of rendered.matchAll(tagPattern)) {
+    const isEnd = /^\{%[-+]?\s*endif/.test(tag)
+    if (depth === 0 && !unknownVariablePattern.test(tag)) return `needlessly unknown: ${tag}`
     if (isEnd) depth--
-    else if (/^\{%[-+]?\s*if/.test(found)) depth++
+    else if (/^\{%[-+]?\s*if/.test(tag)) depth++
   }
   return undefined
 }
 
 /** Names of drawn repositories that only a machine or a key tells, and what may be made of them. */
-const secretsAndFacts = /v_address|v_secret|ansible_default_ipv4|\b(?:mine|one)\b|\{\{ a \}\}/
+const unknownVariablePattern = /v_address|v_secret|ansible_default_ipv4|\b(?:mine|one)\b|\{\{ a \}\}/
 
 /** Placeholders are any text; branches of an open condition are one of them. */
-function expressionOf(ours: string): RegExp {
+function buildPattern(rendered: string): RegExp {
   let source = ''
-  let at = 0
-  for (const found of ours.matchAll(tag)) {
-    source += escaped(ours.slice(at, found.index))
-    at = found.index + found[0].length
-    if (found[0].startsWith('{{')) source += '([\\s\\S]*?)'
+  let offset = 0
+  for (const match of rendered.matchAll(tagPattern)) {
+    source += escapeRegExp(rendered.slice(offset, match.index))
+    offset = match.index + match[0].length
+    if (match[0].startsWith('{{')) source += '([\\s\\S]*?)'
     else {
       // Ansible takes out the line break behind it.
-      if (ours[at] === '\n') at++
-      source += openingOf(found[0])
+      if (rendered[offset] === '\n') offset++
+      source += statementToPattern(match[0])
     }
   }
-  return new RegExp(`^${source}${escaped(ours.slice(at))}$`)
+  return new RegExp(`^${source}${escapeRegExp(rendered.slice(offset))}$`)
 }
 
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
-function openingOf(statement: string): string {
-  const word = /\{%[-+]?\s*(\w+)/.exec(statement)?.[1]
-  if (word === 'if') return '(?:'
-  if (word === 'elif' || word === 'else') return '|'
-  return word === 'endif' ? '|)' : '[\\s\\S]*?'
+function statementToPattern(statement: string): string {
+  const keyword = /\{%[-+]?\s*(\w+)/.exec(statement)?.[1]
+  if (keyword === 'if') return '(?:'
+  if (keyword === 'elif' || keyword === 'else') return '|'
+  return keyword === 'endif' ? '|)' : '[\\s\\S]*?'
 }

@@ -12,9 +12,9 @@ export interface RandomSite {
   readonly hosts: readonly string[]
 }
 
-type Draw = () => number
+type Random = () => number
 
-function drawing(seed: number): Draw {
+function createRandom(seed: number): Random {
   let state = seed * 2654435761
   return () => {
     state = (state + 0x6d2b79f5) | 0
@@ -24,9 +24,9 @@ function drawing(seed: number): Draw {
   }
 }
 
-const textNames = ['cassandra_cluster_name', 'cassandra_dc', 'cassandra_rack', 'v_text', 'v_other']
-const listNames = ['cassandra_seeds', 'v_list']
-const texts = [
+const stringVariables = ['cassandra_cluster_name', 'cassandra_dc', 'cassandra_rack', 'v_text', 'v_other']
+const listVariables = ['cassandra_seeds', 'v_list']
+const stringValues = [
   'east',
   'rack 1',
   '010',
@@ -42,7 +42,7 @@ const texts = [
   'Ünit',
   '5',
 ]
-const plainTexts = [
+const plainScalars = [
   'east',
   'west',
   '1.50',
@@ -59,98 +59,104 @@ const plainTexts = [
   '1_0',
 ]
 
-export function randomSite(seed: number): RandomSite {
-  const draw = drawing(seed)
-  const pick = <T>(all: readonly T[]): T => all[Math.floor(draw() * all.length)]!
-  const chance = (share: number) => draw() < share
-  const hosts = hostNames(draw)
-  const site: Drawing = { draw, pick, chance, hosts }
+export function generateSite(seed: number): RandomSite {
+  const random = createRandom(seed)
+  const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)]!
+  const chance = (probability: number) => random() < probability
+  const hosts = generateHostNames(random)
+  const context: GeneratorContext = { random, pick, chance, hosts }
   const isYaml = chance(0.5)
   const inventory = isYaml ? 'inventory/hosts.yml' : 'inventory/hosts.ini'
   const files = new Map([
-    [inventory, isYaml ? yamlInventory(site) : iniInventory(site)],
-    ['roles/cassandra/templates/cassandra.yaml.j2', `cluster_name: x\n${body(site, 3)}`],
-    ['roles/cassandra/templates/cassandra-rackdc.properties.j2', body(site, 1)],
+    [inventory, isYaml ? generateYamlInventory(context) : generateIniInventory(context)],
+    ['roles/cassandra/templates/cassandra.yaml.j2', `cluster_name: x\n${generateBody(context, 3)}`],
+    ['roles/cassandra/templates/cassandra-rackdc.properties.j2', generateBody(context, 1)],
     ['roles/cassandra/tasks/main.yml', '- ansible.builtin.debug:\n'],
-    ['roles/cassandra/defaults/main.yml', variables(site, chance(0.8) ? 1 : 0.6)],
+    ['roles/cassandra/defaults/main.yml', generateVariables(context, chance(0.8) ? 1 : 0.6)],
   ])
-  const places = ['inventory/group_vars/all.yml', 'group_vars/all/main.yml', 'inventory/group_vars/dc1.yml']
-  const more = ['group_vars/dc2.yaml', 'group_vars/cassandra', 'roles/cassandra/vars/main.yml']
-  for (const path of [...places, ...more, `inventory/host_vars/${hosts[0]}.yml`, `host_vars/${hosts[1]}/a.yml`])
-    if (chance(0.4)) files.set(path, variables(site, 0.3))
+  const inventoryVarFiles = ['inventory/group_vars/all.yml', 'group_vars/all/main.yml', 'inventory/group_vars/dc1.yml']
+  const otherVarFiles = ['group_vars/dc2.yaml', 'group_vars/cassandra', 'roles/cassandra/vars/main.yml']
+  for (const path of [
+    ...inventoryVarFiles,
+    ...otherVarFiles,
+    `inventory/host_vars/${hosts[0]}.yml`,
+    `host_vars/${hosts[1]}/a.yml`,
+  ])
+    if (chance(0.4)) files.set(path, generateVariables(context, 0.3))
   return {
     inventory,
     hosts,
     templates: [...files.keys()].filter(path => path.endsWith('.j2')),
-    files: secret => new Map([...files].map(([path, text]) => [path, withSecret(text, secret)])),
+    files: secret => new Map([...files].map(([path, text]) => [path, substituteSecret(text, secret)])),
   }
 }
 
-const encrypted = '!vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  6162636465666768'
+const vaultValue = '!vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  6162636465666768'
 
-const withSecret = (text: string, secret: string | undefined): string =>
-  text.replaceAll('SECRET', () => (secret === undefined ? encrypted : `'${secret}'`))
+const substituteSecret = (text: string, secret: string | undefined): string =>
+  text.replaceAll('SECRET', () => (secret === undefined ? vaultValue : `'${secret}'`))
 
-interface Drawing {
-  readonly draw: Draw
-  readonly pick: <T>(all: readonly T[]) => T
-  readonly chance: (share: number) => boolean
+interface GeneratorContext {
+  readonly random: Random
+  readonly pick: <T>(items: readonly T[]) => T
+  readonly chance: (probability: number) => boolean
   readonly hosts: readonly string[]
 }
 
-function hostNames(draw: Draw): readonly string[] {
-  const count = 2 + Math.floor(draw() * 4)
-  const style = Math.floor(draw() * 3)
-  const names = [(i: number) => `db0${i}.example`, (i: number) => `10.1.0.${i}`, (i: number) => `node${i}`]
-  return Array.from({ length: count }, (_, i) => names[style]!(i + 1))
+function generateHostNames(random: Random): readonly string[] {
+  const count = 2 + Math.floor(random() * 4)
+  const style = Math.floor(random() * 3)
+  const nameStyles = [(i: number) => `db0${i}.example`, (i: number) => `10.1.0.${i}`, (i: number) => `node${i}`]
+  return Array.from({ length: count }, (_, i) => nameStyles[style]!(i + 1))
 }
 
-function iniInventory({ hosts, pick, chance }: Drawing): string {
-  const wordsOf = () => {
-    const words = [
-      () => `v_text=${pick(plainTexts)}`,
+function generateIniInventory({ hosts, pick, chance }: GeneratorContext): string {
+  const generateHostVars = () => {
+    const generators = [
+      () => `v_text=${pick(plainScalars)}`,
       () => `cassandra_rack='${pick(['rack 1', 'r1', '[1, 2]', '{'])}'`,
       () => `v_list="['a', 'b', 3]"`,
       () => `v_number=${pick(['1', '07', '2.0', 'True', 'None'])}`,
       () => `ansible_host=192.0.2.${pick([1, 2, 3])}`,
     ]
-    return words.flatMap(word => (chance(0.3) ? [word()] : []))
+    return generators.flatMap(generate => (chance(0.3) ? [generate()] : []))
   }
   const half = Math.ceil(hosts.length / 2)
-  const lines = (all: readonly string[]) => all.map(host => [host, ...wordsOf()].join(chance(0.8) ? ' ' : '   '))
+  const hostLines = (groupHosts: readonly string[]) =>
+    groupHosts.map(host => [host, ...generateHostVars()].join(chance(0.8) ? ' ' : '   '))
   const groups = [
-    ['[dc1]', ...lines(hosts.slice(0, half))],
-    ['[dc2]', ...lines(hosts.slice(half))],
+    ['[dc1]', ...hostLines(hosts.slice(0, half))],
+    ['[dc2]', ...hostLines(hosts.slice(half))],
     ['[cassandra:children]', 'dc1', 'dc2  # the second'],
     ['[seeds]', ...hosts.filter((_, i) => i % 2 === 0)],
-    ['[all:vars]', `cassandra_dc = ${pick(texts)}`, `v_other=${pick(texts)}`],
-    ['[dc1:vars]', `cassandra_dc=${pick(plainTexts)} # kept`, 'v_flag=False'],
+    ['[all:vars]', `cassandra_dc = ${pick(stringValues)}`, `v_other=${pick(stringValues)}`],
+    ['[dc1:vars]', `cassandra_dc=${pick(plainScalars)} # kept`, 'v_flag=False'],
   ]
   return `# hosts\n${groups.map(group => group.join('\n')).join('\n\n')}\n`
 }
 
-function yamlInventory(site: Drawing): string {
-  const { hosts, pick, chance } = site
+function generateYamlInventory(context: GeneratorContext): string {
+  const { hosts, pick, chance } = context
   const half = Math.ceil(hosts.length / 2)
-  const hostLines = (all: readonly string[], indent: string) =>
-    all.map(host => {
-      const own = [
+  const hostLines = (groupHosts: readonly string[], indent: string) =>
+    groupHosts.map(host => {
+      const hostVars = [
         chance(0.4) ? `ansible_host: 192.0.2.${pick([1, 2, 3])}` : '',
         chance(0.4) ? `cassandra_rack: ${pick(['r1', '010', 'yes', "'a b'"])}` : '',
       ].filter(Boolean)
-      return `${indent}${host}:${own.length > 0 ? ` {${own.join(', ')}}` : ''}`
+      return `${indent}${host}:${hostVars.length > 0 ? ` {${hostVars.join(', ')}}` : ''}`
     })
   return [
     'all:',
     '  vars:',
-    `    v_other: ${pick(plainTexts)}`,
+    `    v_other: ${pick(plainScalars)}`,
     '  children:',
     '    cassandra:',
     '      children:',
     '        dc1:',
     '          hosts:',
     ...hostLines(hosts.slice(0, half), '            '),
-    `          vars: {cassandra_dc: ${pick(plainTexts)}, v_flag: no}`,
+    `          vars: {cassandra_dc: ${pick(plainScalars)}, v_flag: no}`,
     '        dc2:',
     '          hosts:',
     ...hostLines(hosts.slice(half), '            '),
@@ -161,10 +167,10 @@ function yamlInventory(site: Drawing): string {
   ].join('\n')
 }
 
-function variables({ pick, chance }: Drawing, share: number): string {
-  const quoted = () => `'${pick(texts).replaceAll("'", "''")}'`
-  const lines: (() => string)[] = [
-    ...textNames.map(name => () => `${name}: ${chance(0.5) ? pick(plainTexts) : quoted()}`),
+function generateVariables({ pick, chance }: GeneratorContext, probability: number): string {
+  const quoted = () => `'${pick(stringValues).replaceAll("'", "''")}'`
+  const generators: (() => string)[] = [
+    ...stringVariables.map(name => () => `${name}: ${chance(0.5) ? pick(plainScalars) : quoted()}`),
     () => `cassandra_seeds: [10.0.0.1, ${quoted()}]`,
     () => 'cassandra_seeds:\n  - 10.0.0.1\n  - "{{ inventory_hostname }}"',
     () => `v_list: [${pick(['1, 2', 'b, a, b', '{k: 1}, {k: 2}', ''])}]`,
@@ -177,23 +183,23 @@ function variables({ pick, chance }: Drawing, share: number): string {
     () => 'v_address: "{{ ansible_default_ipv4.address }}"',
     () => 'v_secret: SECRET',
   ]
-  const chosen = lines.filter(() => chance(share)).map(line => line())
+  const chosen = generators.filter(() => chance(probability)).map(generate => generate())
   return `---\n${chosen.join('\n')}\n`
 }
 
 /** Lines of a template, with conditions and loops around some. */
-function body(site: Drawing, depth: number): string {
-  const { draw, pick, chance } = site
-  const count = 2 + Math.floor(draw() * (depth > 1 ? 7 : 3))
-  const line = (): string => {
-    const kind = depth > 0 ? draw() : 0
+function generateBody(context: GeneratorContext, depth: number): string {
+  const { random, pick, chance } = context
+  const count = 2 + Math.floor(random() * (depth > 1 ? 7 : 3))
+  const generateLine = (): string => {
+    const kind = depth > 0 ? random() : 0
     if (kind < 0.6)
-      return `k${Math.floor(draw() * 90)}: ${chance(0.8) ? `{{ ${text(site, 2)} }}` : `"{{ ${list(site)} | join(',') }}"`}\n`
+      return `k${Math.floor(random() * 90)}: ${chance(0.8) ? `{{ ${generateScalar(context, 2)} }}` : `"{{ ${generateList(context)} | join(',') }}"`}\n`
     if (kind < 0.75)
-      return `{% if ${condition(site)} %}\n${body(site, depth - 1)}${chance(0.5) ? `{% else %}\n${body(site, 0)}` : ''}{% endif %}\n`
+      return `{% if ${generateCondition(context)} %}\n${generateBody(context, depth - 1)}${chance(0.5) ? `{% else %}\n${generateBody(context, 0)}` : ''}{% endif %}\n`
     if (kind < 0.87)
-      return `${chance(0.3) ? '{%-' : '{%'} for one in ${list(site)} ${chance(0.3) ? 'if loop is defined or one ' : ''}%}\n- {{ one }}{% if not loop.last %},{% endif %}\n{% endfor %}\n`
-    if (kind < 0.93) return `{% set mine = ${text(site, 1)} %}\nmine: {{ mine }}\n`
+      return `${chance(0.3) ? '{%-' : '{%'} for one in ${generateList(context)} ${chance(0.3) ? 'if loop is defined or one ' : ''}%}\n- {{ one }}{% if not loop.last %},{% endif %}\n{% endfor %}\n`
+    if (kind < 0.93) return `{% set mine = ${generateScalar(context, 1)} %}\nmine: {{ mine }}\n`
     return pick([
       '{# a note #}\n',
       '# {{ "a" }}\n',
@@ -202,14 +208,14 @@ function body(site: Drawing, depth: number): string {
       '\n',
     ])
   }
-  return Array.from({ length: count }, line).join('')
+  return Array.from({ length: count }, generateLine).join('')
 }
 
-function text(site: Drawing, depth: number): string {
-  const { pick } = site
+function generateScalar(context: GeneratorContext, depth: number): string {
+  const { pick } = context
   const simple = () =>
     pick([
-      ...textNames,
+      ...stringVariables,
       'v_number',
       'v_filled',
       'v_flag',
@@ -226,27 +232,27 @@ function text(site: Drawing, depth: number): string {
       '16',
     ])
   if (depth === 0) return simple()
-  const inner = () => text(site, depth - 1)
+  const inner = () => generateScalar(context, depth - 1)
   return pick([
     simple,
     () => `${simple()} | default('d')`,
     () => `${simple()} | default(${inner()})`,
     () => `${inner()} | string | upper`,
     () => `(${inner()} | string) ~ '-' ~ ${inner()}`,
-    () => `${inner()} if ${condition(site)} else ${inner()}`,
+    () => `${inner()} if ${generateCondition(context)} else ${inner()}`,
     () => `${inner()} | string | replace('a', 'b')`,
     () => `v_number | default(3) | int ${pick(['+', '*', '-', '//', '%'])} 2`,
-    () => `(${list(site)}) | ${pick(['length', 'first', 'last', 'join', 'unique | list', 'sort | list'])}`,
-    () => `(${list(site)})[0]`,
+    () => `(${generateList(context)}) | ${pick(['length', 'first', 'last', 'join', 'unique | list', 'sort | list'])}`,
+    () => `(${generateList(context)})[0]`,
     () => `v_dictionary | default({'a': 1}) | to_nice_yaml(indent=2)`,
     () => `v_flag | default(false) | bool | ${pick(['lower', 'ternary("on", "off")', 'int'])}`,
   ])()
 }
 
-function list(site: Drawing): string {
-  const { pick } = site
+function generateList(context: GeneratorContext): string {
+  const { pick } = context
   return pick([
-    ...listNames,
+    ...listVariables,
     "groups['cassandra']",
     "groups['seeds']",
     "groups['dc1'] + groups['dc2']",
@@ -260,15 +266,15 @@ function list(site: Drawing): string {
   ])
 }
 
-function condition(site: Drawing): string {
-  const { pick } = site
-  const name = pick([...textNames, 'v_flag', 'v_number', 'v_secret', 'v_address', 'v_missing', 'v_filled'])
+function generateCondition(context: GeneratorContext): string {
+  const { pick } = context
+  const name = pick([...stringVariables, 'v_flag', 'v_number', 'v_secret', 'v_address', 'v_missing', 'v_filled'])
   return pick([
     `${name} is defined`,
     `${name} is not defined`,
     `${name} is defined and ${name}`,
     `${name} is defined and ${name} | string | length > 3`,
-    `(${name} | default('')) == '${pick(texts).replaceAll("'", '')}'`,
+    `(${name} | default('')) == '${pick(stringValues).replaceAll("'", '')}'`,
     "inventory_hostname in groups['seeds']",
     "'dc1' in group_names",
     'not v_flag | default(true)',

@@ -3,13 +3,13 @@
  * same ones each time, so that only the real script's answers are kept.
  */
 
-export interface Question {
+export interface EntryPointInput {
   readonly yaml: string
   readonly rackdc: string
   readonly environment: Readonly<Record<string, string>>
 }
 
-const stock = `cluster_name: 'Test Cluster'
+const defaultYaml = `cluster_name: 'Test Cluster'
 num_tokens: 16
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
@@ -23,9 +23,9 @@ rpc_address: localhost
 endpoint_snitch: SimpleSnitch
 `
 
-const yamls = [
-  stock,
-  stock,
+const yamlVariants = [
+  defaultYaml,
+  defaultYaml,
   // Lines that only look like those that are written.
   `#cluster_name: none
   # num_tokens: 4
@@ -35,23 +35,23 @@ seed_provider: [{class_name: SimpleSeedProvider, parameters: [{seeds: "a"}]}]
 endpoint_snitch: "SimpleSnitch" # here
 start_rpc: false`,
   // Lines that are there twice, and Windows' ends of lines.
-  stock.replaceAll('\n', '\r\n'),
-  `${stock}  - seeds: "x" - seeds: y\ncluster_name: again\n# cluster_name: and again\n`,
+  defaultYaml.replaceAll('\n', '\r\n'),
+  `${defaultYaml}  - seeds: "x" - seeds: y\ncluster_name: again\n# cluster_name: and again\n`,
 ]
 
-const rackdcs = [
+const rackdcVariants = [
   'dc=dc1\nrack=rack1\n',
   'dc=dc1\nrack=rack1\n',
   '# dc=none\ndc = dc1\n rack=rack1\nrack=rack2\nprefer_local=true',
 ]
 
-const words = (text: string): readonly string[] => text.split('|')
+const splitChoices = (text: string): readonly string[] => text.split('|')
 
 const names = [
-  ...words(
+  ...splitChoices(
     'orders|Ring 9|2024|0x10|R&D|a/b|Prod #1|a: b|a:b|a#b|#a|x/#y|[a]|{a}|*a|&a|- a|-a|!a|%a|@a|~|null|yes|>|"Two Words"',
   ),
-  ...words(
+  ...splitChoices(
     "'single'|it's|say \"so\"| blank|blank |two  blanks|back\\slash|\\\\|ends\\|x\\1y|x\\2y|x\\3|a\\nb|a\\&b|a\\/b|größe|$HOME|\\$5",
   ),
   '',
@@ -59,39 +59,39 @@ const names = [
   'a\nb',
   'tab\there',
 ]
-const addresses = words('auto|10.0.0.1|0.0.0.0|fd00::1|node1|localhost|')
-const values: Readonly<Record<string, readonly string[]>> = {
+const addresses = splitChoices('auto|10.0.0.1|0.0.0.0|fd00::1|node1|localhost|')
+const valuesByVariable: Readonly<Record<string, readonly string[]>> = {
   CASSANDRA_CLUSTER_NAME: names,
   CASSANDRA_DC: names,
-  CASSANDRA_RACK: words('r1|r2|rack 3|'),
-  CASSANDRA_ENDPOINT_SNITCH: words('GossipingPropertyFileSnitch|SimpleSnitch|'),
-  CASSANDRA_NUM_TOKENS: words('8|256|'),
-  CASSANDRA_SEEDS: [...words('n1,n2|10.0.0.1, 10.0.0.2|"n1,n2"|n1&n2|n1/n2|n1\\|'), 'a", "b'],
+  CASSANDRA_RACK: splitChoices('r1|r2|rack 3|'),
+  CASSANDRA_ENDPOINT_SNITCH: splitChoices('GossipingPropertyFileSnitch|SimpleSnitch|'),
+  CASSANDRA_NUM_TOKENS: splitChoices('8|256|'),
+  CASSANDRA_SEEDS: [...splitChoices('n1,n2|10.0.0.1, 10.0.0.2|"n1,n2"|n1&n2|n1/n2|n1\\|'), 'a", "b'],
   CASSANDRA_LISTEN_ADDRESS: addresses,
   CASSANDRA_BROADCAST_ADDRESS: addresses,
   CASSANDRA_BROADCAST_RPC_ADDRESS: addresses,
   CASSANDRA_RPC_ADDRESS: addresses,
-  CASSANDRA_START_RPC: words('true|false'),
-  CASSANDRA_NAME: words('db|'),
-  CASSANDRA_DATACENTER: words('nowhere'),
+  CASSANDRA_START_RPC: splitChoices('true|false'),
+  CASSANDRA_NAME: splitChoices('db|'),
+  CASSANDRA_DATACENTER: splitChoices('nowhere'),
 }
 
-export const questions: readonly Question[] = draw(2000)
+export const entryPointInputs: readonly EntryPointInput[] = generateInputs(2000)
 
-function draw(count: number): readonly Question[] {
+function generateInputs(count: number): readonly EntryPointInput[] {
   let state = 20261218
-  const below = (limit: number): number => {
+  const randomInt = (limit: number): number => {
     state = (Math.imul(state, 1103515245) + 12345) & 0x7fffffff
     return (state >> 8) % limit
   }
-  const one = <T>(from: readonly T[]): T => from[below(from.length)]!
+  const pick = <T>(choices: readonly T[]): T => choices[randomInt(choices.length)]!
   return Array.from({ length: count }, () => {
-    const often = 2 + below(6)
-    const set = Object.entries(values).filter(() => below(often) === 0)
+    const rarity = 2 + randomInt(6)
+    const chosen = Object.entries(valuesByVariable).filter(() => randomInt(rarity) === 0)
     return {
-      yaml: one(yamls),
-      rackdc: one(rackdcs),
-      environment: Object.fromEntries(set.map(([name, from]) => [name, one(from)])),
+      yaml: pick(yamlVariants),
+      rackdc: pick(rackdcVariants),
+      environment: Object.fromEntries(chosen.map(([name, choices]) => [name, pick(choices)])),
     }
   })
 }

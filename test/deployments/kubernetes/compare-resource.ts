@@ -1,17 +1,17 @@
 /** A resource, as the operators render it and as it is rendered here: one line for each difference. */
-import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { shippedYaml } from '../../../server/src/core/catalog/shipped-files.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { getDefaultYamlFiles } from '../../../server/src/core/catalog/shipped-files.ts'
 import type { DeployedNode } from '../../../server/src/core/deployments/deployment.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
-import { implicitType, readBoolean } from '../../../server/src/core/syntax/yaml/snake-yaml.ts'
+import { parseYamlBoolean, resolveImplicitType } from '../../../server/src/core/syntax/yaml/snake-yaml.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlNode } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { deploymentsOf } from '../declared-case.ts'
-import { type Plain, randomResource } from './random-resource.ts'
+import { readDeployments } from '../declared-case.ts'
+import { generateResource, type JsonValue } from './random-resource.ts'
 
-type Settings = { readonly [name: string]: Plain }
+type Settings = { readonly [name: string]: JsonValue }
 
-export interface MeasuredPod {
+export interface RecordedPod {
   readonly name: string
   readonly rack: string
   readonly seed: boolean
@@ -22,102 +22,104 @@ export interface MeasuredPod {
   readonly env: readonly string[] | null
 }
 
-export type Measured =
+export type RecordedResource =
   | { readonly refused: string }
   | {
       readonly [datacenter: string]: {
         readonly cluster: string
         readonly datacenter: string
-        readonly pods: readonly MeasuredPod[]
+        readonly pods: readonly RecordedPod[]
       }
     }
 
 /** An answer without what the image ships: short enough to be kept. */
-export function shortened(seed: number, measured: Measured): Measured {
-  const shipped = shippedSettings(seed)
-  return changed(measured, yaml => {
-    const names = new Set([...Object.keys(shipped), ...Object.keys(yaml)])
-    const differing = [...names].filter(name => textOf(yaml[name]) !== textOf(shipped[name]))
-    return Object.fromEntries(differing.map(name => [name, Object.hasOwn(yaml, name) ? yaml[name]! : removed]))
+export function stripDefaults(seed: number, recorded: RecordedResource): RecordedResource {
+  const defaults = readDefaultSettings(seed)
+  return mapSettings(recorded, yaml => {
+    const names = new Set([...Object.keys(defaults), ...Object.keys(yaml)])
+    const changedNames = [...names].filter(name => normalizeValue(yaml[name]) !== normalizeValue(defaults[name]))
+    return Object.fromEntries(changedNames.map(name => [name, Object.hasOwn(yaml, name) ? yaml[name]! : removedMarker]))
   })
 }
 
-export function lengthened(seed: number, measured: Measured): Measured {
-  const shipped = shippedSettings(seed)
-  return changed(measured, yaml =>
-    Object.fromEntries(Object.entries({ ...shipped, ...yaml }).filter(([, value]) => value !== removed)),
+export function restoreDefaults(seed: number, recorded: RecordedResource): RecordedResource {
+  const defaults = readDefaultSettings(seed)
+  return mapSettings(recorded, yaml =>
+    Object.fromEntries(Object.entries({ ...defaults, ...yaml }).filter(([, value]) => value !== removedMarker)),
   )
 }
 
-const removed = '(removed)'
+const removedMarker = '(removed)'
 
-function changed(measured: Measured, change: (yaml: Settings) => Settings): Measured {
-  if ('refused' in measured) return measured
-  const pods = (all: readonly MeasuredPod[]) => all.map(pod => ({ ...pod, yaml: pod.yaml && change(pod.yaml) }))
-  return Object.fromEntries(Object.entries(measured).map(([name, one]) => [name, { ...one, pods: pods(one.pods) }]))
+function mapSettings(recorded: RecordedResource, transform: (yaml: Settings) => Settings): RecordedResource {
+  if ('refused' in recorded) return recorded
+  const mapPods = (pods: readonly RecordedPod[]) => pods.map(pod => ({ ...pod, yaml: pod.yaml && transform(pod.yaml) }))
+  return Object.fromEntries(Object.entries(recorded).map(([name, dc]) => [name, { ...dc, pods: mapPods(dc.pods) }]))
 }
 
-function shippedSettings(seed: number): Settings {
-  const [, line] = /"serverVersion":"(\d+\.\d+)/.exec(JSON.stringify(randomResource(seed).resource)) ?? []
-  const { latest, usual } = shippedYaml(line as ReleaseLine)
-  return plainOf(parseYamlDocument({ path: '', text: latest ?? usual }).root) as Settings
+function readDefaultSettings(seed: number): Settings {
+  const [, series] = /"serverVersion":"(\d+\.\d+)/.exec(JSON.stringify(generateResource(seed).resource)) ?? []
+  const { latest, usual } = getDefaultYamlFiles(series as VersionSeries)
+  return toJsonValue(parseYamlDocument({ path: '', text: latest ?? usual }).root) as Settings
 }
 
-export function compareResource(seed: number, measured: Measured): readonly string[] {
-  if ('refused' in measured) return []
-  const nodes = deploymentsOf([{ path: 'resource.yaml', text: randomResource(seed).text }]).flatMap(one => one.nodes)
-  const datacenters = Object.values(measured)
+export function compareResource(seed: number, recorded: RecordedResource): readonly string[] {
+  if ('refused' in recorded) return []
+  const nodes = readDeployments([{ path: 'resource.yaml', text: generateResource(seed).text }]).flatMap(
+    deployment => deployment.nodes,
+  )
+  const datacenters = Object.values(recorded)
   const pods = datacenters.flatMap(datacenter => datacenter.pods)
   const byName = new Map(nodes.map(node => [node.name, node]))
-  const names = pods.map(({ name }) => name).sort()
-  const own = [...byName.keys()].sort()
-  if (names.join() !== own.join()) return [`${seed}: pods are ${own}, not ${names}`]
+  const expectedNames = pods.map(({ name }) => name).sort()
+  const actualNames = [...byName.keys()].sort()
+  if (expectedNames.join() !== actualNames.join()) return [`${seed}: pods are ${actualNames}, not ${expectedNames}`]
   return pods.flatMap(pod => comparePod(pod, byName.get(pod.name)!).map(text => `${seed}: ${pod.name}: ${text}`))
 }
 
-function comparePod(pod: MeasuredPod, node: DeployedNode): readonly string[] {
+function comparePod(pod: RecordedPod, node: DeployedNode): readonly string[] {
   const isSeed = node.hostNames?.some(name => name.endsWith('-seed-service')) ?? false
-  const wrong = isSeed === pod.seed ? [] : [`is ${isSeed ? 'a' : 'no'} seed`]
-  if (!pod.yaml) return wrong
-  const own = plainOf(parseYamlDocument(node.cassandraYaml!).root) as Settings
+  const mismatches = isSeed === pod.seed ? [] : [`is ${isSeed ? 'a' : 'no'} seed`]
+  if (!pod.yaml) return mismatches
+  const actual = toJsonValue(parseYamlDocument(node.cassandraYaml!).root) as Settings
   // Tokens that an operator works out come with files of each pod, which the builder does not know.
-  const settings = new Set([...Object.keys(pod.yaml), ...Object.keys(own)].filter(name => name !== 'initial_token'))
+  const settings = new Set([...Object.keys(pod.yaml), ...Object.keys(actual)].filter(name => name !== 'initial_token'))
   return [
-    ...wrong,
+    ...mismatches,
     ...[...settings].flatMap(name => {
-      const [want, got] = [pod.yaml?.[name], own[name]].map(textOf)
+      const [want, got] = [pod.yaml?.[name], actual[name]].map(normalizeValue)
       return want === got ? [] : [`${name} is ${got}, not ${want}`]
     }),
-    ...differing('place', pod.place.trim().split('\n'), linesOf(node.rackdc)),
-    ...differing('options', pod.jvm ?? [], (node.jvmOptions ?? []).filter(isOfServer).flatMap(linesOf)),
-    ...differing(
+    ...diffLines('place', pod.place.trim().split('\n'), readLines(node.rackdc)),
+    ...diffLines('options', pod.jvm ?? [], (node.jvmOptions ?? []).filter(isServerOptionsFile).flatMap(readLines)),
+    ...diffLines(
       'script',
       (pod.env ?? []).filter(line => line.startsWith('JVM_OPTS')),
-      linesOf(node.environmentScript),
+      readLines(node.environmentScript),
     ),
   ]
 }
 
-function isOfServer({ path }: SourceFile): boolean {
+function isServerOptionsFile({ path }: SourceFile): boolean {
   return path.endsWith('/jvm-server.options')
 }
 
-function linesOf(file: SourceFile | undefined): readonly string[] {
+function readLines(file: SourceFile | undefined): readonly string[] {
   return file?.text.split('\n').filter(line => line !== '' && !line.startsWith('{%')) ?? []
 }
 
-function differing(what: string, want: readonly string[], got: readonly string[]): readonly string[] {
-  const [one, other] = [want, got].map(lines => [...lines].sort().join(' | '))
-  return one === other ? [] : [`${what}: ${other}, not ${one}`]
+function diffLines(label: string, want: readonly string[], got: readonly string[]): readonly string[] {
+  const [expected, actual] = [want, got].map(lines => [...lines].sort().join(' | '))
+  return expected === actual ? [] : [`${label}: ${actual}, not ${expected}`]
 }
 
 /** Addresses of the pod are unknown here. Numbers arrive as texts, which Cassandra takes for the same. */
-function textOf(value: Plain | undefined): string {
+function normalizeValue(value: JsonValue | undefined): string {
   if (value === undefined) return 'absent'
-  if (Array.isArray(value)) return `[${value.map(textOf).join()}]`
+  if (Array.isArray(value)) return `[${value.map(normalizeValue).join()}]`
   if (typeof value === 'object' && value !== null)
     return `{${Object.entries(value)
-      .map(([key, one]) => `${key}: ${textOf(one)}`)
+      .map(([key, item]) => `${key}: ${normalizeValue(item)}`)
       .sort()
       .join()}}`
   const text = String(value)
@@ -125,12 +127,12 @@ function textOf(value: Plain | undefined): string {
   return /^-?[\d.]+$/.test(text) ? String(Number(text)) : text
 }
 
-function plainOf(node: YamlNode | undefined): Plain {
+function toJsonValue(node: YamlNode | undefined): JsonValue {
   if (!node) return null
-  if (node.kind === 'sequence') return node.items.map(plainOf)
+  if (node.kind === 'sequence') return node.items.map(toJsonValue)
   if (node.kind === 'mapping')
-    return Object.fromEntries(node.entries.map(({ key, value }) => [key.text, plainOf(value)]))
-  const type = node.style === 'plain' ? implicitType(node.text, 'snake-2') : 'str'
+    return Object.fromEntries(node.entries.map(({ key, value }) => [key.text, toJsonValue(value)]))
+  const type = node.style === 'plain' ? resolveImplicitType(node.text, 'snake-2') : 'str'
   if (type === 'null') return null
-  return type === 'bool' ? readBoolean(node.text) : node.text
+  return type === 'bool' ? parseYamlBoolean(node.text) : node.text
 }

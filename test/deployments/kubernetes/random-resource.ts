@@ -3,16 +3,16 @@
  * gives the same resource.
  */
 
-export type Plain = string | number | boolean | null | readonly Plain[] | { readonly [key: string]: Plain }
-type Draw = () => number
+export type JsonValue = string | number | boolean | null | readonly JsonValue[] | { readonly [key: string]: JsonValue }
+type Random = () => number
 
 export interface RandomResource {
-  readonly resource: { readonly [key: string]: Plain }
+  readonly resource: { readonly [key: string]: JsonValue }
   /** The same, as an operator writes it. */
   readonly text: string
 }
 
-function drawing(seed: number): Draw {
+function createRandom(seed: number): Random {
   let state = seed * 2654435761
   return () => {
     state = (state + 0x6d2b79f5) | 0
@@ -22,7 +22,7 @@ function drawing(seed: number): Draw {
   }
 }
 
-const settings: { readonly [name: string]: readonly Plain[] } = {
+const valuesBySetting: { readonly [name: string]: readonly JsonValue[] } = {
   num_tokens: [4, 8, 16],
   hinted_handoff_enabled: [true, false],
   auto_snapshot: [true, false],
@@ -45,46 +45,50 @@ const settings: { readonly [name: string]: readonly Plain[] } = {
   audit_logging_options: [{ enabled: true, logger: [{ class_name: 'FileAuditLogger' }] }, {}],
   full_query_logging_options: [{ log_dir: '/logs', block: false, max_queue_weight: 0 }],
 }
-const racks = ['r1', 'rack_2', 'Rack3', 'a']
-const names = ['orders', 'Ledger Prod', 'Ring 9', 'x_y', 'metrics2']
+const rackNames = ['r1', 'rack_2', 'Rack3', 'a']
+const clusterNames = ['orders', 'Ledger Prod', 'Ring 9', 'x_y', 'metrics2']
 
-export function randomResource(seed: number): RandomResource {
-  const draw = drawing(seed)
-  const resource = draw() < 0.6 ? k8ssandraCluster(draw) : cassandraDatacenter(draw)
-  return { resource, text: yamlOf(resource, draw) }
+export function generateResource(seed: number): RandomResource {
+  const random = createRandom(seed)
+  const resource = random() < 0.6 ? generateK8ssandraCluster(random) : generateCassandraDatacenter(random)
+  return { resource, text: formatYaml(resource, random) }
 }
 
-function pick<T>(draw: Draw, from: readonly T[]): T {
-  return from[Math.floor(draw() * from.length)]!
+function pick<T>(random: Random, choices: readonly T[]): T {
+  return choices[Math.floor(random() * choices.length)]!
 }
 
 /** Each with its own chance. */
-function some(draw: Draw, chance: number, fields: { readonly [name: string]: () => Plain }) {
-  return Object.fromEntries(Object.entries(fields).flatMap(([name, make]) => (draw() < chance ? [[name, make()]] : [])))
+function pickFields(random: Random, chance: number, fields: { readonly [name: string]: () => JsonValue }) {
+  return Object.fromEntries(
+    Object.entries(fields).flatMap(([name, generate]) => (random() < chance ? [[name, generate()]] : [])),
+  )
 }
 
-function drawnSettings(draw: Draw): Plain {
-  const makers = Object.entries(settings).map(([name, values]) => [name, () => pick(draw, values)] as const)
-  return some(draw, 0.35, Object.fromEntries(makers))
+function generateSettings(random: Random): JsonValue {
+  const generators = Object.entries(valuesBySetting).map(
+    ([name, values]) => [name, () => pick(random, values)] as const,
+  )
+  return pickFields(random, 0.35, Object.fromEntries(generators))
 }
 
-function drawnRacks(draw: Draw): Plain {
-  return racks.filter(() => draw() < 0.5).map(name => ({ name }))
+function generateRacks(random: Random): JsonValue {
+  return rackNames.filter(() => random() < 0.5).map(name => ({ name }))
 }
 
-const version = (draw: Draw) => pick(draw, ['4.1.8', '5.0.2'])
+const pickVersion = (random: Random) => pick(random, ['4.1.8', '5.0.2'])
 
-function k8ssandraCluster(draw: Draw): RandomResource['resource'] {
-  const shared = (chance: number) =>
-    some(draw, chance, {
-      racks: () => drawnRacks(draw),
+function generateK8ssandraCluster(random: Random): RandomResource['resource'] {
+  const sharedFields = (chance: number) =>
+    pickFields(random, chance, {
+      racks: () => generateRacks(random),
       config: () => ({
-        ...some(draw, 0.9, { cassandraYaml: () => drawnSettings(draw) }),
-        ...some(draw, 0.5, {
+        ...pickFields(random, 0.9, { cassandraYaml: () => generateSettings(random) }),
+        ...pickFields(random, 0.5, {
           jvmOptions: () =>
-            some(draw, 0.5, {
-              heapSize: () => pick(draw, ['8Gi', '512M']),
-              heap_max_size: () => pick(draw, ['4Gi', '1500M']),
+            pickFields(random, 0.5, {
+              heapSize: () => pick(random, ['8Gi', '512M']),
+              heap_max_size: () => pick(random, ['4Gi', '1500M']),
               cassandra_ring_delay_ms: () => 30000,
               gc_g1_max_gc_pause_ms: () => 300,
               additionalJvmServerOptions: () => ['-Dcassandra.a=1', '-XX:+UseNUMA'],
@@ -92,50 +96,50 @@ function k8ssandraCluster(draw: Draw): RandomResource['resource'] {
             }),
         }),
       }),
-      networking: () => ({ nodePort: { native: 30001, ...some(draw, 0.5, { internode: () => 30002 }) } }),
+      networking: () => ({ nodePort: { native: 30001, ...pickFields(random, 0.5, { internode: () => 30002 }) } }),
     })
-  const datacenters = ['east', 'west', 'dc-3'].filter(() => draw() < 0.6)
+  const datacenters = ['east', 'west', 'dc-3'].filter(() => random() < 0.6)
   return {
     apiVersion: 'k8ssandra.io/v1alpha1',
     kind: 'K8ssandraCluster',
     metadata: { name: 'main' },
     spec: {
-      ...some(draw, 0.3, { auth: () => draw() < 0.5 }),
+      ...pickFields(random, 0.3, { auth: () => random() < 0.5 }),
       cassandra: {
-        serverVersion: version(draw),
+        serverVersion: pickVersion(random),
         storageConfig: {},
-        ...some(draw, 0.5, { clusterName: () => pick(draw, names) }),
-        ...shared(0.6),
+        ...pickFields(random, 0.5, { clusterName: () => pick(random, clusterNames) }),
+        ...sharedFields(0.6),
         datacenters: (datacenters.length > 0 ? datacenters : ['east']).map(name => ({
           metadata: { name },
-          size: 1 + Math.floor(draw() * 7),
-          ...some(draw, 0.3, { datacenterName: () => `${name}_Site`, stopped: () => draw() < 0.5 }),
-          ...shared(0.5),
+          size: 1 + Math.floor(random() * 7),
+          ...pickFields(random, 0.3, { datacenterName: () => `${name}_Site`, stopped: () => random() < 0.5 }),
+          ...sharedFields(0.5),
         })),
       },
     },
   }
 }
 
-function cassandraDatacenter(draw: Draw): RandomResource['resource'] {
+function generateCassandraDatacenter(random: Random): RandomResource['resource'] {
   return {
     apiVersion: 'cassandra.datastax.com/v1beta1',
     kind: 'CassandraDatacenter',
-    metadata: { name: pick(draw, ['east', 'dc-3', 'dc_4']) },
+    metadata: { name: pick(random, ['east', 'dc-3', 'dc_4']) },
     spec: {
-      clusterName: pick(draw, names),
+      clusterName: pick(random, clusterNames),
       serverType: 'cassandra',
-      serverVersion: version(draw),
-      size: 1 + Math.floor(draw() * 7),
+      serverVersion: pickVersion(random),
+      size: 1 + Math.floor(random() * 7),
       storageConfig: {},
-      ...some(draw, 0.6, { racks: () => drawnRacks(draw), datacenterName: () => 'North' }),
-      ...some(draw, 0.3, { networking: () => ({ nodePort: { native: 30001 } }) }),
+      ...pickFields(random, 0.6, { racks: () => generateRacks(random), datacenterName: () => 'North' }),
+      ...pickFields(random, 0.3, { networking: () => ({ nodePort: { native: 30001 } }) }),
       config: {
-        'cassandra-yaml': drawnSettings(draw),
-        ...some(draw, 0.5, {
+        'cassandra-yaml': generateSettings(random),
+        ...pickFields(random, 0.5, {
           'jvm-server-options': () => ({
-            max_heap_size: pick<Plain>(draw, ['2G', 2147483648]),
-            ...some(draw, 0.5, { 'additional-jvm-opts': () => ['-Dcassandra.a=1'] }),
+            max_heap_size: pick<JsonValue>(random, ['2G', 2147483648]),
+            ...pickFields(random, 0.5, { 'additional-jvm-opts': () => ['-Dcassandra.a=1'] }),
           }),
         }),
       },
@@ -144,23 +148,23 @@ function cassandraDatacenter(draw: Draw): RandomResource['resource'] {
 }
 
 /** In blocks and brackets, with quotes where they are needed, and sometimes where not. */
-function yamlOf(value: Plain, draw: Draw, indent = ''): string {
-  if (typeof value !== 'object' || value === null) return scalarOf(value, draw)
+function formatYaml(value: JsonValue, random: Random, indent = ''): string {
+  if (typeof value !== 'object' || value === null) return formatScalar(value, random)
   const entries = Object.entries(value)
   if (entries.length === 0) return Array.isArray(value) ? '[]' : '{}'
-  if (indent.length > 8 && draw() < 0.3) return JSON.stringify(value)
+  if (indent.length > 8 && random() < 0.3) return JSON.stringify(value)
   if (Array.isArray(value))
-    return value.map(item => `\n${indent}- ${yamlOf(item, draw, `${indent}  `).trimStart()}`).join('')
+    return value.map(item => `\n${indent}- ${formatYaml(item, random, `${indent}  `).trimStart()}`).join('')
   return entries
-    .map(([key, one]) => {
-      const text = yamlOf(one, draw, `${indent}  `)
+    .map(([key, child]) => {
+      const text = formatYaml(child, random, `${indent}  `)
       return `\n${indent}${key}:${text.startsWith('\n') ? '' : ' '}${text}`
     })
     .join('')
 }
 
-function scalarOf(value: string | number | boolean | null, draw: Draw): string {
+function formatScalar(value: string | number | boolean | null, random: Random): string {
   if (typeof value !== 'string') return String(value)
   const isPlain = /^[A-Za-z/][\w ./-]*$/.test(value)
-  return isPlain && draw() < 0.7 ? value : JSON.stringify(value)
+  return isPlain && random() < 0.7 ? value : JSON.stringify(value)
 }

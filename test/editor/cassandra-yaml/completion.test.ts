@@ -3,30 +3,33 @@
  * broken files.
  */
 import { describe, expect, test } from 'vitest'
-import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { acceptsKey } from '../../../server/src/core/catalog/settings-catalogue.ts'
-import { blocksWithSnippet, snippetOf } from '../../../server/src/core/editor/cassandra-yaml/snippets.ts'
-import { completionsAt } from '../../../server/src/core/editor/completion.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { acceptsSetting } from '../../../server/src/core/catalog/settings-catalogue.ts'
+import { getSettingSnippet, settingsWithSnippet } from '../../../server/src/core/editor/cassandra-yaml/snippets.ts'
+import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import type { CompletionItem } from '../../../server/src/core/editor/editor-types.ts'
-import { textAt } from '../../../server/src/core/source/span.ts'
-import { snapshotOf } from '../../check.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
+import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
-const head = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
+const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
 /** At `$0` of a node's file in a cluster of two datacenters. */
-function offered(body: string, line: ReleaseLine = '5.0'): readonly CompletionItem[] {
-  const fixture = parseFixture(`#- cassandra: ${line}\n#- cluster: 2x3\n#- dc1/db1/cassandra.yaml\n${head}${body}`)
+function complete(body: string, series: VersionSeries = '5.0'): readonly CompletionItem[] {
+  const fixture = parseFixture(
+    `#- cassandra: ${series}\n#- cluster: 2x3\n#- dc1/db1/cassandra.yaml\n${preamble}${body}`,
+  )
   const { file, offset } = fixture.cursor!
-  const items = completionsAt(snapshotOf(fixture), file.path, offset)
+  const items = getCompletions(buildSnapshot(fixture), file.path, offset)
   for (const { replace } of items) {
     expect(replace.start <= offset && offset <= replace.end, 'holds the cursor').toBe(true)
-    expect(textAt(replace)).not.toContain('\n')
+    expect(getSpanText(replace)).not.toContain('\n')
   }
   return items
 }
-const labels = (body: string, line?: ReleaseLine) => offered(body, line).map(({ label }) => label)
-const item = (body: string, label: string, line?: ReleaseLine) => offered(body, line).find(each => each.label === label)
+const labels = (body: string, series?: VersionSeries) => complete(body, series).map(({ label }) => label)
+const findItem = (body: string, label: string, series?: VersionSeries) =>
+  complete(body, series).find(item => item.label === label)
 
 describe('keys', () => {
   test('of the release that are not there yet, on an empty line', () => {
@@ -39,21 +42,21 @@ describe('keys', () => {
     expect(labels('$0\n', '3.11')).not.toContain('max_hint_window')
   })
   test('carry type, default and prose; deprecated ones come last', () => {
-    const phi = item('$0\n', 'phi_convict_threshold')!
+    const phi = findItem('$0\n', 'phi_convict_threshold')!
     expect(phi.detail).toBe('number · 8')
     expect(phi.documentation).toContain('failure detector')
     expect(phi.insertText).toBe('phi_convict_threshold: ')
-    expect(item('$0\n', 'max_hint_window')!.detail).toBe('duration (ms, s, m, h, d) · 3h')
-    const items = offered('$0\n')
-    const worst = Math.max(...items.filter(({ deprecated }) => !deprecated).map(({ rank }) => rank ?? 0))
-    const best = Math.min(...items.filter(({ deprecated }) => deprecated).map(({ rank }) => rank ?? 0))
-    expect(best).toBeGreaterThan(worst)
+    expect(findItem('$0\n', 'max_hint_window')!.detail).toBe('duration (ms, s, m, h, d) · 3h')
+    const items = complete('$0\n')
+    const maxCurrentRank = Math.max(...items.filter(({ deprecated }) => !deprecated).map(({ rank }) => rank ?? 0))
+    const minDeprecatedRank = Math.min(...items.filter(({ deprecated }) => deprecated).map(({ rank }) => rank ?? 0))
+    expect(minDeprecatedRank).toBeGreaterThan(maxCurrentRank)
   })
   test('in a half-typed line, and inside of a key that has its colon', () => {
-    const begun = item('phi_con$0\n', 'phi_convict_threshold')!
-    expect(textAt(begun.replace)).toBe('phi_con')
-    const inside = item('phi_con$0x: 8\n', 'phi_convict_threshold')!
-    expect(textAt(inside.replace)).toBe('phi_conx')
+    const partial = findItem('phi_con$0\n', 'phi_convict_threshold')!
+    expect(getSpanText(partial.replace)).toBe('phi_con')
+    const inside = findItem('phi_con$0x: 8\n', 'phi_convict_threshold')!
+    expect(getSpanText(inside.replace)).toBe('phi_conx')
     expect(inside.insertText).toBe('phi_convict_threshold')
   })
   test('of nested blocks, also in lists and in broken files', () => {
@@ -87,14 +90,14 @@ describe('keys', () => {
     expect(labels('memtable: # words\n  # more\n\n  $0\n')).toEqual(['configurations'])
   })
   test('in an empty file, and in the first line', () => {
-    const offeredIn = (text: string) => {
+    const completeFile = (text: string) => {
       const fixture = parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${text}`)
-      return completionsAt(snapshotOf(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
+      return getCompletions(buildSnapshot(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
     }
-    expect(offeredIn('$0\n').map(({ label }) => label)).toContain('cluster_name')
-    const [first] = offeredIn('$0\nnum_tokens: 16\n')
+    expect(completeFile('$0\n').map(({ label }) => label)).toContain('cluster_name')
+    const [first] = completeFile('$0\nnum_tokens: 16\n')
     expect(first!.replace).toMatchObject({ start: 0, end: 0 })
-    expect(offeredIn('clus$0\nnum_tokens: 16\nlisten_address: a\n').map(({ label }) => label)).not.toContain(
+    expect(completeFile('clus$0\nnum_tokens: 16\nlisten_address: a\n').map(({ label }) => label)).not.toContain(
       'num_tokens',
     )
   })
@@ -148,18 +151,18 @@ describe('values', () => {
   test('seeds, each by its own, with the node behind it', () => {
     const body =
       'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.20.1.11,10.$0"\n'
-    const seed = item(body, '10.20.2.11')!
+    const seed = findItem(body, '10.20.2.11')!
     expect(seed.detail).toContain('db4')
-    expect(textAt(seed.replace)).toBe('10.')
+    expect(getSpanText(seed.replace)).toBe('10.')
   })
   test('a quantity replaces its number', () => {
-    expect(textAt(item('max_hint_window: 3$0\n', '3h')!.replace)).toBe('3')
+    expect(getSpanText(findItem('max_hint_window: 3$0\n', '3h')!.replace)).toBe('3')
   })
 })
 
 describe('blocks', () => {
   /** A snippet as it stands when every stop is left as it is. */
-  const filled = (snippet: string) =>
+  const expandSnippet = (snippet: string) =>
     snippet
       .replace(/\$\{\d+\|([^,|]*)[^|]*\|\}/g, '$1')
       .replace(/\$\{\d+:([^}]*)\}/g, '$1')
@@ -167,22 +170,22 @@ describe('blocks', () => {
 
   test('hold the seeds of the workspace', () => {
     const body = '$0\n'
-    const fixture = parseFixture(`#- cassandra: 5.0\n#- cluster: 2x3\n#- dc1/db9/cassandra.yaml\n${head}${body}`)
-    const items = completionsAt(snapshotOf(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
+    const fixture = parseFixture(`#- cassandra: 5.0\n#- cluster: 2x3\n#- dc1/db9/cassandra.yaml\n${preamble}${body}`)
+    const items = getCompletions(buildSnapshot(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
     const block = items.find(({ label }) => label === 'seed_provider')!
     expect(block.snippet).toBe(true)
     expect(block.insertText).toContain('- seeds: "${1:10.20.1.11,10.20.1.12,10.20.2.11,10.20.2.12}"')
   })
 
-  const cases = releaseLines.flatMap(line =>
-    blocksWithSnippet.filter(key => acceptsKey(line, key)).map(key => [line, key] as const),
+  const cases = allVersionSeries.flatMap(series =>
+    settingsWithSnippet.filter(key => acceptsSetting(series, key)).map(key => [series, key] as const),
   )
-  test.each(cases)('of %s are taken by Cassandra as they are: %s', (line, key) => {
-    const block = filled(snippetOf(key, line, '10.0.0.1')!)
-    const rest = [
+  test.each(cases)('of %s are taken by Cassandra as they are: %s', (series, key) => {
+    const block = expandSnippet(getSettingSnippet(key, series, '10.0.0.1')!)
+    const requiredSettings = [
       'cluster_name: prod',
       'commitlog_sync: periodic',
-      `commitlog_sync_period${line < '4.1' ? '_in_ms: 10000' : ': 10s'}`,
+      `commitlog_sync_period${series < '4.1' ? '_in_ms: 10000' : ': 10s'}`,
       'endpoint_snitch: SimpleSnitch',
       'partitioner: org.apache.cassandra.dht.Murmur3Partitioner',
       'num_tokens: 16',
@@ -190,8 +193,8 @@ describe('blocks', () => {
     ]
     const seeds =
       'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: 10.0.0.1\n'
-    const text = `${rest.join('\n')}\n${key === 'seed_provider' ? '' : seeds}${block}\n`
-    const findings = snapshotOf(parseFixture(`#- cassandra: ${line}\n#- cassandra.yaml\n${text}`)).findings
+    const text = `${requiredSettings.join('\n')}\n${key === 'seed_provider' ? '' : seeds}${block}\n`
+    const findings = buildSnapshot(parseFixture(`#- cassandra: ${series}\n#- cassandra.yaml\n${text}`)).findings
     expect(
       findings
         .filter(({ rule }) => /^(?:syntax|settings)\//.test(rule))
@@ -201,10 +204,10 @@ describe('blocks', () => {
 })
 
 test('answers at every place of a file that is cut anywhere', () => {
-  const text = `${head}seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "a,b"\nserver_encryption_options: {internode_encryption: all, keystore: x}\nmax_hint_window: 3h # so\n`
-  for (let cut = head.length; cut <= text.length; cut += 3) {
-    const snapshot = snapshotOf(parseFixture(`#- cassandra: 5.0\n#- cassandra.yaml\n${text.slice(0, cut)}`))
-    for (const offset of [cut, cut - 5])
-      expect(Array.isArray(completionsAt(snapshot, 'cassandra.yaml', offset))).toBe(true)
+  const text = `${preamble}seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "a,b"\nserver_encryption_options: {internode_encryption: all, keystore: x}\nmax_hint_window: 3h # so\n`
+  for (let length = preamble.length; length <= text.length; length += 3) {
+    const snapshot = buildSnapshot(parseFixture(`#- cassandra: 5.0\n#- cassandra.yaml\n${text.slice(0, length)}`))
+    for (const offset of [length, length - 5])
+      expect(Array.isArray(getCompletions(snapshot, 'cassandra.yaml', offset))).toBe(true)
   }
 })

@@ -4,24 +4,27 @@ import { join } from 'node:path'
 import Ajv from 'ajv/dist/2020.js'
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { settingsSchema } from '../../../server/src/core/editor/cassandra-yaml/schema.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { buildSettingsSchema } from '../../../server/src/core/editor/cassandra-yaml/schema.ts'
 
-const stock = join(import.meta.dirname, '../../corpus/stock')
-const lineOf = (folder: string): ReleaseLine =>
-  folder.startsWith('trunk') ? '6.0' : (/^\d+\.\d+/.exec(folder)![0] as ReleaseLine)
-const shipped = readdirSync(stock)
-  .filter(folder => (releaseLines as readonly string[]).includes(lineOf(folder)))
+const stockFolder = join(import.meta.dirname, '../../corpus/stock')
+const parseSeries = (folder: string): VersionSeries =>
+  folder.startsWith('trunk') ? '6.0' : (/^\d+\.\d+/.exec(folder)![0] as VersionSeries)
+const defaultFiles = readdirSync(stockFolder)
+  .filter(folder => (allVersionSeries as readonly string[]).includes(parseSeries(folder)))
   .flatMap(folder => ['cassandra.yaml', 'cassandra_latest.yaml'].map(name => [folder, name] as const))
-  .filter(([folder, name]) => existsSync(join(stock, folder, name)))
+  .filter(([folder, name]) => existsSync(join(stockFolder, folder, name)))
 
-describe.each(releaseLines)('%s', line => {
-  const validate = new Ajv({ strict: false, allErrors: true }).compile(settingsSchema(line))
+describe.each(allVersionSeries)('%s', series => {
+  const validate = new Ajv({ strict: false, allErrors: true }).compile(buildSettingsSchema(series))
 
-  test.each(shipped.filter(([folder]) => lineOf(folder) === line))('takes the file of %s/%s', (folder, name) => {
-    validate(parse(readFileSync(join(stock, folder, name), 'utf8'), { version: '1.1' }))
-    expect(validate.errors ?? []).toEqual([])
-  })
+  test.each(defaultFiles.filter(([folder]) => parseSeries(folder) === series))(
+    'takes the file of %s/%s',
+    (folder, name) => {
+      validate(parse(readFileSync(join(stockFolder, folder, name), 'utf8'), { version: '1.1' }))
+      expect(validate.errors ?? []).toEqual([])
+    },
+  )
   test('refuses an unknown key and a wrong type', () => {
     expect(validate({ cluster_name: 'prod', num_tokens: 16 })).toBe(true)
     expect(validate({ cluster_nam: 'prod' })).toBe(false)
@@ -30,7 +33,7 @@ describe.each(releaseLines)('%s', line => {
 })
 
 test('renames are there, deprecated', () => {
-  const { properties } = settingsSchema('4.1') as unknown as {
+  const { properties } = buildSettingsSchema('4.1') as unknown as {
     properties: Record<string, { deprecated?: boolean; description?: string }>
   }
   expect(properties.max_hint_window_in_ms).toMatchObject({
@@ -41,5 +44,5 @@ test('renames are there, deprecated', () => {
 })
 
 test('files of several releases are looked at', () => {
-  expect(new Set(shipped.map(([folder]) => lineOf(folder))).size).toBeGreaterThan(3)
+  expect(new Set(defaultFiles.map(([folder]) => parseSeries(folder))).size).toBeGreaterThan(3)
 })

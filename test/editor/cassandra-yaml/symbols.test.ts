@@ -2,31 +2,32 @@
  * What is drawn into a cassandra.yaml: the outline, computed values and readable numbers, and the options of a block.
  */
 import { describe, expect, test } from 'vitest'
-import { completionsAt } from '../../../server/src/core/editor/completion.ts'
-import { documentSymbolsOf } from '../../../server/src/core/editor/document-symbols.ts'
+import { getCompletions } from '../../../server/src/core/editor/completion.ts'
+import { getDocumentSymbols } from '../../../server/src/core/editor/document-symbols.ts'
 import type { DocumentSymbol } from '../../../server/src/core/editor/editor-types.ts'
-import { hoverAt } from '../../../server/src/core/editor/hover.ts'
-import { inlayHintsOf } from '../../../server/src/core/editor/inlay-hints.ts'
-import { signatureHelpAt } from '../../../server/src/core/editor/signature-help.ts'
-import { positionAt } from '../../../server/src/core/source/line-index.ts'
-import { snapshotOf } from '../../check.ts'
+import { getHover } from '../../../server/src/core/editor/hover.ts'
+import { getInlayHints } from '../../../server/src/core/editor/inlay-hints.ts'
+import { getSignatureHelp } from '../../../server/src/core/editor/signature-help.ts'
+import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
+import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
-const head = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
+const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
 /** `line text` of each hint of db1's cassandra.yaml. */
-function hints(text: string): readonly string[] {
-  const snapshot = snapshotOf(parseFixture(text))
+function listHints(text: string): readonly string[] {
+  const snapshot = buildSnapshot(parseFixture(text))
   const { file } = snapshot.parsed.get('db1/cassandra.yaml')!
-  return inlayHintsOf(snapshot, file.path, { file, start: 0, end: file.text.length }).map(
-    hint => `${positionAt(file, hint.at.start).line + 1}:${positionAt(file, hint.at.start).column + 1} ${hint.text}`,
+  return getInlayHints(snapshot, file.path, { file, start: 0, end: file.text.length }).map(
+    hint =>
+      `${offsetToPosition(file, hint.span.start).line + 1}:${offsetToPosition(file, hint.span.start).column + 1} ${hint.text}`,
   )
 }
 
 describe('hints', () => {
   test('say what an empty or left-out setting comes to, where heap and folders are known', () => {
-    const yaml = `${head}memtable_heap_space:\nconcurrent_compactors:\n# file_cache_size: 512MiB\n# max_mutation_size: 1MiB\n`
-    expect(hints(`#- cassandra: 5.0\n#- db1/jvm-server.options\n-Xmx8G\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
+    const yaml = `${preamble}memtable_heap_space:\nconcurrent_compactors:\n# file_cache_size: 512MiB\n# max_mutation_size: 1MiB\n`
+    expect(listHints(`#- cassandra: 5.0\n#- db1/jvm-server.options\n-Xmx8G\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
       '3:21 = 2 GiB',
       '4:23 = 2',
       '5:26 not set: 512 MiB',
@@ -35,18 +36,20 @@ describe('hints', () => {
   })
   test('say how, where the machine is not known', () => {
     expect(
-      hints(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${head}memtable_heap_space:\n# file_cache_size: 512MiB\n`),
+      listHints(
+        `#- cassandra: 5.0\n#- db1/cassandra.yaml\n${preamble}memtable_heap_space:\n# file_cache_size: 512MiB\n`,
+      ),
     ).toEqual(['3:21 a quarter of the heap'])
   })
   test('take cores and memory from foretell.yaml', () => {
-    const yaml = `${head}concurrent_compactors:\ndata_file_directories: [/a, /b, /c, /d]\n`
+    const yaml = `${preamble}concurrent_compactors:\ndata_file_directories: [/a, /b, /c, /d]\n`
     expect(
-      hints(`#- foretell.yaml\ncassandra: "5.0"\nnodes:\n  db1:\n    cores: 3\n#- db1/cassandra.yaml\n${yaml}`),
+      listHints(`#- foretell.yaml\ncassandra: "5.0"\nnodes:\n  db1:\n    cores: 3\n#- db1/cassandra.yaml\n${yaml}`),
     ).toEqual(['3:23 = 3'])
   })
   test('read large old numbers, and leave small ones alone', () => {
-    const yaml = `${head}max_hint_window_in_ms: 10800000\nread_request_timeout_in_ms: 5000\ncommitlog_total_space_in_mb: 8192\nstream_throughput_outbound_megabits_per_sec: 200 # old\nphi_convict_threshold: 10\ncommitlog_segment_size_in_mb: 32\n`
-    expect(hints(`#- cassandra: 3.11\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
+    const yaml = `${preamble}max_hint_window_in_ms: 10800000\nread_request_timeout_in_ms: 5000\ncommitlog_total_space_in_mb: 8192\nstream_throughput_outbound_megabits_per_sec: 200 # old\nphi_convict_threshold: 10\ncommitlog_segment_size_in_mb: 32\n`
+    expect(listHints(`#- cassandra: 3.11\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
       '3:32 = 3 h',
       '5:34 = 8 GiB',
       '6:49 = 25 MB/s',
@@ -55,24 +58,24 @@ describe('hints', () => {
   })
   test('read large quantities, too', () => {
     expect(
-      hints(
-        `#- cassandra: 5.0\n#- db1/cassandra.yaml\n${head}max_hint_window: 10800000ms\nmax_hints_file_size: 128MiB\n`,
+      listHints(
+        `#- cassandra: 5.0\n#- db1/cassandra.yaml\n${preamble}max_hint_window: 10800000ms\nmax_hints_file_size: 128MiB\n`,
       ),
     ).toEqual(['3:28 = 3 h'])
   })
 })
 
-function outline(symbols: readonly DocumentSymbol[], depth = 0): readonly string[] {
+function formatOutline(symbols: readonly DocumentSymbol[], depth = 0): readonly string[] {
   return symbols.flatMap(({ name, detail, children }) => [
     `${'  '.repeat(depth)}${name}${detail === undefined ? '' : ` ${detail}`}`,
-    ...outline(children, depth + 1),
+    ...formatOutline(children, depth + 1),
   ])
 }
 
 test('the outline has keys and blocks with their values, and no secret', () => {
-  const text = `${head}data_file_directories:\n  - /a\n  - /b\nclient_encryption_options:\n  enabled: true\n  keystore_password: hunter2hunter2\nseed_provider:\n  - class_name: SimpleSeedProvider\n    parameters:\n      - seeds: 10.0.0.1\n`
-  const snapshot = snapshotOf(parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${text}`))
-  expect(outline(documentSymbolsOf(snapshot, 'db1/cassandra.yaml'))).toEqual([
+  const text = `${preamble}data_file_directories:\n  - /a\n  - /b\nclient_encryption_options:\n  enabled: true\n  keystore_password: hunter2hunter2\nseed_provider:\n  - class_name: SimpleSeedProvider\n    parameters:\n      - seeds: 10.0.0.1\n`
+  const snapshot = buildSnapshot(parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${text}`))
+  expect(formatOutline(getDocumentSymbols(snapshot, 'db1/cassandra.yaml'))).toEqual([
     'cluster_name prod',
     'partitioner org.apache.cassandra.dht.Murmur3Partitioner',
     'data_file_directories /a, /b',
@@ -86,9 +89,9 @@ test('the outline has keys and blocks with their values, and no secret', () => {
   ])
 })
 
-function signature(body: string): string | undefined {
-  const fixture = parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${head}${body}`)
-  const help = signatureHelpAt(snapshotOf(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
+function describeSignature(body: string): string | undefined {
+  const fixture = parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${preamble}${body}`)
+  const help = getSignatureHelp(buildSnapshot(fixture), fixture.cursor!.file.path, fixture.cursor!.offset)
   const active = help?.parameters[help.activeParameter]
   return (
     help &&
@@ -98,21 +101,21 @@ function signature(body: string): string | undefined {
 }
 
 test('the signature of a block names its options and explains the one at the cursor', () => {
-  expect(signature('client_encryption_options:\n  optional: $0\n')).toMatch(
+  expect(describeSignature('client_encryption_options:\n  optional: $0\n')).toMatch(
     /^client_encryption_op \| optional \| true or false\. Takes unencrypted connections/,
   )
-  expect(signature('client_encryption_options:\n  optio$0\n')).toContain('| optional |')
+  expect(describeSignature('client_encryption_options:\n  optio$0\n')).toContain('| optional |')
   expect(
-    signature(
+    describeSignature(
       'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: $0\n',
     ),
   ).toMatch(/^parameters: seeds.* \| seeds \| Addresses/)
-  expect(signature('num_tokens: $0\n')).toBeUndefined()
-  expect(signature('$0\n')).toBeUndefined()
+  expect(describeSignature('num_tokens: $0\n')).toBeUndefined()
+  expect(describeSignature('$0\n')).toBeUndefined()
 })
 
 test('nothing that is drawn, said or offered shows a secret', () => {
-  const text = `${head}client_encryption_options:
+  const text = `${preamble}client_encryption_options:
   keystore_password: hunter2hunter2
   truststore_pasword: hunter2hunter2
   ssl_context_factory:
@@ -128,16 +131,16 @@ transparent_data_encryption_options:
         - keystore_password: hunter2hunter2
           key_password: hunter2hunter2
 `
-  const snapshot = snapshotOf(
+  const snapshot = buildSnapshot(
     parseFixture(`#- cassandra: 5.0\n#- db1/cassandra.yaml\n${text}#- db2/cassandra.yaml\n${text}`),
   )
   const path = 'db1/cassandra.yaml'
   const { file } = snapshot.parsed.get(path)!
-  const said = (answer: unknown) =>
-    JSON.stringify(answer, (key, value: unknown) => (/span|^at$|replace/i.test(key) ? undefined : value)) ?? ''
-  expect(said(documentSymbolsOf(snapshot, path))).not.toContain('hunter')
-  expect(said(inlayHintsOf(snapshot, path, { file, start: 0, end: file.text.length }))).not.toContain('hunter')
+  const serialize = (result: unknown) =>
+    JSON.stringify(result, (key, value: unknown) => (/span|^at$|replace/i.test(key) ? undefined : value)) ?? ''
+  expect(serialize(getDocumentSymbols(snapshot, path))).not.toContain('hunter')
+  expect(serialize(getInlayHints(snapshot, path, { file, start: 0, end: file.text.length }))).not.toContain('hunter')
   for (let offset = 0; offset <= file.text.length; offset += 3)
-    for (const answer of [hoverAt, completionsAt, signatureHelpAt])
-      expect(said(answer(snapshot, path, offset)), file.text.slice(offset, offset + 20)).not.toContain('hunter')
+    for (const provider of [getHover, getCompletions, getSignatureHelp])
+      expect(serialize(provider(snapshot, path, offset)), file.text.slice(offset, offset + 20)).not.toContain('hunter')
 })

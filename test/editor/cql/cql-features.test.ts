@@ -1,37 +1,37 @@
 /** What the editor shows and offers in CQL files. */
 
 import { expect, test } from 'vitest'
-import { withoutPause } from '../../../server/src/core/control-flow/in-slices.ts'
-import { completionsAt } from '../../../server/src/core/editor/completion.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/in-slices.ts'
+import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { formatKeyspaceStatements } from '../../../server/src/core/editor/cql/format.ts'
-import { keyspaceAt } from '../../../server/src/core/editor/cql/places.ts'
-import { cqlSemanticTokens } from '../../../server/src/core/editor/cql/semantic-tokens.ts'
-import { cqlSignatureHelpAt } from '../../../server/src/core/editor/cql/signature-help.ts'
-import { cqlFoldingRanges, cqlSymbolsOf } from '../../../server/src/core/editor/cql/symbols.ts'
-import { definitionAt } from '../../../server/src/core/editor/definition.ts'
-import { inlayHintsOf } from '../../../server/src/core/editor/inlay-hints.ts'
-import { renameAt } from '../../../server/src/core/editor/rename/rename.ts'
-import { textAt } from '../../../server/src/core/source/span.ts'
+import { findKeyspaceAtOffset } from '../../../server/src/core/editor/cql/places.ts'
+import { getCqlSemanticTokens } from '../../../server/src/core/editor/cql/semantic-tokens.ts'
+import { getCqlSignatureHelp } from '../../../server/src/core/editor/cql/signature-help.ts'
+import { getCqlFoldingRanges, getCqlSymbols } from '../../../server/src/core/editor/cql/symbols.ts'
+import { findDefinition } from '../../../server/src/core/editor/definition.ts'
+import { getInlayHints } from '../../../server/src/core/editor/inlay-hints.ts'
+import { computeRename } from '../../../server/src/core/editor/rename/rename.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
-import { snapshotOf } from '../../check.ts'
+import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 import { unwrap } from '../../unwrap.ts'
 
 /** A cluster of two datacenters of three nodes, and a schema with the cursor at `$0`. */
-function open(schema: string) {
+function openSchema(schema: string) {
   const fixture = parseFixture(`#- cluster: 2x3\n#- schema.cql\n${schema}\n`)
-  const snapshot = snapshotOf(fixture)
+  const snapshot = buildSnapshot(fixture)
   const cursor = fixture.cursor ?? { file: fixture.files.find(({ path }) => path === 'schema.cql')!, offset: 0 }
   return { snapshot, path: cursor.file.path, offset: cursor.offset, file: cursor.file }
 }
 
-function offered(schema: string): readonly string[] {
-  const { snapshot, path, offset } = open(schema)
-  return completionsAt(snapshot, path, offset).map(({ label }) => label)
+function completionLabels(schema: string): readonly string[] {
+  const { snapshot, path, offset } = openSchema(schema)
+  return getCompletions(snapshot, path, offset).map(({ label }) => label)
 }
 
-const anchor = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n"
+const createShop = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n"
 
 test.each([
   [
@@ -81,48 +81,48 @@ test.each([
   ],
   ['levels', 'CONSISTENCY LOCAL_$0', expect.arrayContaining(['LOCAL_QUORUM', 'EACH_QUORUM'])],
 ] as const)('completion offers %s', (_, schema, labels) => {
-  expect(offered(anchor + schema)).toEqual(labels)
+  expect(completionLabels(createShop + schema)).toEqual(labels)
 })
 
 test('completion of a text in quotes replaces what is between them', () => {
-  const { snapshot, path, offset, file } = open(
-    `${anchor}ALTER KEYSPACE shop WITH replication = {'class': 'Netw$0Strategy'};`,
+  const { snapshot, path, offset, file } = openSchema(
+    `${createShop}ALTER KEYSPACE shop WITH replication = {'class': 'Netw$0Strategy'};`,
   )
-  const [first] = completionsAt(snapshot, path, offset)
+  const [first] = getCompletions(snapshot, path, offset)
   expect(file.text.slice(first!.replace.start, first!.replace.end)).toBe('NetwStrategy')
 })
 
 test('completion begins statements with the datacenters of the workspace', () => {
-  const { snapshot, path, offset } = open(`${anchor}$0`)
-  const create = completionsAt(snapshot, path, offset).find(({ label }) => label === 'CREATE KEYSPACE')
+  const { snapshot, path, offset } = openSchema(`${createShop}$0`)
+  const create = getCompletions(snapshot, path, offset).find(({ label }) => label === 'CREATE KEYSPACE')
   expect(create?.insertText).toBe(
     "CREATE KEYSPACE ${1:name} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${2:3}, 'dc2': ${3:3}\\};$0",
   )
 })
 
 test('signature help shows the part of the map at the cursor', () => {
-  const { snapshot, path, offset } = open(
-    `${anchor}ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': $0};`,
+  const { snapshot, path, offset } = openSchema(
+    `${createShop}ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': $0};`,
   )
-  const help = cqlSignatureHelpAt(snapshot, path, offset)!
+  const help = getCqlSignatureHelp(snapshot, path, offset)!
   const active = help.parameters[help.activeParameter]!
   expect(help.label.slice(active.start, active.end)).toBe("'dc2': n")
   expect(active.documentation).toContain('dc2')
-  expect(cqlSignatureHelpAt(snapshot, path, anchor.length + 3)).toBeUndefined()
+  expect(getCqlSignatureHelp(snapshot, path, createShop.length + 3)).toBeUndefined()
 })
 
 test('inlay hints sum up the final replication', () => {
-  const { snapshot, path, file } = open(anchor.trim())
-  const hints = inlayHintsOf(snapshot, path, { file, start: 0, end: file.text.length })
+  const { snapshot, path, file } = openSchema(createShop.trim())
+  const hints = getInlayHints(snapshot, path, { file, start: 0, end: file.text.length })
   expect(hints.map(({ text }) => text)).toEqual(['RF 6 = 3 + 3, quorum 4'])
 })
 
 test('a datacenter is defined in the rackdc files', () => {
-  const { snapshot, path, offset } = open(
+  const { snapshot, path, offset } = openSchema(
     "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'd$0c2': 3};",
   )
-  const definition = definitionAt(snapshot, path, offset)!
-  expect(textAt(definition.from)).toBe('dc2')
+  const definition = findDefinition(snapshot, path, offset)!
+  expect(getSpanText(definition.originSpan)).toBe('dc2')
   expect(new Set(definition.targets.map(({ file }) => file.path))).toEqual(
     new Set([
       'dc2/db4/cassandra-rackdc.properties',
@@ -133,24 +133,24 @@ test('a datacenter is defined in the rackdc files', () => {
 })
 
 test('renaming a datacenter covers the schema and the rackdc files', () => {
-  const { snapshot, path, offset } = open(
+  const { snapshot, path, offset } = openSchema(
     "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'd$0c2': 3};",
   )
-  const { edits } = unwrap(withoutPause(renameAt(snapshot, path, offset, 'dc9')))
-  expect(edits.map(({ at, newText }) => `${textAt(at)} → ${newText}`)).toEqual(edits.map(() => 'dc2 → dc9'))
+  const { edits } = unwrap(runToCompletion(computeRename(snapshot, path, offset, 'dc9')))
+  expect(edits.map(({ span, newText }) => `${getSpanText(span)} → ${newText}`)).toEqual(edits.map(() => 'dc2 → dc9'))
   expect(edits.length).toBe(4)
 })
 
 test('renaming a keyspace covers every statement that names it', () => {
-  const { snapshot, path, offset } = open(
-    `${anchor}USE sh$0op;\nCREATE TABLE shop.carts (id int PRIMARY KEY);\nDROP TABLE shop.carts;`,
+  const { snapshot, path, offset } = openSchema(
+    `${createShop}USE sh$0op;\nCREATE TABLE shop.carts (id int PRIMARY KEY);\nDROP TABLE shop.carts;`,
   )
-  expect(unwrap(withoutPause(renameAt(snapshot, path, offset, 'store'))).edits.length).toBe(4)
+  expect(unwrap(runToCompletion(computeRename(snapshot, path, offset, 'store'))).edits.length).toBe(4)
 })
 
 test('the keyspace at an offset is that of the statement', () => {
-  const { snapshot, path, offset } = open(`${anchor}USE shop;\nCREATE TABLE car$0ts (id int PRIMARY KEY);`)
-  expect(keyspaceAt(snapshot, path, offset)?.name).toBe('shop')
+  const { snapshot, path, offset } = openSchema(`${createShop}USE shop;\nCREATE TABLE car$0ts (id int PRIMARY KEY);`)
+  expect(findKeyspaceAtOffset(snapshot, path, offset)?.name).toBe('shop')
 })
 
 const script = parseCql({
@@ -159,11 +159,14 @@ const script = parseCql({
 })
 
 test('the outline has keyspaces and tables', () => {
-  expect(cqlSymbolsOf(script).map(({ kind, name }) => `${kind} ${name}`)).toEqual(['keyspace shop', 'table shop.carts'])
+  expect(getCqlSymbols(script).map(({ kind, name }) => `${kind} ${name}`)).toEqual([
+    'keyspace shop',
+    'table shop.carts',
+  ])
 })
 
 test('long statements and comments fold', () => {
-  expect(cqlFoldingRanges(script).map(({ kind, span }) => `${kind} ${textAt(span).slice(0, 12)}`)).toEqual([
+  expect(getCqlFoldingRanges(script).map(({ kind, span }) => `${kind} ${getSpanText(span).slice(0, 12)}`)).toEqual([
     'comment /* of\n   the',
     'region create   key',
     'region CREATE TABLE',
@@ -185,10 +188,10 @@ test('formatting leaves comments and refused statements alone', () => {
 })
 
 test('semantic tokens tell keyspaces from datacenters', () => {
-  const shown = cqlSemanticTokens(script, '5.0').map(({ kind, span }) => `${kind} ${textAt(span)}`)
-  expect(shown).toContain('namespace Shop')
-  expect(shown).toContain("enumMember 'dc1'")
-  expect(shown).toContain('property durable_writes')
-  expect(shown).toContain('class carts')
-  expect(shown).toContain('type int')
+  const tokens = getCqlSemanticTokens(script, '5.0').map(({ kind, span }) => `${kind} ${getSpanText(span)}`)
+  expect(tokens).toContain('namespace Shop')
+  expect(tokens).toContain("enumMember 'dc1'")
+  expect(tokens).toContain('property durable_writes')
+  expect(tokens).toContain('class carts')
+  expect(tokens).toContain('type int')
 })

@@ -1,25 +1,25 @@
 /** What foretell.yaml is offered at the cursor (`$0`): the first words, and what one of them writes. */
 import { expect, test } from 'vitest'
-import { completionsAt } from '../../../server/src/core/editor/completion.ts'
-import { textAt } from '../../../server/src/core/source/span.ts'
+import { getCompletions } from '../../../server/src/core/editor/completion.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { snapshotOf } from '../../check.ts'
+import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
-const around = `#- cluster: 2x3
+const preamble = `#- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 CREATE KEYSPACE "Carts" WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
 `
 
-function offers(text: string) {
-  const fixture = parseFixture(`${around}${text}\n`)
+function complete(text: string) {
+  const fixture = parseFixture(`${preamble}${text}\n`)
   const { file, offset } = fixture.cursor!
-  return completionsAt(snapshotOf(fixture), file.path, offset)
+  return getCompletions(buildSnapshot(fixture), file.path, offset)
 }
 
-const labels = (text: string) => offers(text).map(({ label }) => label)
+const labels = (text: string) => complete(text).map(({ label }) => label)
 
 test.each([
   ['$0', ['cassandra', 'upgradeTo', 'java', 'wireguardTools', 'clusters']],
@@ -45,8 +45,8 @@ test.each([
   ['cassandra: $0', ['3.11', '4.0', '4.1', '5.0', '6.0']],
   ['# cass$0', []],
   ['unheardOf:\n  $0', []],
-])('%j offers %j', (text, wanted) => {
-  expect(labels(text).slice(0, wanted.length || undefined)).toEqual(wanted)
+])('%j offers %j', (text, expected) => {
+  expect(labels(text).slice(0, expected.length || undefined)).toEqual(expected)
 })
 
 test.each([
@@ -82,9 +82,9 @@ test.each([
   ['dc1 ', ['reaches', 'rebuilds']],
   ['shop survives any 1 rack for 6h ', []],
   ['shop falls ', []],
-])('a promise goes on after %j', (begun, wanted) => {
-  expect(labels(`assertions:\n  - ${begun}$0`)).toEqual(wanted)
-  if (wanted.length > 0) expect(labels(`assertions: ["${begun}$0`)).toEqual(wanted)
+])('a promise goes on after %j', (prefix, expected) => {
+  expect(labels(`assertions:\n  - ${prefix}$0`)).toEqual(expected)
+  if (expected.length > 0) expect(labels(`assertions: ["${prefix}$0`)).toEqual(expected)
 })
 
 test.each([
@@ -95,13 +95,13 @@ test.each([
   ['assertions:\n  - shop surv$0', 'survives', 'surv', /^survives$/],
   ['rules:\n  seeds/too-few: $0', 'off', '', /^"off"$/],
 ])('%j: %s stands for %j', (text, label, replaced, insertText) => {
-  const offer = offers(text).find(one => one.label === label)!
-  expect(textAt(offer.replace)).toBe(replaced)
-  expect(offer.insertText).toMatch(insertText)
+  const item = complete(text).find(candidate => candidate.label === label)!
+  expect(getSpanText(item.replace)).toBe(replaced)
+  expect(item.insertText).toMatch(insertText)
 })
 
 test('answers at every place of a file that is cut anywhere, on the line of the cursor', () => {
-  const fixture = parseFixture(`${around}cassandra: "5.0"
+  const fixture = parseFixture(`${preamble}cassandra: "5.0"
 network: { links: [{ between: [dc1, "dc2"], roundTrip: 8ms }] }
 workloads:
 - keyspace: shop
@@ -111,15 +111,15 @@ suppress:
 assertions:
   - shop LOCAL_QUORUM from dc1 survives rack "dc1/r1" and any 2 nodes for 6h
 `)
-  const whole = fixture.files.find(({ path }) => path === 'foretell.yaml')!.text
+  const fullText = fixture.files.find(({ path }) => path === 'foretell.yaml')!.text
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: fixture.files })
-  for (let at = 0; at <= whole.length; at++)
-    for (const text of [whole, whole.slice(0, at)]) {
+  for (let offset = 0; offset <= fullText.length; offset++)
+    for (const text of [fullText, fullText.slice(0, offset)]) {
       workspace.apply({ set: [{ path: 'foretell.yaml', text }] })
-      for (const { replace } of completionsAt(workspace.snapshot(), 'foretell.yaml', at)) {
-        const isAround = replace.start <= at && at <= replace.end && !textAt(replace).includes('\n')
-        expect(isAround, JSON.stringify(text.slice(Math.max(0, at - 30), at))).toBe(true)
+      for (const { replace } of getCompletions(workspace.snapshot(), 'foretell.yaml', offset)) {
+        const containsCursor = replace.start <= offset && offset <= replace.end && !getSpanText(replace).includes('\n')
+        expect(containsCursor, JSON.stringify(text.slice(Math.max(0, offset - 30), offset))).toBe(true)
       }
     }
 })

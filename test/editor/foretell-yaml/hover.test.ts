@@ -1,19 +1,19 @@
 /** What foretell.yaml says at the cursor (`$0`). */
 import { expect, test } from 'vitest'
-import { hoverAt } from '../../../server/src/core/editor/hover.ts'
-import { snapshotOf } from '../../check.ts'
+import { getHover } from '../../../server/src/core/editor/hover.ts'
+import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
-const around = `#- cluster: 2x3
+const preamble = `#- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
 `
 
 function hover(text: string): string | undefined {
-  const fixture = parseFixture(`${around}${text}\n`)
+  const fixture = parseFixture(`${preamble}${text}\n`)
   const { file, offset } = fixture.cursor!
-  return hoverAt(snapshotOf(fixture), file.path, offset)?.markdown
+  return getHover(buildSnapshot(fixture), file.path, offset)?.markdown
 }
 
 test.each([
@@ -24,10 +24,10 @@ test.each([
   ['workloads: [{ keyspace: sh$0op }]', '**shop**'],
   ['suppress: [{ rule: seeds/too-$0few, reason: x }]', '**'],
   ['unheard$0Of: 1', undefined],
-])('%j: %j', (text, begins) => {
-  const said = hover(text)
-  if (begins === undefined) expect(said).toBeUndefined()
-  else expect(said).toContain(begins)
+])('%j: %j', (text, expected) => {
+  const markdown = hover(text)
+  if (expected === undefined) expect(markdown).toBeUndefined()
+  else expect(markdown).toContain(expected)
 })
 
 test.each([
@@ -35,8 +35,8 @@ test.each([
   ['shop QUORUM from dc1 survives$0 any 1 datacenter', /^\*\*Not kept\*\*: .*dc2/],
   ['shop LOCAL_QUORUM from d$0c1 survives any 1 rack', /^\*\*Kept\.\*\* (?:.|\n)*---\n\nDatacenter \*\*dc1\*\*/],
   ['every datacenter reaches$0 every other', /^\*\*Cannot be told\*\*: no WireGuard file/],
-])('the truth of "%s"', (promise, says) => {
-  expect(hover(`assertions:\n  - ${promise}`)).toMatch(says)
+])('the truth of "%s"', (assertion, expected) => {
+  expect(hover(`assertions:\n  - ${assertion}`)).toMatch(expected)
 })
 
 test('a link names the requests that wait for it, and how long at least', () => {

@@ -5,17 +5,17 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
-import { withoutPause } from '../../../server/src/core/control-flow/in-slices.ts'
-import { type Renaming, renameAt, renameableAt } from '../../../server/src/core/editor/rename/rename.ts'
-import type { Renameable } from '../../../server/src/core/editor/rename/renaming.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/in-slices.ts'
+import { computeRename, prepareRename, type RenameResult } from '../../../server/src/core/editor/rename/rename.ts'
+import type { RenameTarget } from '../../../server/src/core/editor/rename/renaming.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 
-const folder = join(import.meta.dirname, '../../../samples')
+const samplesFolder = join(import.meta.dirname, '../../../samples')
 
 /** What is refused, sample by sample; all else gets its new name. */
-const refusals: Readonly<Record<string, readonly RegExp[]>> = {
+const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   'ansible-mesh': [
     // The template makes seeds of the hosts that are not in it.
     /^More depends on the name r3 than the places that spell it: node n1 would change/,
@@ -33,50 +33,52 @@ const refusals: Readonly<Record<string, readonly RegExp[]>> = {
 }
 
 /** Their folders are revisions of one cluster, which no workspace holds side by side. */
-const revisions = new Set(['adding-a-datacenter', 'rolling-upgrade', 'upgrade'])
+const revisionSamples = new Set(['adding-a-datacenter', 'rolling-upgrade', 'upgrade'])
 
-test.each(readdirSync(folder).filter(sample => !revisions.has(sample)))(
+test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sample)))(
   'samples/%s',
   sample => {
-    const snapshot = judged(filesOf(sample))
-    const refused = new Set<string>()
-    let renamed = 0
-    for (const { what, path, offset } of everythingNamed(snapshot, refused)) {
-      const newName = otherName(what)
-      const answer = withoutPause(renameAt(snapshot, path, offset, newName))!
-      if (!answer.ok) {
-        refused.add(answer.error)
+    const snapshot = analyzeFiles(readSample(sample))
+    const rejections = new Set<string>()
+    let renamedCount = 0
+    for (const { what: target, path, offset } of listRenameTargets(snapshot, rejections)) {
+      const newName = createNewName(target)
+      const result = runToCompletion(computeRename(snapshot, path, offset, newName))!
+      if (!result.ok) {
+        rejections.add(result.error)
         continue
       }
-      renamed++
-      checkRenaming(snapshot, what, newName, answer.value)
+      renamedCount++
+      expectRoundTrip(snapshot, target, newName, result.value)
     }
-    expect(renamed).toBeGreaterThan(0)
-    const allowed = refusals[sample] ?? []
-    expect([...refused].filter(why => !allowed.some(pattern => pattern.test(why)))).toEqual([])
-    expect(allowed.filter(pattern => ![...refused].some(why => pattern.test(why)))).toEqual([])
+    expect(renamedCount).toBeGreaterThan(0)
+    const allowed = expectedRejections[sample] ?? []
+    expect([...rejections].filter(reason => !allowed.some(pattern => pattern.test(reason)))).toEqual([])
+    expect(allowed.filter(pattern => ![...rejections].some(reason => pattern.test(reason)))).toEqual([])
   },
   60_000,
 )
 
-function checkRenaming(before: Snapshot, what: Renameable, newName: string, { edits }: Renaming): void {
-  const about = `${what.kind} ${what.name} → ${newName}`
-  const after = withoutPause(before.withEdits(edits))
-  expect(rulesOf(after), about).toEqual(rulesOf(before))
+function expectRoundTrip(before: Snapshot, target: RenameTarget, newName: string, { edits }: RenameResult): void {
+  const label = `${target.kind} ${target.name} → ${newName}`
+  const after = runToCompletion(before.withEdits(edits))
+  expect(listFindings(after), label).toEqual(listFindings(before))
   // Nothing before it in its file moves it.
-  const first = edits.reduce((a, b) => (a.at.start <= b.at.start ? a : b))
-  const place = first.at.start + (first.newText.startsWith('"') ? 1 : 0)
-  const back = withoutPause(renameAt(after, first.at.file.path, place, what.name))!
-  if (!back.ok) throw new Error(`${about} and back: ${back.error}`)
-  expect(textsOf(withoutPause(after.withEdits(back.value.edits))), `${about} and back`).toEqual(textsOf(before))
+  const first = edits.reduce((a, b) => (a.span.start <= b.span.start ? a : b))
+  const offset = first.span.start + (first.newText.startsWith('"') ? 1 : 0)
+  const reverted = runToCompletion(computeRename(after, first.span.file.path, offset, target.name))!
+  if (!reverted.ok) throw new Error(`${label} and back: ${reverted.error}`)
+  expect(listFileTexts(runToCompletion(after.withEdits(reverted.value.edits))), `${label} and back`).toEqual(
+    listFileTexts(before),
+  )
 }
 
-function textsOf({ parsed }: Snapshot): readonly string[] {
+function listFileTexts({ parsed }: Snapshot): readonly string[] {
   return [...parsed.values()].map(({ file }) => `#- ${file.path}\n${file.text}`)
 }
 
-function filesOf(sample: string): readonly SourceFile[] {
-  const root = join(folder, sample)
+function readSample(sample: string): readonly SourceFile[] {
+  const root = join(samplesFolder, sample)
   return readdirSync(root, { withFileTypes: true, recursive: true })
     .filter(entry => entry.isFile() && !['expected.txt', 'README.md'].includes(entry.name))
     .map(entry => join(entry.parentPath, entry.name))
@@ -84,41 +86,41 @@ function filesOf(sample: string): readonly SourceFile[] {
     .map(path => ({ path: relative(root, path).replaceAll('\\', '/'), text: readFileSync(path, 'utf8') }))
 }
 
-function judged(files: readonly SourceFile[]): Snapshot {
+function analyzeFiles(files: readonly SourceFile[]): Snapshot {
   const workspace = createWorkspace({ today: '2026-06-01' })
   workspace.apply({ set: files })
   return workspace.snapshot()
 }
 
 /** Rule and file of every finding, of all severities. */
-function rulesOf({ findings }: Snapshot): readonly string[] {
+function listFindings({ findings }: Snapshot): readonly string[] {
   return findings.map(({ rule, span }) => `${span.file.path} ${rule}`).sort()
 }
 
 /** Each thing once, at the first word that names it. */
-function* everythingNamed(snapshot: Snapshot, refused: Set<string>) {
+function* listRenameTargets(snapshot: Snapshot, rejections: Set<string>) {
   const seen = new Map<object | undefined, Set<string>>()
   for (const [path, { file }] of snapshot.parsed)
     for (const { index } of file.text.matchAll(/[\w.-]+/g)) {
-      const result = renameableAt(snapshot, path, index)
+      const result = prepareRename(snapshot, path, index)
       if (!result) continue
       if (!result.ok) {
-        refused.add(result.error)
+        rejections.add(result.error)
         continue
       }
-      const what = result.value
-      const names = seen.get(what.within) ?? new Set()
-      seen.set(what.within, names)
-      const name = `${what.kind} ${what.name}`
+      const target = result.value
+      const names = seen.get(target.scope) ?? new Set()
+      seen.set(target.scope, names)
+      const name = `${target.kind} ${target.name}`
       if (names.has(name)) continue
       names.add(name)
-      yield { what, path, offset: index }
+      yield { what: target, path, offset: index }
     }
 }
 
 /** Behind the old one in every order, so that nothing is found in another order. */
-function otherName({ kind, name }: Renameable): string {
-  if (kind === 'address') return name.replace(/\d+$/, last => String(Number(last) + 100))
+function createNewName({ kind, name }: RenameTarget): string {
+  if (kind === 'address') return name.replace(/\d+$/, lastOctet => String(Number(lastOctet) + 100))
   if (kind === 'key') return 'hSDwCYkwp1R0i33ctD73Wg2/Og0mOBr066SpjqqbTmo='
   return `${name}x`
 }

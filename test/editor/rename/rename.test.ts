@@ -1,26 +1,29 @@
 /** Renames where the names are hard: what is written, `old → new` place by place, or why nothing is. */
 import { expect, test } from 'vitest'
-import { withoutPause } from '../../../server/src/core/control-flow/in-slices.ts'
-import { referencesAt } from '../../../server/src/core/editor/definition.ts'
-import { renameAt, renameableAt } from '../../../server/src/core/editor/rename/rename.ts'
-import { positionAt } from '../../../server/src/core/source/line-index.ts'
-import { writtenAt } from '../../../server/src/core/source/rendered-file.ts'
-import { textAt } from '../../../server/src/core/source/span.ts'
-import { snapshotOf } from '../../check.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/in-slices.ts'
+import { findReferences } from '../../../server/src/core/editor/definition.ts'
+import { computeRename, prepareRename } from '../../../server/src/core/editor/rename/rename.ts'
+import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
+import { resolveOrigin } from '../../../server/src/core/source/rendered-file.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
+import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
 function rename(text: string, newName: string): readonly string[] | string {
   const fixture = parseFixture(text)
   const { file, offset } = fixture.cursor!
-  const answer = withoutPause(renameAt(snapshotOf(fixture), file.path, offset, newName))
-  if (!answer) return 'nothing'
-  if (!answer.ok) return answer.error
-  return answer.value.edits
-    .map(({ at, newText }) => `${at.file.path}:${positionAt(at.file, at.start).line + 1} ${textAt(at)} → ${newText}`)
+  const result = runToCompletion(computeRename(buildSnapshot(fixture), file.path, offset, newName))
+  if (!result) return 'nothing'
+  if (!result.ok) return result.error
+  return result.value.edits
+    .map(
+      ({ span, newText }) =>
+        `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1} ${getSpanText(span)} → ${newText}`,
+    )
     .sort()
 }
 
-const meshOfTwo = (first: string, second: string) => `#- db1/cassandra.yaml
+const twoNodeMesh = (first: string, second: string) => `#- db1/cassandra.yaml
 cluster_name: prod
 listen_address: ${first}
 rpc_address: ${first.replace('$0', '')}
@@ -53,7 +56,7 @@ ${second.replaceAll(':', '\\:')}=dc1:r2
 `
 
 test('an IPv6 address, with its tunnels, routes, seeds and topology files', () => {
-  expect(rename(meshOfTwo('fd00::$01', 'fd00::2'), 'fd00::9')).toEqual([
+  expect(rename(twoNodeMesh('fd00::$01', 'fd00::2'), 'fd00::9')).toEqual([
     'db1/cassandra-topology.properties:1 fd00\\:\\:1 → fd00\\:\\:9',
     'db1/cassandra.yaml:2 fd00::1 → fd00::9',
     'db1/cassandra.yaml:3 fd00::1 → fd00::9',
@@ -71,8 +74,8 @@ test.each([
   ['10.0.0.1', 'fd00::1 is an IPv6 address: another IPv6 address can take its place.'],
   ['db9', 'db9 is no IP address.'],
   ['::1', '::1 is the machine itself: a node needs an address of its own.'],
-])('an address to %s', (newName, why) => {
-  expect(rename(meshOfTwo('fd00::$01', 'fd00::2'), newName)).toBe(why)
+])('an address to %s', (newName, reason) => {
+  expect(rename(twoNodeMesh('fd00::$01', 'fd00::2'), newName)).toBe(reason)
 })
 
 const schema = `#- schema.cql
@@ -84,11 +87,11 @@ GRANT SELECT ON KEYSPACE shop TO reader;
 `
 
 test('a keyspace that needs quotes gets them in CQL, and foretell.yaml follows', () => {
-  const declared = `#- foretell.yaml
+  const projectConfig = `#- foretell.yaml
 workloads: [{ keyspace: shop, read: ONE, write: ONE, clients: [dc1] }]
 assertions: [shop survives any 1 node]
 `
-  expect(rename(`#- cluster: 1x3\n${declared}${schema}`, 'Shop')).toEqual([
+  expect(rename(`#- cluster: 1x3\n${projectConfig}${schema}`, 'Shop')).toEqual([
     'foretell.yaml:1 shop → Shop',
     'foretell.yaml:2 shop → Shop',
     'schema.cql:1 shop → "Shop"',
@@ -99,7 +102,7 @@ assertions: [shop survives any 1 node]
   ])
 })
 
-const declared = `#- cluster: 2x3
+const configuredCluster = `#- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 #- foretell.yaml
@@ -117,8 +120,8 @@ assertions:
 `
 
 test('a datacenter wherever foretell.yaml names it', () => {
-  const changed = rename(declared, '1st') as readonly string[]
-  expect(changed.filter(edit => edit.startsWith('foretell'))).toEqual([
+  const edits = rename(configuredCluster, '1st') as readonly string[]
+  expect(edits.filter(edit => edit.startsWith('foretell'))).toEqual([
     'foretell.yaml:11 dc1 → "1st"',
     'foretell.yaml:11 dc1 → 1st',
     'foretell.yaml:2 dc1 → "1st"',
@@ -126,36 +129,40 @@ test('a datacenter wherever foretell.yaml names it', () => {
     'foretell.yaml:8 dc1 → "1st"',
     'foretell.yaml:9 dc1 → "1st"',
   ])
-  expect(changed).toHaveLength(10)
+  expect(edits).toHaveLength(10)
 })
 
 test('what an edit would break is told', () => {
-  expect(rename(declared, 'dc2')).toBe('There is a datacenter dc2 already: the two would become one.')
-  expect(rename(declared.replace('d$0c1', 'dc1').replace('db1: {', 'd$0b1: {'), 'db9')).toBe(
+  expect(rename(configuredCluster, 'dc2')).toBe('There is a datacenter dc2 already: the two would become one.')
+  expect(rename(configuredCluster.replace('d$0c1', 'dc1').replace('db1: {', 'd$0b1: {'), 'db9')).toBe(
     'db1 has its name from the path dc1/db1/cassandra.yaml: rename the folder, and foretell.yaml follows.',
   )
 })
 
 test('a datacenter of a schema that is for no known cluster follows as well', () => {
-  const apart = `#- tests/schema.cql
+  const unassignedSchema = `#- tests/schema.cql
 CREATE KEYSPACE checks WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `
-  const changed = rename(`${declared}${apart}`, 'ams') as readonly string[]
-  expect(changed).toContain('schema.cql:1 dc1 → ams')
+  const edits = rename(`${configuredCluster}${unassignedSchema}`, 'ams') as readonly string[]
+  expect(edits).toContain('schema.cql:1 dc1 → ams')
 })
 
 test('references of a keyspace are in data and grants, too', () => {
   const fixture = parseFixture(`#- cluster: 1x3\n${schema}`)
   const { file, offset } = fixture.cursor!
-  const lines = referencesAt(snapshotOf(fixture), file.path, offset).map(({ start }) => positionAt(file, start).line)
+  const lines = findReferences(buildSnapshot(fixture), file.path, offset).map(
+    ({ start }) => offsetToPosition(file, start).line,
+  )
   expect(lines).toEqual([0, 1, 2, 3, 4])
 })
 
 test('references of an address are in tunnels, hooks and comments, too', () => {
-  const fixture = parseFixture(meshOfTwo('10.20.1.$01', '10.20.1.2'))
+  const fixture = parseFixture(twoNodeMesh('10.20.1.$01', '10.20.1.2'))
   const { file, offset } = fixture.cursor!
-  const places = referencesAt(snapshotOf(fixture), file.path, offset)
-  expect(places.map(span => `${span.file.path}:${positionAt(span.file, span.start).line + 1}`).sort()).toEqual([
+  const references = findReferences(buildSnapshot(fixture), file.path, offset)
+  expect(
+    references.map(span => `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1}`).sort(),
+  ).toEqual([
     'db1/cassandra-topology.properties:1',
     'db1/cassandra.yaml:2',
     'db1/cassandra.yaml:3',
@@ -167,7 +174,7 @@ test('references of an address are in tunnels, hooks and comments, too', () => {
   ])
 })
 
-const services = (name: string, more = '') => `#- compose.yaml
+const composeFixture = (name: string, extraLines = '') => `#- compose.yaml
 services:
   ${name}:
     image: cassandra:5.0
@@ -181,36 +188,36 @@ services:
     environment:
       - CONTACT_POINTS=${name.replace('$0', '')}:9042
       - CASSANDRA_USER=${name.replace('$0', '')}
-${more}volumes:
+${extraLines}volumes:
   ${name.replace('$0', '')}:
 `
 
 test.each(['d$0b1', 'cass$0andra'])('a service %s, where others reach it, and nothing else of its name', name => {
-  const old = name.replace('$0', '')
-  expect(rename(services(name), 'ring1')).toEqual([
-    `compose.yaml:10 ${old} → ring1`,
-    `compose.yaml:12 ${old} → ring1`,
-    `compose.yaml:2 ${old} → ring1`,
-    `compose.yaml:5 ${old} → ring1`,
+  const oldName = name.replace('$0', '')
+  expect(rename(composeFixture(name), 'ring1')).toEqual([
+    `compose.yaml:10 ${oldName} → ring1`,
+    `compose.yaml:12 ${oldName} → ring1`,
+    `compose.yaml:2 ${oldName} → ring1`,
+    `compose.yaml:5 ${oldName} → ring1`,
   ])
 })
 
 test('a service that has the name of its program, user and image', () => {
-  const more = `    command: cassandra -f
+  const extraLines = `    command: cassandra -f
     healthcheck:
       test: ["CMD", "cqlsh", "cassandra", "-u", "cassandra", "-e", "describe keyspaces"]
 `
-  const changed = rename(services('cass$0andra', more), 'ring1') as readonly string[]
-  expect(changed).toHaveLength(5)
-  expect(changed).toContain('compose.yaml:16 cassandra → ring1')
+  const edits = rename(composeFixture('cass$0andra', extraLines), 'ring1') as readonly string[]
+  expect(edits).toHaveLength(5)
+  expect(edits).toContain('compose.yaml:16 cassandra → ring1')
 })
 
-const inventory = (hosts: string, more = '') => `#- hosts
+const inventoryFixture = (hosts: string, extraLines = '') => `#- hosts
 [cassandra]
 ${hosts}
 [seeds]
 db1
-${more}#- templates/cassandra.yaml.j2
+${extraLines}#- templates/cassandra.yaml.j2
 cluster_name: shop
 listen_address: {{ inventory_hostname }}
 endpoint_snitch: GossipingPropertyFileSnitch
@@ -220,49 +227,54 @@ seed_provider:
 `
 
 test.each([
-  ['of Compose', services('d$0b1', '  db2:\n    image: cassandra:5.0\n    environment: { CASSANDRA_SEEDS: db1 }\n')],
-  ['of an inventory', inventory('d$0b1\ndb2')],
+  [
+    'of Compose',
+    composeFixture('d$0b1', '  db2:\n    image: cassandra:5.0\n    environment: { CASSANDRA_SEEDS: db1 }\n'),
+  ],
+  ['of an inventory', inventoryFixture('d$0b1\ndb2')],
 ])('a name that is tried leaves every place %s where it was', (_, text) => {
   const fixture = parseFixture(text)
   const { file, offset } = fixture.cursor!
-  const snapshot = snapshotOf(fixture)
-  const at = file.text.indexOf('db2') + 1
-  const before = renameableAt(snapshot, file.path, at)
+  const snapshot = buildSnapshot(fixture)
+  const db2Offset = file.text.indexOf('db2') + 1
+  const before = prepareRename(snapshot, file.path, db2Offset)
   expect(before).toMatchObject({ value: { name: 'db2' } })
-  withoutPause(renameAt(snapshot, file.path, offset, 'a-much-longer-name'))
-  expect(JSON.stringify(snapshot.nodes.map(({ span }) => writtenAt(span).start))).toBe(
-    JSON.stringify(snapshotOf(parseFixture(text)).nodes.map(({ span }) => writtenAt(span).start)),
+  runToCompletion(computeRename(snapshot, file.path, offset, 'a-much-longer-name'))
+  expect(JSON.stringify(snapshot.nodes.map(({ span }) => resolveOrigin(span).start))).toBe(
+    JSON.stringify(buildSnapshot(parseFixture(text)).nodes.map(({ span }) => resolveOrigin(span).start)),
   )
 })
 
 test('a service takes no data along', () => {
-  const { file, offset } = parseFixture(services('d$0b1')).cursor!
-  const answer = withoutPause(renameAt(snapshotOf(parseFixture(services('d$0b1'))), file.path, offset, 'ring1'))
-  expect(answer).toMatchObject({ value: { warning: expect.stringContaining('a volume without a name stays') } })
+  const { file, offset } = parseFixture(composeFixture('d$0b1')).cursor!
+  const result = runToCompletion(
+    computeRename(buildSnapshot(parseFixture(composeFixture('d$0b1'))), file.path, offset, 'ring1'),
+  )
+  expect(result).toMatchObject({ value: { warning: expect.stringContaining('a volume without a name stays') } })
 })
 
 test('a service from where another one waits for it', () => {
-  expect(rename(services('db1').replace('      db1: {', '      d$0b1: {'), 'ring1')).toHaveLength(4)
+  expect(rename(composeFixture('db1').replace('      db1: {', '      d$0b1: {'), 'ring1')).toHaveLength(4)
 })
 
 test.each([
-  ['api', services('d$0b1'), 'api is taken: it stands in compose.yaml, line 7.'],
+  ['api', composeFixture('d$0b1'), 'api is taken: it stands in compose.yaml, line 7.'],
   [
     'ring1',
-    services('cass$0andra', '    command: sh -c "wait-for cassandra && exec cassandra"\n'),
+    composeFixture('cass$0andra', '    command: sh -c "wait-for cassandra && exec cassandra"\n'),
     'cassandra may mean something else in compose.yaml, line 14: rename it by hand.',
   ],
-])('a service to %s', (newName, text, why) => {
-  expect(rename(text, newName)).toBe(why)
+])('a service to %s', (newName, text, reason) => {
+  expect(rename(text, newName)).toBe(reason)
 })
 
 test('a host of an inventory, in every group', () => {
-  expect(rename(inventory('d$0b1\ndb2'), 'ring1')).toEqual(['hosts:2 db1 → ring1', 'hosts:5 db1 → ring1'])
+  expect(rename(inventoryFixture('d$0b1\ndb2'), 'ring1')).toEqual(['hosts:2 db1 → ring1', 'hosts:5 db1 → ring1'])
 })
 
 test('hosts whose names come from elsewhere say from where', () => {
-  expect(rename(inventory('db[1:$03]'), 'ring1')).toBe('hosts, line 2, makes the name db1 from db[1:3].')
-  expect(rename(inventory('d$0b1\ndb2', '#- host_vars/db1.yml\nrack: r1\n'), 'ring1')).toBe(
+  expect(rename(inventoryFixture('db[1:$03]'), 'ring1')).toBe('hosts, line 2, makes the name db1 from db[1:3].')
+  expect(rename(inventoryFixture('d$0b1\ndb2', '#- host_vars/db1.yml\nrack: r1\n'), 'ring1')).toBe(
     'host_vars/db1.yml belongs to db1 by its own name: rename both by hand.',
   )
 })

@@ -1,12 +1,12 @@
 /** Generates docs/features.md from the probes that features.test.ts sends to a running language server. */
-import { showsAround } from './shows-around.ts'
-import { type Shows, showsInDocuments } from './shows-in-documents.ts'
+import { workspaceProbes } from './shows-around.ts'
+import { documentProbes, type Probes } from './shows-in-documents.ts'
 
 /** One probe per supported protocol feature, by the feature's name. */
-export const probes: Shows = { ...showsInDocuments, ...showsAround }
+export const probes: Probes = { ...documentProbes, ...workspaceProbes }
 
 /** Features that the server leaves out, with the reason. */
-export const unsupported: Readonly<Record<string, string>> = {
+export const unsupportedFeatures: Readonly<Record<string, string>> = {
   'textDocument/typeDefinition': 'Configuration files define no types.',
   'textDocument/implementation': 'Configuration files define no types.',
   'inlineValue, inlineCompletion, moniker, hierarchies, colors': 'Configuration files have no use for them.',
@@ -14,9 +14,9 @@ export const unsupported: Readonly<Record<string, string>> = {
   'workspace/textDocumentContent': 'Few editors request it yet.',
 }
 
-export function featuresPage(): string {
+export function renderFeaturesPage(): string {
   const supportedItems = Object.keys(probes).map(name => `* \`${name}\``)
-  const unsupportedRows = Object.entries(unsupported).map(([name, reason]) => `| \`${name}\` | ${reason} |`)
+  const unsupportedRows = Object.entries(unsupportedFeatures).map(([name, reason]) => `| \`${name}\` | ${reason} |`)
   return `<!-- Made by \`npm run generate\`. Do not edit. -->
 
 # Language server features

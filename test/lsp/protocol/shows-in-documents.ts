@@ -18,24 +18,24 @@ import type {
   TextEdit,
   WorkspaceEdit,
 } from 'vscode-languageserver'
-import { type Conversation, positionOf } from '../conversation.ts'
-import { formats } from './every-format.ts'
+import { getPosition, type LspSession } from '../conversation.ts'
+import { pathByFormat } from './every-format.ts'
 
 /** Files of every format are there; see every-format.ts. */
-export type Shows = Readonly<Record<string, (it: Conversation) => Promise<boolean>>>
+export type Probes = Readonly<Record<string, (lsp: LspSession) => Promise<boolean>>>
 
-const at = (it: Conversation, path: string, word: string, further = 1) => ({
-  textDocument: { uri: it.uri(path) },
-  position: positionOf(it.disk.get(path)!, word, further),
+const locate = (lsp: LspSession, path: string, word: string, offset = 1) => ({
+  textDocument: { uri: lsp.uri(path) },
+  position: getPosition(lsp.disk.get(path)!, word, offset),
 })
-const whole = (it: Conversation, path: string) => ({
-  textDocument: { uri: it.uri(path) },
+const selectAll = (lsp: LspSession, path: string) => ({
+  textDocument: { uri: lsp.uri(path) },
   range: { start: { line: 0, character: 0 }, end: { line: 999, character: 0 } },
 })
 const options = { tabSize: 2, insertSpaces: true }
 
 /** A word of each format of which something is to be said. */
-const spokenOf = {
+const hoverWords = {
   'cassandra.yaml': 'num_tokens',
   rackdc: 'dc1',
   topology: 'east',
@@ -47,7 +47,7 @@ const spokenOf = {
 } as const
 
 /** Where something can be written in each format: behind this word, in a text that is opened with it. */
-const begun = {
+const completionPrefixes = {
   'cassandra.yaml': 'phi_',
   rackdc: 'prefer',
   topology: '10.9.0.3=',
@@ -58,163 +58,181 @@ const begun = {
   'foretell.yaml': 'ru',
 } as const
 
-type Format = keyof typeof formats
-const every = async (ask: (path: string, format: Format) => Promise<boolean>) => {
-  for (const [format, path] of Object.entries(formats)) if (!(await ask(path, format as Format))) return false
+type Format = keyof typeof pathByFormat
+const checkEveryFormat = async (probe: (path: string, format: Format) => Promise<boolean>) => {
+  for (const [format, path] of Object.entries(pathByFormat)) if (!(await probe(path, format as Format))) return false
   return true
 }
 
-async function completed(it: Conversation, path: string, text: string): Promise<CompletionList> {
-  const before = it.disk.get(path)!
-  await it.open(path, before + text)
-  const lines = (before + text).split('\n')
-  const list = await it.request<CompletionList>('textDocument/completion', {
-    textDocument: { uri: it.uri(path) },
+async function requestCompletions(lsp: LspSession, path: string, text: string): Promise<CompletionList> {
+  const original = lsp.disk.get(path)!
+  await lsp.open(path, original + text)
+  const lines = (original + text).split('\n')
+  const list = await lsp.request<CompletionList>('textDocument/completion', {
+    textDocument: { uri: lsp.uri(path) },
     position: { line: lines.length - 1, character: lines.at(-1)!.length },
   })
-  await it.close(path)
+  await lsp.close(path)
   return list
 }
 
-export const showsInDocuments: Shows = {
-  'textDocument/hover': it =>
-    every(async (path, format) => {
-      const hover = await it.request<Hover | null>('textDocument/hover', at(it, path, spokenOf[format]))
+export const documentProbes: Probes = {
+  'textDocument/hover': lsp =>
+    checkEveryFormat(async (path, format) => {
+      const hover = await lsp.request<Hover | null>('textDocument/hover', locate(lsp, path, hoverWords[format]))
       return hover !== null
     }),
-  'textDocument/completion': it =>
-    every(async (path, format) => (await completed(it, path, begun[format])).items.length > 0),
-  'completionItem/resolve': async it => {
-    const { items } = await completed(it, formats['cassandra.yaml'], '')
-    const [first] = items
-    const whole = await it.request<CompletionItem>('completionItem/resolve', first!)
-    return JSON.stringify(items).length < 20_000 && !first!.documentation && whole.documentation !== undefined
-  },
-  'textDocument/signatureHelp': async it =>
-    (await it.request<SignatureHelp | null>('textDocument/signatureHelp', at(it, 'schema.cql', "'dc1'"))) !== null,
-  'textDocument/declaration': async it =>
-    (await it.request<Location[]>('textDocument/declaration', at(it, 'schema.cql', 'dc1'))).length > 0,
-  'textDocument/definition': async it =>
-    (await it.request<Location[]>('textDocument/definition', at(it, 'schema.cql', 'dc1'))).length > 0,
-  'textDocument/references': async it => {
-    const asked = at(it, formats.rackdc, 'dc1')
-    const count = async (includeDeclaration: boolean) =>
-      (await it.request<Location[]>('textDocument/references', { ...asked, context: { includeDeclaration } })).length
-    const [all, others] = [await count(true), await count(false)]
-    return others > 0 && others < all
-  },
-  'textDocument/documentHighlight': async it =>
-    (await it.request<unknown[]>('textDocument/documentHighlight', at(it, 'schema.cql', 'shop'))).length > 1,
-  'textDocument/documentSymbol': it =>
-    every(
-      async path => (await it.request<DocumentSymbol[]>('textDocument/documentSymbol', whole(it, path))).length > 0,
+  'textDocument/completion': lsp =>
+    checkEveryFormat(
+      async (path, format) => (await requestCompletions(lsp, path, completionPrefixes[format])).items.length > 0,
     ),
-  'textDocument/codeAction': async it => (await actionsIn(it)).length > 0,
-  'codeAction/resolve': async it => {
-    const action = (await actionsIn(it)).find(({ data }) => data !== undefined)!
-    return !action.edit && (await it.request<CodeAction>('codeAction/resolve', action)).edit !== undefined
+  'completionItem/resolve': async lsp => {
+    const { items } = await requestCompletions(lsp, pathByFormat['cassandra.yaml'], '')
+    const [first] = items
+    const resolved = await lsp.request<CompletionItem>('completionItem/resolve', first!)
+    return JSON.stringify(items).length < 20_000 && !first!.documentation && resolved.documentation !== undefined
   },
-  'source.fixAll': async it => (await actionsIn(it, ['source.fixAll'])).length === 1,
-  'textDocument/codeLens': async it => (await lensesIn(it)).length > 0,
-  'codeLens/resolve': async it => {
-    const [first] = await lensesIn(it)
-    return !first!.command && (await it.request<CodeLens>('codeLens/resolve', first!)).command !== undefined
+  'textDocument/signatureHelp': async lsp =>
+    (await lsp.request<SignatureHelp | null>('textDocument/signatureHelp', locate(lsp, 'schema.cql', "'dc1'"))) !==
+    null,
+  'textDocument/declaration': async lsp =>
+    (await lsp.request<Location[]>('textDocument/declaration', locate(lsp, 'schema.cql', 'dc1'))).length > 0,
+  'textDocument/definition': async lsp =>
+    (await lsp.request<Location[]>('textDocument/definition', locate(lsp, 'schema.cql', 'dc1'))).length > 0,
+  'textDocument/references': async lsp => {
+    const params = locate(lsp, pathByFormat.rackdc, 'dc1')
+    const countReferences = async (includeDeclaration: boolean) =>
+      (await lsp.request<Location[]>('textDocument/references', { ...params, context: { includeDeclaration } })).length
+    const [total, usages] = [await countReferences(true), await countReferences(false)]
+    return usages > 0 && usages < total
   },
-  'textDocument/documentLink': async it =>
-    (await it.request<DocumentLink[]>('textDocument/documentLink', whole(it, 'foretell.yaml'))).length > 0,
-  'textDocument/formatting': async it => {
-    const changed = async (path: string, text: string) => {
-      await it.open(path, text)
-      const edits = await it.request<TextEdit[]>('textDocument/formatting', { ...whole(it, path), options })
-      await it.close(path)
+  'textDocument/documentHighlight': async lsp =>
+    (await lsp.request<unknown[]>('textDocument/documentHighlight', locate(lsp, 'schema.cql', 'shop'))).length > 1,
+  'textDocument/documentSymbol': lsp =>
+    checkEveryFormat(
+      async path =>
+        (await lsp.request<DocumentSymbol[]>('textDocument/documentSymbol', selectAll(lsp, path))).length > 0,
+    ),
+  'textDocument/codeAction': async lsp => (await requestActions(lsp)).length > 0,
+  'codeAction/resolve': async lsp => {
+    const action = (await requestActions(lsp)).find(({ data }) => data !== undefined)!
+    return !action.edit && (await lsp.request<CodeAction>('codeAction/resolve', action)).edit !== undefined
+  },
+  'source.fixAll': async lsp => (await requestActions(lsp, ['source.fixAll'])).length === 1,
+  'textDocument/codeLens': async lsp => (await requestLenses(lsp)).length > 0,
+  'codeLens/resolve': async lsp => {
+    const [first] = await requestLenses(lsp)
+    return !first!.command && (await lsp.request<CodeLens>('codeLens/resolve', first!)).command !== undefined
+  },
+  'textDocument/documentLink': async lsp =>
+    (await lsp.request<DocumentLink[]>('textDocument/documentLink', selectAll(lsp, 'foretell.yaml'))).length > 0,
+  'textDocument/formatting': async lsp => {
+    const isReformatted = async (path: string, text: string) => {
+      await lsp.open(path, text)
+      const edits = await lsp.request<TextEdit[]>('textDocument/formatting', { ...selectAll(lsp, path), options })
+      await lsp.close(path)
       return edits.length > 0
     }
     return (
-      (await changed(formats.CQL, "create keyspace a with replication={'class':'SimpleStrategy'};")) &&
-      (await changed(formats.rackdc, 'dc = dc1\n')) &&
-      (await changed(formats.WireGuard, '[Interface]\nListenPort=51820\n'))
+      (await isReformatted(pathByFormat.CQL, "create keyspace a with replication={'class':'SimpleStrategy'};")) &&
+      (await isReformatted(pathByFormat.rackdc, 'dc = dc1\n')) &&
+      (await isReformatted(pathByFormat.WireGuard, '[Interface]\nListenPort=51820\n'))
     )
   },
-  'textDocument/rangeFormatting, rangesFormatting': async it => {
-    await it.open(formats.rackdc, 'dc = dc1\nrack = r1\n')
-    const { textDocument } = whole(it, formats.rackdc)
+  'textDocument/rangeFormatting, rangesFormatting': async lsp => {
+    await lsp.open(pathByFormat.rackdc, 'dc = dc1\nrack = r1\n')
+    const { textDocument } = selectAll(lsp, pathByFormat.rackdc)
     const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 2 } }
-    const one = await it.request<TextEdit[]>('textDocument/rangeFormatting', { textDocument, range, options })
-    const asked = { textDocument, ranges: [range, range], options }
-    const several = await it.request<TextEdit[]>('textDocument/rangesFormatting', asked)
-    await it.close(formats.rackdc)
-    return one.length === 1 && several.length === 1
+    const singleRangeEdits = await lsp.request<TextEdit[]>('textDocument/rangeFormatting', {
+      textDocument,
+      range,
+      options,
+    })
+    const params = { textDocument, ranges: [range, range], options }
+    const multiRangeEdits = await lsp.request<TextEdit[]>('textDocument/rangesFormatting', params)
+    await lsp.close(pathByFormat.rackdc)
+    return singleRangeEdits.length === 1 && multiRangeEdits.length === 1
   },
-  'textDocument/onTypeFormatting': async it => {
+  'textDocument/onTypeFormatting': async lsp => {
     const text = "create keyspace a with replication = {'class':'SimpleStrategy','replication_factor':1};"
-    await it.open('new.cql', text)
-    const { textDocument } = whole(it, 'new.cql')
-    const asked = { textDocument, position: { line: 0, character: text.length }, ch: ';', options }
-    const edits = await it.request<TextEdit[]>('textDocument/onTypeFormatting', asked)
-    await it.close('new.cql')
+    await lsp.open('new.cql', text)
+    const { textDocument } = selectAll(lsp, 'new.cql')
+    const params = { textDocument, position: { line: 0, character: text.length }, ch: ';', options }
+    const edits = await lsp.request<TextEdit[]>('textDocument/onTypeFormatting', params)
+    await lsp.close('new.cql')
     return edits.length === 1
   },
-  'textDocument/rename': async it => {
-    const asked = { ...at(it, 'schema.cql', 'shop'), newName: 'store' }
-    return (await it.request<WorkspaceEdit | null>('textDocument/rename', asked)) !== null
+  'textDocument/rename': async lsp => {
+    const params = { ...locate(lsp, 'schema.cql', 'shop'), newName: 'store' }
+    return (await lsp.request<WorkspaceEdit | null>('textDocument/rename', params)) !== null
   },
-  'textDocument/prepareRename': async it =>
-    (await it.request('textDocument/prepareRename', at(it, 'schema.cql', 'shop'))) !== null,
-  'textDocument/linkedEditingRange': async it => {
-    const linked = await it.request<LinkedEditingRanges | null>(
+  'textDocument/prepareRename': async lsp =>
+    (await lsp.request('textDocument/prepareRename', locate(lsp, 'schema.cql', 'shop'))) !== null,
+  'textDocument/linkedEditingRange': async lsp => {
+    const linked = await lsp.request<LinkedEditingRanges | null>(
       'textDocument/linkedEditingRange',
-      at(it, 'schema.cql', 'day date'),
+      locate(lsp, 'schema.cql', 'day date'),
     )
     return linked?.ranges.length === 2
   },
-  'textDocument/foldingRange': async it => {
-    for (const path of [formats['cassandra.yaml'], formats.topology, formats.WireGuard, formats.CQL, 'foretell.yaml'])
-      if (!(await it.request<FoldingRange[] | null>('textDocument/foldingRange', whole(it, path)))?.length) return false
+  'textDocument/foldingRange': async lsp => {
+    for (const path of [
+      pathByFormat['cassandra.yaml'],
+      pathByFormat.topology,
+      pathByFormat.WireGuard,
+      pathByFormat.CQL,
+      'foretell.yaml',
+    ])
+      if (!(await lsp.request<FoldingRange[] | null>('textDocument/foldingRange', selectAll(lsp, path)))?.length)
+        return false
     return true
   },
-  'textDocument/selectionRange': it =>
-    every(async (path, format) => {
-      const { textDocument, position } = at(it, path, spokenOf[format])
-      const asked = { textDocument, positions: [position] }
-      const [range] = await it.request<SelectionRange[]>('textDocument/selectionRange', asked)
+  'textDocument/selectionRange': lsp =>
+    checkEveryFormat(async (path, format) => {
+      const { textDocument, position } = locate(lsp, path, hoverWords[format])
+      const params = { textDocument, positions: [position] }
+      const [range] = await lsp.request<SelectionRange[]>('textDocument/selectionRange', params)
       return range?.parent !== undefined
     }),
-  'textDocument/semanticTokens/full': it =>
-    every(
+  'textDocument/semanticTokens/full': lsp =>
+    checkEveryFormat(
       async path =>
-        (await it.request<SemanticTokens>('textDocument/semanticTokens/full', whole(it, path))).data.length > 0,
+        (await lsp.request<SemanticTokens>('textDocument/semanticTokens/full', selectAll(lsp, path))).data.length > 0,
     ),
-  'textDocument/semanticTokens/full/delta, range': async it => {
-    const asked = whole(it, 'schema.cql')
-    const { data, resultId } = await it.request<SemanticTokens>('textDocument/semanticTokens/full', asked)
-    await it.open('schema.cql', `${it.disk.get('schema.cql')}USE shop;\n`)
-    const since = { ...asked, previousResultId: resultId }
-    const { edits } = await it.request<SemanticTokensDelta>('textDocument/semanticTokens/full/delta', since)
-    await it.close('schema.cql')
-    const first = { ...asked, range: { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } } }
-    const some = await it.request<SemanticTokens>('textDocument/semanticTokens/range', first)
-    return edits.length === 1 && edits[0]!.deleteCount === 0 && some.data.length > 0 && some.data.length < data.length
+  'textDocument/semanticTokens/full/delta, range': async lsp => {
+    const params = selectAll(lsp, 'schema.cql')
+    const { data, resultId } = await lsp.request<SemanticTokens>('textDocument/semanticTokens/full', params)
+    await lsp.open('schema.cql', `${lsp.disk.get('schema.cql')}USE shop;\n`)
+    const deltaParams = { ...params, previousResultId: resultId }
+    const { edits } = await lsp.request<SemanticTokensDelta>('textDocument/semanticTokens/full/delta', deltaParams)
+    await lsp.close('schema.cql')
+    const rangeParams = { ...params, range: { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } } }
+    const partial = await lsp.request<SemanticTokens>('textDocument/semanticTokens/range', rangeParams)
+    return (
+      edits.length === 1 && edits[0]!.deleteCount === 0 && partial.data.length > 0 && partial.data.length < data.length
+    )
   },
-  'textDocument/inlayHint': async it => (await hintsIn(it)).length > 0,
-  'inlayHint/resolve': async it => {
-    const hints = await hintsIn(it)
-    const whole = await Promise.all(hints.map(hint => it.request<InlayHint>('inlayHint/resolve', hint)))
-    return hints.every(({ tooltip }) => !tooltip) && whole.some(({ tooltip }) => tooltip !== undefined)
+  'textDocument/inlayHint': async lsp => (await requestHints(lsp)).length > 0,
+  'inlayHint/resolve': async lsp => {
+    const hints = await requestHints(lsp)
+    const resolved = await Promise.all(hints.map(hint => lsp.request<InlayHint>('inlayHint/resolve', hint)))
+    return hints.every(({ tooltip }) => !tooltip) && resolved.some(({ tooltip }) => tooltip !== undefined)
   },
 }
 
 /** Of a file with an old name. */
-async function actionsIn(it: Conversation, only?: readonly string[]): Promise<CodeAction[]> {
-  const path = formats['cassandra.yaml']
-  await it.open(path, `${it.disk.get(path)}max_hint_window_in_ms: 10800000\n`)
-  const actions = await it.request<CodeAction[]>('textDocument/codeAction', {
-    ...whole(it, path),
+async function requestActions(lsp: LspSession, only?: readonly string[]): Promise<CodeAction[]> {
+  const path = pathByFormat['cassandra.yaml']
+  await lsp.open(path, `${lsp.disk.get(path)}max_hint_window_in_ms: 10800000\n`)
+  const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', {
+    ...selectAll(lsp, path),
     context: { diagnostics: [], ...(only ? { only } : {}) },
   })
-  await it.close(path)
+  await lsp.close(path)
   return actions
 }
 
-const lensesIn = (it: Conversation) =>
-  it.request<CodeLens[]>('textDocument/codeLens', whole(it, formats['cassandra.yaml']))
-const hintsIn = (it: Conversation) => it.request<InlayHint[]>('textDocument/inlayHint', whole(it, formats.WireGuard))
+const requestLenses = (lsp: LspSession) =>
+  lsp.request<CodeLens[]>('textDocument/codeLens', selectAll(lsp, pathByFormat['cassandra.yaml']))
+const requestHints = (lsp: LspSession) =>
+  lsp.request<InlayHint[]>('textDocument/inlayHint', selectAll(lsp, pathByFormat.WireGuard))

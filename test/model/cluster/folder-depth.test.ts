@@ -5,12 +5,12 @@ import { describe, expect, test } from 'vitest'
 import { readFolder } from '../../read-corpus.ts'
 import { summarizeAtDepth } from './grouping-fixtures.ts'
 
-const forms = ['ansible', 'compose', 'kubernetes']
+const deploymentKinds = ['ansible', 'compose', 'kubernetes']
 const parents = [
   'samples',
   'test/corpus/multi-node',
   'test/cases',
-  ...forms.map(form => `test/deployments/cases/${form}`),
+  ...deploymentKinds.map(kind => `test/deployments/cases/${kind}`),
 ]
 const workspaces = parents.flatMap(parent =>
   readdirSync(parent, { withFileTypes: true })

@@ -1,17 +1,19 @@
 /** Which nodes form one cluster. Every fixture is also checked in a subfolder. */
 import { describe, expect, test } from 'vitest'
-import { group, nodeFile } from './grouping-fixtures.ts'
+import { analyzeGrouping, createNodeFixture } from './grouping-fixtures.ts'
 
 const rackdc = (folder: string, datacenter: string) =>
   `#- ${folder}/cassandra-rackdc.properties\ndc=${datacenter}\nrack=r1\n`
 
 /** Nodes db1, db2 and db3 in `folder`, on `network`.1 to `network`.3. */
 const threeNodes = (folder: string, network: string, seeds: string, name = 'shop') =>
-  [1, 2, 3].map(n => nodeFile(`${folder}db${n}/cassandra.yaml`, `${network}.${n}`, seeds, name)).join('')
+  [1, 2, 3].map(n => createNodeFixture(`${folder}db${n}/cassandra.yaml`, `${network}.${n}`, seeds, name)).join('')
 
 describe('per-node files', () => {
   test('siblings that each seed themselves are one cluster with an error', () => {
-    const { sizes, errors } = group(...[1, 2].map(n => nodeFile(`db${n}/cassandra.yaml`, `10.0.0.${n}`, `10.0.0.${n}`)))
+    const { sizes, errors } = analyzeGrouping(
+      ...[1, 2].map(n => createNodeFixture(`db${n}/cassandra.yaml`, `10.0.0.${n}`, `10.0.0.${n}`)),
+    )
     expect(sizes).toEqual([2])
     expect(errors).toEqual(['seeds/islands'])
   })
@@ -23,7 +25,7 @@ describe('per-node files', () => {
     ['prod-', 'staging-', '10.0.0'],
     ['4.1/', '5.0/', '10.0.1'],
   ])('%s and %s are two clusters with one name (second network %s)', (first, second, network) => {
-    const { sizes, errors, names } = group(
+    const { sizes, errors, names } = analyzeGrouping(
       threeNodes(first, '10.0.0', '10.0.0.1,10.0.0.2'),
       threeNodes(second, network, `${network}.1,${network}.2`),
     )
@@ -33,15 +35,17 @@ describe('per-node files', () => {
   })
 
   test('one file for each environment is one cluster each', () => {
-    const prod = nodeFile('prod/cassandra.yaml', '10.0.0.1', '10.0.0.1')
-    expect(group(prod, nodeFile('staging/cassandra.yaml', '10.0.1.1', '10.0.1.1')).sizes).toEqual([1, 1])
+    const prod = createNodeFixture('prod/cassandra.yaml', '10.0.0.1', '10.0.0.1')
+    expect(analyzeGrouping(prod, createNodeFixture('staging/cassandra.yaml', '10.0.1.1', '10.0.1.1')).sizes).toEqual([
+      1, 1,
+    ])
   })
 
   test.each([
     ['east', 'west', 'east', 'west'],
     ['frankfurt', 'dublin', 'FRA', 'DUB'],
   ])('datacenters in %s/ and %s/ that do not seed each other are one cluster', (first, second, dc1, dc2) => {
-    const { sizes, errors } = group(
+    const { sizes, errors } = analyzeGrouping(
       threeNodes(`${first}/`, '10.0.0', '10.0.0.1'),
       threeNodes(`${second}/`, '10.0.1', '10.0.1.1'),
       ...[1, 2, 3].map(n => rackdc(`${first}/db${n}`, dc1) + rackdc(`${second}/db${n}`, dc2)),
@@ -51,37 +55,45 @@ describe('per-node files', () => {
   })
 
   test('a sibling with a misspelled cluster name stays in the cluster that it seeds', () => {
-    const typo = nodeFile('db4/cassandra.yaml', '10.0.0.4', '10.0.0.1', 'shpo')
-    expect(group(threeNodes('', '10.0.0', '10.0.0.1'), typo).errors).toEqual(['identity/cluster-name-differs'])
+    const typo = createNodeFixture('db4/cassandra.yaml', '10.0.0.4', '10.0.0.1', 'shpo')
+    expect(analyzeGrouping(threeNodes('', '10.0.0', '10.0.0.1'), typo).errors).toEqual([
+      'identity/cluster-name-differs',
+    ])
   })
 
   test('a private address that another project also uses does not connect them', () => {
-    const other = nodeFile('search/es1/cassandra.yaml', '10.0.0.9', '10.0.0.1,10.0.0.9', 'search')
-    expect(group(threeNodes('shop/', '10.0.0', '10.0.0.1'), other).sizes).toEqual([1, 3])
+    const otherProject = createNodeFixture('search/es1/cassandra.yaml', '10.0.0.9', '10.0.0.1,10.0.0.9', 'search')
+    expect(analyzeGrouping(threeNodes('shop/', '10.0.0', '10.0.0.1'), otherProject).sizes).toEqual([1, 3])
   })
 
   test.each(['shop', 'Test Cluster'])('numbered files of %s that listen on host names are one cluster', name => {
-    const files = ['', '2', '3'].map(n => nodeFile(`cassandra${n}.yaml`, `db${n || 1}.lan`, 'db1.lan,db2.lan', name))
-    expect(group(...files)).toMatchObject({ sizes: [3], errors: [] })
+    const files = ['', '2', '3'].map(n =>
+      createNodeFixture(`cassandra${n}.yaml`, `db${n || 1}.lan`, 'db1.lan,db2.lan', name),
+    )
+    expect(analyzeGrouping(...files)).toMatchObject({ sizes: [3], errors: [] })
   })
 
   test('files with the same seeds are one cluster even if no seed is in the workspace', () => {
-    expect(group(threeNodes('', '10.0.0', 'seed.example.org', 'Test Cluster')).sizes).toEqual([3])
+    expect(analyzeGrouping(threeNodes('', '10.0.0', 'seed.example.org', 'Test Cluster')).sizes).toEqual([3])
   })
 
   test('the only cassandra.yaml gets the rackdc file of another folder', () => {
-    const { rules } = group(
-      nodeFile('conf/cassandra.yaml', '10.0.0.1', '10.0.0.1'),
+    const { rules } = analyzeGrouping(
+      createNodeFixture('conf/cassandra.yaml', '10.0.0.1', '10.0.0.1'),
       '#- topology/cassandra-rackdc.properties\ndc=east\n',
     )
     expect(rules).toContain('snitch/missing-dc-or-rack')
   })
 
   test('foretell.yaml separates and joins nodes', () => {
-    const files = [1, 2].map(n => nodeFile(`db${n}/cassandra.yaml`, `10.0.0.${n}`, `10.0.0.${n}`, 'Test Cluster'))
+    const files = [1, 2].map(n =>
+      createNodeFixture(`db${n}/cassandra.yaml`, `10.0.0.${n}`, `10.0.0.${n}`, 'Test Cluster'),
+    )
     const config = (second: string) => `#- foretell.yaml\nnodes:\n  db1: {cluster: a}\n  db2: {cluster: ${second}}\n`
-    expect(group(...files, config('a')).sizes).toEqual([2])
-    expect(group(...files.map(file => file.replace('Test Cluster', 'shop')), config('b')).sizes).toEqual([1, 1])
+    expect(analyzeGrouping(...files, config('a')).sizes).toEqual([2])
+    expect(analyzeGrouping(...files.map(file => file.replace('Test Cluster', 'shop')), config('b')).sizes).toEqual([
+      1, 1,
+    ])
   })
 })
 
@@ -91,7 +103,7 @@ describe('the default seed', () => {
     ['shop', 'localhost'],
     ['Test Cluster', '127.0.0.1'],
   ])('on the network, %s with seed %s is one cluster that does not start', (name, seed) => {
-    const { sizes, findings } = group(threeNodes('', '10.0.0', seed, name))
+    const { sizes, findings } = analyzeGrouping(threeNodes('', '10.0.0', seed, name))
     expect(sizes).toEqual([3])
     expect(findings.filter(({ rule }) => rule.startsWith('seeds/')).map(({ message }) => message)).toEqual([
       'Nodes db1, db2 and db3 will not start ("Unable to gossip with any peers"). They listen on the network, ' +
@@ -100,14 +112,14 @@ describe('the default seed', () => {
   })
 
   test.each(['shop', 'Test Cluster'])('one node of %s that kept it is reported alone', name => {
-    const forgotten = nodeFile('db4/cassandra.yaml', '10.0.0.4', '127.0.0.1', name)
-    const { sizes, findings } = group(threeNodes('', '10.0.0', '10.0.0.1,10.0.0.2', name), forgotten)
+    const forgotten = createNodeFixture('db4/cassandra.yaml', '10.0.0.4', '127.0.0.1', name)
+    const { sizes, findings } = analyzeGrouping(threeNodes('', '10.0.0', '10.0.0.1,10.0.0.2', name), forgotten)
     expect(sizes).toEqual([4])
     expect(findings.find(({ rule }) => rule === 'seeds/islands')?.message).toContain('Node db4 will not start')
   })
 
   test('is reported for the hosts of an inventory', () => {
-    const { sizes, findings } = group(
+    const { sizes, findings } = analyzeGrouping(
       `#- hosts.ini
 [db]
 db1 ansible_host=10.0.0.1
@@ -117,24 +129,27 @@ db2 ansible_host=10.0.0.2
   tasks:
     - template: {src: cassandra.yaml.j2, dest: /etc/cassandra/cassandra.yaml}
 `,
-      nodeFile('templates/cassandra.yaml.j2', '{{ ansible_eth1.ipv4.address }}', '127.0.0.1'),
+      createNodeFixture('templates/cassandra.yaml.j2', '{{ ansible_eth1.ipv4.address }}', '127.0.0.1'),
     )
     expect(sizes).toEqual([2])
     expect(findings.find(({ rule }) => rule === 'seeds/islands')?.message).toContain('db1 and db2 will not start')
   })
 
   test('nodes on localhost are separate development nodes', () => {
-    const files = [1, 2, 3].map(n => nodeFile(`app${n}/cassandra.yaml`, 'localhost', '127.0.0.1'))
-    expect(group(...files)).toMatchObject({ sizes: [1, 1, 1], errors: [] })
+    const files = [1, 2, 3].map(n => createNodeFixture(`app${n}/cassandra.yaml`, 'localhost', '127.0.0.1'))
+    expect(analyzeGrouping(...files)).toMatchObject({ sizes: [1, 1, 1], errors: [] })
   })
 
   test('a development node stays out of the cluster next to it', () => {
-    const laptop = nodeFile('laptop/cassandra.yaml', 'localhost', '127.0.0.1')
-    expect(group(threeNodes('', '10.0.0', '10.0.0.1'), laptop).sizes).toEqual([3, 1])
+    const laptop = createNodeFixture('laptop/cassandra.yaml', 'localhost', '127.0.0.1')
+    expect(analyzeGrouping(threeNodes('', '10.0.0', '10.0.0.1'), laptop).sizes).toEqual([3, 1])
   })
 
   test('nodes on several loopback addresses are one working cluster', () => {
-    expect(group(threeNodes('', '127.0.0', '127.0.0.1', 'Test Cluster'))).toMatchObject({ sizes: [3], errors: [] })
+    expect(analyzeGrouping(threeNodes('', '127.0.0', '127.0.0.1', 'Test Cluster'))).toMatchObject({
+      sizes: [3],
+      errors: [],
+    })
   })
 })
 
@@ -151,27 +166,31 @@ ${extra}`
 
   test('with the same services are alternatives, even in different datacenters', () => {
     const variant = (path: string, dc: string) => stack(path, service('a', 'a', dc), service('b', 'a', dc))
-    expect(group(variant('stack-small.yml', 'lab'), variant('stack-large.yml', 'office'))).toMatchObject({
+    expect(analyzeGrouping(variant('stack-small.yml', 'lab'), variant('stack-large.yml', 'office'))).toMatchObject({
       sizes: [2, 2],
       errors: [],
     })
   })
 
   test('with the same static addresses are alternatives', () => {
-    const at = (n: number) => `    networks: {ring: {ipv4_address: 172.20.0.${n}}}\n`
-    const services = [2, 3].map(n => service(`n${n}`, '172.20.0.2', 'dc1', at(n)))
-    expect(group(stack('compose.yaml', ...services), stack('compose.tls.yaml', ...services)).sizes).toEqual([2, 2])
+    const staticAddress = (n: number) => `    networks: {ring: {ipv4_address: 172.20.0.${n}}}\n`
+    const services = [2, 3].map(n => service(`n${n}`, '172.20.0.2', 'dc1', staticAddress(n)))
+    expect(analyzeGrouping(stack('compose.yaml', ...services), stack('compose.tls.yaml', ...services)).sizes).toEqual([
+      2, 2,
+    ])
   })
 
   test('a seed that only an alternative defines does not join the two', () => {
     const current = stack('compose.yaml', service('first', 'seed'), service('node', 'seed'))
     const alternative = stack('compose.tls.yaml', service('seed', 'seed'), service('node', 'seed'))
-    expect(group(current, alternative).sizes).toEqual([2, 2])
+    expect(analyzeGrouping(current, alternative).sizes).toEqual([2, 2])
   })
 
   test('one per datacenter that seed each other by name are one cluster', () => {
     const site = (dc: string) => [1, 2].map(n => service(`${dc}${n}`, 'east1,west1', dc))
-    expect(group(stack('compose.a.yml', ...site('east')), stack('compose.b.yml', ...site('west')))).toMatchObject({
+    expect(
+      analyzeGrouping(stack('compose.a.yml', ...site('east')), stack('compose.b.yml', ...site('west'))),
+    ).toMatchObject({
       sizes: [4],
       errors: [],
     })
@@ -179,7 +198,7 @@ ${extra}`
 
   test('one per datacenter that forgot each other are one cluster with an error', () => {
     const site = (dc: string) => stack(`${dc}/compose.yaml`, service('a', 'a', dc), service('b', 'a', dc))
-    expect(group(site('east'), site('west'))).toMatchObject({ sizes: [4], errors: ['seeds/islands'] })
+    expect(analyzeGrouping(site('east'), site('west'))).toMatchObject({ sizes: [4], errors: ['seeds/islands'] })
   })
 
   test.each([
@@ -189,7 +208,7 @@ ${extra}`
     ['10.0.0.1', () => ''],
   ])('one per host with the seed %s are one cluster', (seed, identity) => {
     const hosts = [1, 2, 3].map(n => stack(`host${n}/compose.yaml`, service('cassandra', seed, 'dc1', identity(n))))
-    expect(group(...hosts).sizes).toEqual([3])
+    expect(analyzeGrouping(...hosts).sizes).toEqual([3])
   })
 })
 
@@ -217,14 +236,14 @@ spec:
     ['*.yaml', '*-spot.yaml'],
     ['*/ring.yaml', 'spot/*/ring.yaml'],
   ])('a pair in %s and its copy in %s are two clusters', (first, second) => {
-    expect(group(pair(first), pair(second))).toMatchObject({ sizes: [4, 4], errors: [] })
+    expect(analyzeGrouping(pair(first), pair(second))).toMatchObject({ sizes: [4, 4], errors: [] })
   })
 
   test('three copies at different depths are three clusters', () => {
     const copies = ['aws', 'gcp/ssd', 'gcp/hdd'].map(folder =>
       statefulSet(`${folder}/ring.yaml`, 'ring', 'ring-0.ring'),
     )
-    expect(group(...copies).sizes).toEqual([2, 2, 2])
+    expect(analyzeGrouping(...copies).sizes).toEqual([2, 2, 2])
   })
 
   test('workloads that seed themselves are alternatives in different folders, and islands in one', () => {
@@ -232,7 +251,10 @@ spec:
       statefulSet(first, 'ring', 'ring-0.ring'),
       statefulSet(second, 'store', 'store-0.store'),
     ]
-    expect(group(...sets('aws/ring.yaml', 'gcp/store.yaml'))).toMatchObject({ sizes: [2, 2], errors: [] })
-    expect(group(...sets('aws/ring.yaml', 'aws/store.yaml'))).toMatchObject({ sizes: [4], errors: ['seeds/islands'] })
+    expect(analyzeGrouping(...sets('aws/ring.yaml', 'gcp/store.yaml'))).toMatchObject({ sizes: [2, 2], errors: [] })
+    expect(analyzeGrouping(...sets('aws/ring.yaml', 'aws/store.yaml'))).toMatchObject({
+      sizes: [4],
+      errors: ['seeds/islands'],
+    })
   })
 })

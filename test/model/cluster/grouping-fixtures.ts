@@ -1,13 +1,13 @@
 /** Fixtures and summaries for the tests of how files become nodes and clusters. */
 import { expect } from 'vitest'
-import { nodePath } from '../../../server/src/core/model/cluster/node-layout.ts'
+import { getNodePath } from '../../../server/src/core/model/cluster/node-layout.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../../fixture.ts'
 
 /** A complete cassandra.yaml at `path`. */
-export function nodeFile(path: string, address: string, seeds: string, clusterName = 'shop'): string {
+export function createNodeFixture(path: string, address: string, seeds: string, clusterName = 'shop'): string {
   return `#- ${path}
 cluster_name: '${clusterName}'
 num_tokens: 16
@@ -31,23 +31,23 @@ function analyze(files: readonly SourceFile[], prefix: string): Snapshot {
 
 /** Nodes are identified by path, because a file at the root has no folder to take its name from. */
 export function summarizeAtDepth(files: readonly SourceFile[], prefix: string) {
-  const { clusters, findings, leftOut } = analyze(files, prefix)
-  const relative = (path: string) => path.replaceAll(prefix, '')
+  const { clusters, findings, omitted } = analyze(files, prefix)
+  const stripPrefix = (path: string) => path.replaceAll(prefix, '')
   return {
     clusters: clusters.map(({ nodes }) =>
-      nodes.map(node => [nodePath(node), ...node.files.map(({ path }) => path)].map(relative)),
+      nodes.map(node => [getNodePath(node), ...node.files.map(({ path }) => path)].map(stripPrefix)),
     ),
-    findings: findings.map(({ rule, severity, span }) => [rule, severity, relative(span.file.path), span.start]),
-    leftOut: [...leftOut.templates, ...leftOut.notNodes, ...leftOut.skipped].map(({ file }) => relative(file)),
+    findings: findings.map(({ rule, severity, span }) => [rule, severity, stripPrefix(span.file.path), span.start]),
+    leftOut: [...omitted.templates, ...omitted.notNodes, ...omitted.skipped].map(({ file }) => stripPrefix(file)),
   }
 }
 
 /** Analyzes a fixture, and asserts that the result is the same in a subfolder. */
-export function group(...texts: readonly string[]) {
+export function analyzeGrouping(...texts: readonly string[]) {
   const { files } = parseFixture(texts.join(''))
   expect(summarizeAtDepth(files, 'infra/db-hosts/')).toEqual(summarizeAtDepth(files, ''))
-  const { clusters, findings, leftOut } = analyze(files, '')
-  const leftOutFiles = [...leftOut.templates, ...leftOut.notNodes, ...leftOut.skipped]
+  const { clusters, findings, omitted } = analyze(files, '')
+  const omittedFiles = [...omitted.templates, ...omitted.notNodes, ...omitted.skipped]
   return {
     sizes: clusters.map(({ nodes }) => nodes.length),
     names: clusters.map(({ name }) => name),
@@ -55,6 +55,6 @@ export function group(...texts: readonly string[]) {
     findings,
     rules: findings.map(({ rule }) => rule),
     errors: findings.filter(({ severity }) => severity === 'error').map(({ rule }) => rule),
-    reasons: Object.fromEntries(leftOutFiles.map(({ file, why }) => [file, why])),
+    reasons: Object.fromEntries(omittedFiles.map(({ file, why }) => [file, why])),
   }
 }

@@ -1,6 +1,6 @@
 /** Files and containers that look like nodes but are not, and the real nodes that resemble them. */
 import { describe, expect, test } from 'vitest'
-import { group, nodeFile } from './grouping-fixtures.ts'
+import { analyzeGrouping, createNodeFixture } from './grouping-fixtures.ts'
 
 const twoServices = `#- compose.yaml
 services:
@@ -14,7 +14,7 @@ services:
 
 describe('an image with "cassandra" in its name', () => {
   const withService = (name: string, image: string, fields: string) =>
-    group(`#- compose.yaml\nservices:\n  ${name}: {image: "${image}", ${fields}}\n`)
+    analyzeGrouping(`#- compose.yaml\nservices:\n  ${name}: {image: "${image}", ${fields}}\n`)
 
   test.each([
     ['lb', 'nginx-cassandra', 'ports: ["9042:9042"]'],
@@ -45,7 +45,7 @@ describe('an image with "cassandra" in its name', () => {
   })
 
   test('is a node if another service has it as a seed', () => {
-    const { sizes } = group(`#- compose.yaml
+    const { sizes } = analyzeGrouping(`#- compose.yaml
 services:
   first:
     image: acme/shop-cassandra
@@ -69,7 +69,7 @@ spec:
   containers:
     - {name: main, image: acme/shop-cassandra, ports: [{containerPort: ${port}}]}
 `
-    expect(group(pod).sizes).toEqual(sizes)
+    expect(analyzeGrouping(pod).sizes).toEqual(sizes)
   })
 })
 
@@ -93,7 +93,7 @@ describe('a file that no node reads', () => {
       'variables of Ansible, which no node reads directly',
     ],
   ])('%s is listed and causes no error', (path, text, reason) => {
-    expect(group(twoServices, `#- ${path}\n${text}`)).toMatchObject({
+    expect(analyzeGrouping(twoServices, `#- ${path}\n${text}`)).toMatchObject({
       sizes: [2],
       errors: [],
       reasons: { [path]: reason },
@@ -101,36 +101,42 @@ describe('a file that no node reads', () => {
   })
 
   test('a default file next to a stack is not a second cluster', () => {
-    const copy = nodeFile('conf/cassandra.yaml', 'localhost', '127.0.0.1', 'Test Cluster')
-    expect(group(twoServices, copy).sizes).toEqual([2])
+    const copy = createNodeFixture('conf/cassandra.yaml', 'localhost', '127.0.0.1', 'Test Cluster')
+    expect(analyzeGrouping(twoServices, copy).sizes).toEqual([2])
   })
 
   test('an empty file among per-node files is a node that will not start', () => {
-    const { errors } = group(nodeFile('db1/cassandra.yaml', '10.0.0.1', '10.0.0.1'), '#- db2/cassandra.yaml\n')
+    const { errors } = analyzeGrouping(
+      createNodeFixture('db1/cassandra.yaml', '10.0.0.1', '10.0.0.1'),
+      '#- db2/cassandra.yaml\n',
+    )
     expect(errors).toContain('settings/missing-key')
   })
 
   test('exporter rules in a complete cassandra.yaml are an error', () => {
-    const { errors } = group(nodeFile('db1/cassandra.yaml', '10.0.0.1', '10.0.0.1'), 'rules:\n  - pattern: ".*"\n')
+    const { errors } = analyzeGrouping(
+      createNodeFixture('db1/cassandra.yaml', '10.0.0.1', '10.0.0.1'),
+      'rules:\n  - pattern: ".*"\n',
+    )
     expect(errors).toContain('settings/unknown-key')
   })
 
   test('the first of several numbered files stays a node next to a stack', () => {
-    const files = ['', '2', '3'].map(n => nodeFile(`cassandra${n}.yaml`, `10.0.0.${n || 1}`, '10.0.0.1'))
-    expect(group(twoServices, ...files)).toMatchObject({ sizes: [3, 2], errors: [] })
+    const files = ['', '2', '3'].map(n => createNodeFixture(`cassandra${n}.yaml`, `10.0.0.${n || 1}`, '10.0.0.1'))
+    expect(analyzeGrouping(twoServices, ...files)).toMatchObject({ sizes: [3, 2], errors: [] })
   })
 
   test('a file that foretell.yaml names stays a node', () => {
-    const copy = nodeFile('cassandra.yaml', 'localhost', '127.0.0.1')
+    const copy = createNodeFixture('cassandra.yaml', 'localhost', '127.0.0.1')
     const config = '#- foretell.yaml\nnodes:\n  laptop: {files: [cassandra.yaml]}\n'
-    expect(group(twoServices, copy).sizes).toEqual([2])
-    expect(group(twoServices, copy, config).nodeNames).toContain('laptop')
+    expect(analyzeGrouping(twoServices, copy).sizes).toEqual([2])
+    expect(analyzeGrouping(twoServices, copy, config).nodeNames).toContain('laptop')
   })
 
   test("Elasticsearch's jvm.options does not belong to the node next to it", () => {
-    const files = [nodeFile('cassandra.yaml', '10.0.0.1', '10.0.0.1'), '#- jvm.options\n-Xms1g\n-Xmx1g\n']
-    expect(group(...files).reasons).toEqual({})
-    expect(group(...files, '#- elasticsearch.yml\nnode.name: es1\n').reasons).toEqual({
+    const files = [createNodeFixture('cassandra.yaml', '10.0.0.1', '10.0.0.1'), '#- jvm.options\n-Xms1g\n-Xmx1g\n']
+    expect(analyzeGrouping(...files).reasons).toEqual({})
+    expect(analyzeGrouping(...files, '#- elasticsearch.yml\nnode.name: es1\n').reasons).toEqual({
       'jvm.options': 'options of another program',
     })
   })
@@ -147,10 +153,12 @@ describe('a leftover folder', () => {
     volumes: ["./nodes/n${n}/cassandra.yaml:/etc/cassandra/cassandra.yaml"]
 `,
       )
-      .join('')}${[1, 2].map(n => nodeFile(`nodes/n${n}/cassandra.yaml`, `172.20.0.${n}`, seeds)).join('')}`
+      .join('')}${[1, 2].map(n => createNodeFixture(`nodes/n${n}/cassandra.yaml`, `172.20.0.${n}`, seeds)).join('')}`
 
   test('is not a node', () => {
-    expect(group(stack('n1'), nodeFile('nodes/n3/cassandra.yaml', '172.20.0.3', '172.20.0.1'))).toMatchObject({
+    expect(
+      analyzeGrouping(stack('n1'), createNodeFixture('nodes/n3/cassandra.yaml', '172.20.0.3', '172.20.0.1')),
+    ).toMatchObject({
       sizes: [2],
       reasons: { 'nodes/n3/cassandra.yaml': expect.stringContaining('but not this one') },
     })
@@ -158,13 +166,18 @@ describe('a leftover folder', () => {
 
   test('does not hide a stale seed', () => {
     const seeds = '172.20.0.1,172.20.0.3'
-    const { sizes, rules } = group(stack(seeds), nodeFile('nodes/n3/cassandra.yaml', '172.20.0.3', seeds))
+    const { sizes, rules } = analyzeGrouping(
+      stack(seeds),
+      createNodeFixture('nodes/n3/cassandra.yaml', '172.20.0.3', seeds),
+    )
     expect(sizes).toEqual([2])
     expect(rules).toContain('seeds/seed-is-no-node')
   })
 
   test('is a node if the stack has it as a seed on another network', () => {
-    expect(group(stack('10.0.0.3'), nodeFile('nodes/n3/cassandra.yaml', '10.0.0.3', '10.0.0.3')).sizes).toEqual([3])
+    expect(
+      analyzeGrouping(stack('10.0.0.3'), createNodeFixture('nodes/n3/cassandra.yaml', '10.0.0.3', '10.0.0.3')).sizes,
+    ).toEqual([3])
   })
 
   test.each([
@@ -172,8 +185,8 @@ describe('a leftover folder', () => {
     ['decommissioned/db3', '10.0.0.3', [2]],
     ['backup1', '10.0.0.3', [3]],
   ])('%s on %s next to per-node files', (folder, address, sizes) => {
-    const live = [1, 2].map(n => nodeFile(`db${n}/cassandra.yaml`, `10.0.0.${n}`, '10.0.0.1'))
-    expect(group(...live, nodeFile(`${folder}/cassandra.yaml`, address, '10.0.0.1'))).toMatchObject({
+    const live = [1, 2].map(n => createNodeFixture(`db${n}/cassandra.yaml`, `10.0.0.${n}`, '10.0.0.1'))
+    expect(analyzeGrouping(...live, createNodeFixture(`${folder}/cassandra.yaml`, address, '10.0.0.1'))).toMatchObject({
       sizes,
       errors: [],
     })
@@ -196,7 +209,7 @@ describe('a file that a script turns into several nodes', () => {
       'sed "s/listen_address: 10\\.0\\.0\\.1/listen_address: $1/" conf/cassandra.yaml > out.yaml',
     ],
   ])('is a template if sed replaces %s', (address, seeds, command) => {
-    expect(group(nodeFile('conf/cassandra.yaml', address, seeds), script(command))).toMatchObject({
+    expect(analyzeGrouping(createNodeFixture('conf/cassandra.yaml', address, seeds), script(command))).toMatchObject({
       sizes: [],
       errors: [],
       reasons: { 'conf/cassandra.yaml': 'the script setup.sh fills it in for each node' },
@@ -208,16 +221,16 @@ describe('a file that a script turns into several nodes', () => {
     'start() {\n  docker run --name $1 -v $PWD/conf/cassandra.yaml:/etc/cassandra/cassandra.yaml cassandra\n}',
     'scp conf/cassandra.yaml db1:/etc/cassandra/\nscp conf/cassandra.yaml db2:/etc/cassandra/',
   ])('is a template if the script distributes it: %s', command => {
-    expect(group(nodeFile('conf/cassandra.yaml', '', '10.0.0.1'), script(command))).toMatchObject({
+    expect(analyzeGrouping(createNodeFixture('conf/cassandra.yaml', '', '10.0.0.1'), script(command))).toMatchObject({
       sizes: [],
       reasons: { 'conf/cassandra.yaml': 'the script setup.sh gives it to several nodes' },
     })
   })
 
   test('has no syntax error for a marker that is not valid YAML', () => {
-    const file = nodeFile('conf/cassandra.yaml', '@IP@', '10.0.0.1')
-    expect(group(file).errors).toEqual(['syntax/yaml-unreadable'])
-    expect(group(file, script('sed -i "s|@IP@|$1|" /etc/cassandra/cassandra.yaml'))).toMatchObject({
+    const file = createNodeFixture('conf/cassandra.yaml', '@IP@', '10.0.0.1')
+    expect(analyzeGrouping(file).errors).toEqual(['syntax/yaml-unreadable'])
+    expect(analyzeGrouping(file, script('sed -i "s|@IP@|$1|" /etc/cassandra/cassandra.yaml'))).toMatchObject({
       sizes: [],
       errors: [],
     })
@@ -225,29 +238,31 @@ describe('a file that a script turns into several nodes', () => {
 
   test('is a template if it goes into an image that no stack uses', () => {
     const dockerfile = '#- Dockerfile\nFROM cassandra:4.1\nCOPY cassandra.yaml /etc/cassandra/\n'
-    expect(group(nodeFile('cassandra.yaml', 'localhost', '127.0.0.1'), dockerfile)).toMatchObject({
+    expect(analyzeGrouping(createNodeFixture('cassandra.yaml', 'localhost', '127.0.0.1'), dockerfile)).toMatchObject({
       sizes: [],
       reasons: { 'cassandra.yaml': expect.stringContaining('container image') },
     })
   })
 
   test('is a template by its placeholders when the script is not in the workspace', () => {
-    expect(group(nodeFile('conf/cassandra.yaml', '', 'SEED_LIST', 'CLUSTER_NAME')).sizes).toEqual([])
+    expect(analyzeGrouping(createNodeFixture('conf/cassandra.yaml', '', 'SEED_LIST', 'CLUSTER_NAME')).sizes).toEqual([])
   })
 
   test.each([
     'sed -i "s/^num_tokens:.*/num_tokens: $1/" conf/cassandra.yaml',
     'docker run -v "$(pwd)/conf/cassandra.yaml:/etc/cassandra/cassandra.yaml" cassandra',
   ])('stays a node: %s', command => {
-    expect(group(nodeFile('conf/cassandra.yaml', 'localhost', '127.0.0.1'), script(command)).sizes).toEqual([1])
+    expect(
+      analyzeGrouping(createNodeFixture('conf/cassandra.yaml', 'localhost', '127.0.0.1'), script(command)).sizes,
+    ).toEqual([1])
   })
 
   test('per-node files stay nodes when a script copies them and updates their seeds', () => {
-    const files = [1, 2, 3].map(n => nodeFile(`db${n}/cassandra.yaml`, `10.0.0.${n}`, '10.0.0.1'))
+    const files = [1, 2, 3].map(n => createNodeFixture(`db${n}/cassandra.yaml`, `10.0.0.${n}`, '10.0.0.1'))
     const deploy = script(`for host in db1 db2 db3; do
   sed -i "s/- seeds:.*/- seeds: $SEEDS/" $host/cassandra.yaml
   scp $host/cassandra.yaml $host:/etc/cassandra/cassandra.yaml
 done`)
-    expect(group(...files, deploy).sizes).toEqual([3])
+    expect(analyzeGrouping(...files, deploy).sizes).toEqual([3])
   })
 })

@@ -1,18 +1,18 @@
 /** The consistency level and keyspace that logins depend on, by version and setting. */
 import { expect, test } from 'vitest'
 import { findLogins } from '../../../server/src/core/model/keyspace/logins.ts'
-import { snapshotOf } from '../../check.ts'
+import { buildSnapshot } from '../../check.ts'
 import { exampleCluster } from '../../example-cluster.ts'
 import { parseFixture } from '../../fixture.ts'
 
-function logins(version: string, settings: Record<string, string> = {}, schema = '') {
+function analyzeLogins(version: string, settings: Record<string, string> = {}, schema = '') {
   const node = { authenticator: 'PasswordAuthenticator', ...settings }
   const files = exampleCluster('1x2', { 'dc1/db1': node, 'dc1/db2': node }, schema && `#- schema.cql\n${schema}\n`)
-  return findLogins(snapshotOf(parseFixture(`#- cassandra: ${version}\n${files}`)).clusters[0]!)
+  return findLogins(buildSnapshot(parseFixture(`#- cassandra: ${version}\n${files}`)).clusters[0]!)
 }
 
 test('there are no logins without authentication', () => {
-  expect(logins('5.0', { authenticator: 'AllowAllAuthenticator' })).toBeUndefined()
+  expect(analyzeLogins('5.0', { authenticator: 'AllowAllAuthenticator' })).toBeUndefined()
 })
 
 test.each([
@@ -20,17 +20,17 @@ test.each([
   ['4.1', 'LOCAL_QUORUM'],
   ['5.0', 'LOCAL_QUORUM'],
 ])('Cassandra %s reads roles at %s', (version, level) => {
-  expect(logins(version)).toEqual({ level, isLevelAssumed: false, keyspace: undefined, defaultFactor: 1 })
+  expect(analyzeLogins(version)).toEqual({ level, isLevelAssumed: false, keyspace: undefined, defaultRf: 1 })
 })
 
 test('auth_read_consistency_level and default_keyspace_rf are applied', () => {
-  expect(logins('5.0', { auth_read_consistency_level: 'ONE', default_keyspace_rf: '2' })).toMatchObject({
+  expect(analyzeLogins('5.0', { auth_read_consistency_level: 'ONE', default_keyspace_rf: '2' })).toMatchObject({
     level: 'ONE',
-    defaultFactor: 2,
+    defaultRf: 2,
   })
 })
 
 test('an ALTER KEYSPACE statement sets the replication of system_auth', () => {
   const alter = "ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};"
-  expect(logins('5.0', {}, alter)?.keyspace?.name).toBe('system_auth')
+  expect(analyzeLogins('5.0', {}, alter)?.keyspace?.name).toBe('system_auth')
 })

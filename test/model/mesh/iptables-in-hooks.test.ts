@@ -1,12 +1,12 @@
 /** Firewall commands in hooks, read in order. */
 import { describe, expect, test } from 'vitest'
-import { readAddress } from '../../../server/src/core/ip/ip-network.ts'
-import { verdictOnPort } from '../../../server/src/core/model/mesh/iptables-in-hooks.ts'
+import { parseIpAddress } from '../../../server/src/core/ip/ip-network.ts'
+import { evaluateFirewall } from '../../../server/src/core/model/mesh/iptables-in-hooks.ts'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
 
-const sources = ['10.20.1.12', '10.20.2.13'].map(text => readAddress(text)!)
-const verdict = (...hooks: string[]) =>
-  verdictOnPort(
+const sources = ['10.20.1.12', '10.20.2.13'].map(text => parseIpAddress(text)!)
+const evaluateHooks = (...hooks: string[]) =>
+  evaluateFirewall(
     parseWireGuard({ path: 'wg0.conf', text: `[Interface]\n${hooks.map(hook => `PostUp = ${hook}`).join('\n')}\n` }),
     7000,
     sources,
@@ -62,6 +62,6 @@ describe('TCP 7000 on wg0', () => {
     ['IPv6 alone', ['ip6tables -A INPUT -j DROP'], 'passes'],
     ['flushed later', ['iptables -A INPUT -j DROP', 'iptables -F INPUT'], 'passes'],
   ] as const)('%s', (_, hooks, expected) => {
-    expect(verdict(...hooks)).toBe(expected)
+    expect(evaluateHooks(...hooks)).toBe(expected)
   })
 })

@@ -1,36 +1,36 @@
 /** Addresses that Cassandra takes from an interface: the WireGuard file of that name tells them. */
 import { describe, expect, test } from 'vitest'
 import { knownValue } from '../../../server/src/core/source/fact.ts'
-import { findingsOf, snapshotOf } from '../../check.ts'
+import { buildSnapshot, getFindings } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
-function addressesOf(setting: string, ...wireguard: readonly string[]) {
+function resolveAddresses(setting: string, ...wireguard: readonly string[]) {
   const text = `#- db1/cassandra.yaml\ncluster_name: one\n${setting}\n#- db1/wg0.conf\n[Interface]\n${wireguard.join('\n')}\n`
-  const [node] = snapshotOf(parseFixture(text)).nodes
+  const [node] = buildSnapshot(parseFixture(text)).nodes
   return node!.addresses
 }
 
 describe('listen_interface', () => {
-  const both = 'Address = fd00:20::11/64, 10.20.1.11/24'
+  const dualStack = 'Address = fd00:20::11/64, 10.20.1.11/24'
   test.each([
     ['the address of the file', 'listen_interface: wg0', 'Address = 10.20.1.11/24', '10.20.1.11'],
-    ['IPv4 first', 'listen_interface: wg0', both, '10.20.1.11'],
-    ['IPv6 where preferred', 'listen_interface: wg0\nlisten_interface_prefer_ipv6: true', both, 'fd00:20::11'],
+    ['IPv4 first', 'listen_interface: wg0', dualStack, '10.20.1.11'],
+    ['IPv6 where preferred', 'listen_interface: wg0\nlisten_interface_prefer_ipv6: true', dualStack, 'fd00:20::11'],
     ['IPv6 where there is nothing else', 'listen_interface: wg0', 'Address = fd00:20::11/64', 'fd00:20::11'],
     ['nothing of another interface', 'listen_interface: eth0', 'Address = 10.20.1.11/24', undefined],
     ['nothing of several', 'listen_interface: wg0', 'Address = 10.20.1.11/24, 10.20.1.12/24', undefined],
   ])('gives %s', (_, setting, address, expected) => {
-    const { listen, effectiveBroadcast } = addressesOf(setting, address)
+    const { listen, effectiveBroadcast } = resolveAddresses(setting, address)
     expect([knownValue(listen), knownValue(effectiveBroadcast)]).toEqual([expected, expected])
   })
 
   test('gives clients theirs by rpc_interface', () => {
-    expect(knownValue(addressesOf('rpc_interface: wg0', 'Address = 10.20.1.11/24').rpc)).toBe('10.20.1.11')
+    expect(knownValue(resolveAddresses('rpc_interface: wg0', 'Address = 10.20.1.11/24').rpc)).toBe('10.20.1.11')
   })
 })
 
 test('datacenters that meet in a mesh by interface are encrypted, and a hole in it is seen', () => {
-  const node = (n: number, peers: readonly number[]) => `#- dc${n}/db${n}/cassandra.yaml
+  const createNode = (n: number, peers: readonly number[]) => `#- dc${n}/db${n}/cassandra.yaml
 cluster_name: prod
 listen_interface: wg0
 rpc_interface: wg0
@@ -46,16 +46,16 @@ rack=r1
 [Interface]
 Address = 10.20.1.1${n}/24
 PostUp = wg set %i private-key /etc/wireguard/private.key
-${peers.map(other => `[Peer]\nPublicKey = ${keys[other - 1]}\nAllowedIPs = 10.20.1.1${other}/32\nEndpoint = 192.0.2.${other}:51820`).join('\n')}
+${peers.map(peer => `[Peer]\nPublicKey = ${keys[peer - 1]}\nAllowedIPs = 10.20.1.1${peer}/32\nEndpoint = 192.0.2.${peer}:51820`).join('\n')}
 `
   const keys = [
     'aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=',
     'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=',
     '3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=',
   ]
-  const whole = node(1, [2, 3]) + node(2, [1, 3]) + node(3, [1, 2])
-  expect(findingsOf('security/internode-plaintext', whole)).toEqual([])
-  expect(findingsOf('reach/missing-path', whole)).toEqual([])
-  const hole = node(1, [2]) + node(2, [1, 3]) + node(3, [2])
-  expect(findingsOf('reach/missing-path', hole)).toHaveLength(2)
+  const fullMesh = createNode(1, [2, 3]) + createNode(2, [1, 3]) + createNode(3, [1, 2])
+  expect(getFindings('security/internode-plaintext', fullMesh)).toEqual([])
+  expect(getFindings('reach/missing-path', fullMesh)).toEqual([])
+  const missingTunnel = createNode(1, [2]) + createNode(2, [1, 3]) + createNode(3, [2])
+  expect(getFindings('reach/missing-path', missingTunnel)).toHaveLength(2)
 })

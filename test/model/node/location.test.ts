@@ -1,26 +1,26 @@
 /** Where a node stands, by its snitch: what Cassandra's own classes would find in the same files. */
 import { expect, test } from 'vitest'
-import { type LocationInputs, locateNode } from '../../../server/src/core/model/node/location.ts'
+import { type LocationInputs, resolveNodeLocation } from '../../../server/src/core/model/node/location.ts'
 import { absent, type Fact, known, unknown } from '../../../server/src/core/source/fact.ts'
-import { located, spanOf } from '../../../server/src/core/source/span.ts'
+import { createSpan, located } from '../../../server/src/core/source/span.ts'
 import { parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
 
-const nowhere = spanOf({ path: 'foretell.yaml', text: '' }, 0, 0)
+const emptySpan = createSpan({ path: 'foretell.yaml', text: '' }, 0, 0)
 const rackdc = (text: string) => parseProperties({ path: 'cassandra-rackdc.properties', text }, 'rackdc')
 const topology = (text: string) => parseProperties({ path: 'cassandra-topology.properties', text }, 'topology')
 
 function locate(snitch: string | Fact<string>, inputs: Partial<LocationInputs> = {}): string {
-  const { datacenter, rack, from } = locateNode({
+  const { datacenter, rack, source } = resolveNodeLocation({
     snitch: typeof snitch === 'string' ? known(snitch) : snitch,
     locationProvider: absent,
     rackdc: undefined,
     topology: undefined,
     broadcast: known('10.20.3.4'),
-    declared: {},
+    config: {},
     ...inputs,
   })
-  const show = (fact: Fact<string>) => (fact.kind === 'known' ? JSON.stringify(fact.value) : fact.kind)
-  return `${show(datacenter)} ${show(rack)} ${from}`
+  const formatFact = (fact: Fact<string>) => (fact.kind === 'known' ? JSON.stringify(fact.value) : fact.kind)
+  return `${formatFact(datacenter)} ${formatFact(rack)} ${source}`
 }
 
 const gossiping = 'GossipingPropertyFileSnitch'
@@ -81,8 +81,8 @@ test('a missing file, an unknown snitch and no cassandra.yaml', () => {
 })
 
 test('foretell.yaml fills in what no file says, and files count', () => {
-  const declared = { datacenter: located('dc7', nowhere), rack: located('r7', nowhere) }
-  expect(locate('Ec2Snitch', { declared })).toBe('"dc7" "r7" foretell')
-  expect(locate(gossiping, { declared, rackdc: rackdc('dc=dc1\nrack=r1') })).toBe('"dc1" "r1" rackdc')
-  expect(locate(gossiping, { declared, rackdc: rackdc('dc=dc1') })).toBe('"dc1" "r7" rackdc')
+  const config = { datacenter: located('dc7', emptySpan), rack: located('r7', emptySpan) }
+  expect(locate('Ec2Snitch', { config })).toBe('"dc7" "r7" foretell')
+  expect(locate(gossiping, { config, rackdc: rackdc('dc=dc1\nrack=r1') })).toBe('"dc1" "r1" rackdc')
+  expect(locate(gossiping, { config, rackdc: rackdc('dc=dc1') })).toBe('"dc1" "r7" rackdc')
 })

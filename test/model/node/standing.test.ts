@@ -1,10 +1,10 @@
 /** What is a node or a host of its own, what is not, how it is called, and what people are told of the rest. */
 import { describe, expect, test } from 'vitest'
-import { checkOnly, findingsOf, snapshotOf } from '../../check.ts'
+import { buildSnapshot, checkOnly, getFindings } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
 /** A whole cassandra.yaml. */
-const yaml = (address: string, cluster = 'shop') => `cluster_name: ${cluster}
+const createYaml = (address: string, cluster = 'shop') => `cluster_name: ${cluster}
 num_tokens: 16
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
@@ -18,7 +18,7 @@ seed_provider:
       - seeds: "${address}"
 `
 
-const read = (text: string) => snapshotOf(parseFixture(text))
+const analyze = (text: string) => buildSnapshot(parseFixture(text))
 
 describe('a fragment', () => {
   const fragments = `#- conf/cassandra_encryption.yaml
@@ -33,10 +33,10 @@ authorizer: CassandraAuthorizer
 authenticator_user: u
 `
   test('is no node, and nothing is missing in it', () => {
-    const { nodes, findings, leftOut } = read(fragments)
+    const { nodes, findings, omitted } = analyze(fragments)
     expect(nodes).toEqual([])
     expect(findings).toEqual([])
-    expect(leftOut.notNodes.map(({ file }) => file)).toEqual([
+    expect(omitted.notNodes.map(({ file }) => file)).toEqual([
       'conf/auth_cassandra.yaml',
       'conf/cassandra_encryption.yaml',
     ])
@@ -44,7 +44,7 @@ authenticator_user: u
 
   test('does not change how the node beside it is called', () => {
     expect(
-      read(`#- hosts/db1/cassandra.yaml\n${yaml('10.0.0.1')}#- hosts/db1/cassandra-auth.yaml
+      analyze(`#- hosts/db1/cassandra.yaml\n${createYaml('10.0.0.1')}#- hosts/db1/cassandra-auth.yaml
 authenticator: PasswordAuthenticator
 authorizer: CassandraAuthorizer
 `).nodes.map(({ name }) => name),
@@ -53,14 +53,14 @@ authorizer: CassandraAuthorizer
 })
 
 describe('files of unit tests', () => {
-  const module = (name: string) => `#- ${name}/src/test/resources/cassandra.yaml\n${yaml('127.0.0.1')}`
+  const createModule = (name: string) => `#- ${name}/src/test/resources/cassandra.yaml\n${createYaml('127.0.0.1')}`
   test('are no cluster, with each other or with anybody', () => {
-    const { clusters, findings, leftOut } = read(
-      `${module('core')}${module('search')}#- deploy/db1/cassandra.yaml\n${yaml('10.0.0.1')}`,
+    const { clusters, findings, omitted } = analyze(
+      `${createModule('core')}${createModule('search')}#- deploy/db1/cassandra.yaml\n${createYaml('10.0.0.1')}`,
     )
     expect(clusters.map(({ nodes }) => nodes.map(({ name }) => name))).toEqual([['db1']])
     expect(findings.filter(({ span }) => span.file.path.includes('src/test'))).toEqual([])
-    expect(leftOut.notNodes.map(({ why }) => why)).toEqual(['lies among test resources', 'lies among test resources'])
+    expect(omitted.notNodes.map(({ why }) => why)).toEqual(['lies among test resources', 'lies among test resources'])
   })
 
   test('still hear what Cassandra refuses', () => {
@@ -68,7 +68,7 @@ describe('files of unit tests', () => {
       'settings',
       `#- cassandra: 4.1
 #- core/src/test/resources/cassandra.yaml
-${yaml('127.0.0.1')}concurrent_reads: many
+${createYaml('127.0.0.1')}concurrent_reads: many
 #                 ^^^^ error[settings/wrong-type]
 `,
     )
@@ -76,30 +76,33 @@ ${yaml('127.0.0.1')}concurrent_reads: many
 
   test('are a cluster where a foretell.yaml lies beside them', () => {
     const text = `#- testdata/prod/foretell.yaml\ncassandra: "4.1"\n#- testdata/prod/db1/cassandra.yaml\n`
-    expect(read(`${text}${yaml('10.0.0.1')}`).nodes).toHaveLength(1)
+    expect(analyze(`${text}${createYaml('10.0.0.1')}`).nodes).toHaveLength(1)
   })
 })
 
 test('the file that the nodes below it were made from is none of them', () => {
-  const { nodes, clusters, leftOut } = read(`#- cassandra/base_cassandra.yaml
-${yaml('localhost')}#- cassandra/10-138-0-3/cassandra.yaml
-${yaml('10.138.0.3')}#- cassandra/10-138-0-4/cassandra.yaml
-${yaml('10.138.0.4')}`)
+  const { nodes, clusters, omitted } = analyze(`#- cassandra/base_cassandra.yaml
+${createYaml('localhost')}#- cassandra/10-138-0-3/cassandra.yaml
+${createYaml('10.138.0.3')}#- cassandra/10-138-0-4/cassandra.yaml
+${createYaml('10.138.0.4')}`)
   expect(nodes.map(({ name }) => name)).toEqual(['10-138-0-3', '10-138-0-4'])
   expect(clusters.flatMap(({ datacenters }) => datacenters.map(({ name }) => name))).toEqual(['138'])
-  expect(leftOut.notNodes.map(({ file }) => file)).toEqual(['cassandra/base_cassandra.yaml'])
+  expect(omitted.notNodes.map(({ file }) => file)).toEqual(['cassandra/base_cassandra.yaml'])
 })
 
 test('a collection of files as releases ship them is no nodes', () => {
-  const shipped = (count: number) => {
-    const files = Array.from({ length: count }, (_, i) => `#- releases/4.${i}/cassandra.yaml\n${yaml('localhost')}`)
-    return read(files.join('').replaceAll('cluster_name: shop', "cluster_name: 'Test Cluster'")).nodes.length
+  const countNodes = (count: number) => {
+    const files = Array.from(
+      { length: count },
+      (_, i) => `#- releases/4.${i}/cassandra.yaml\n${createYaml('localhost')}`,
+    )
+    return analyze(files.join('').replaceAll('cluster_name: shop', "cluster_name: 'Test Cluster'")).nodes.length
   }
-  expect([1, 2, 3].map(shipped)).toEqual([1, 2, 0])
+  expect([1, 2, 3].map(countNodes)).toEqual([1, 2, 0])
 })
 
 test('RackInferringSnitch infers nothing from a loopback address', () => {
-  expect(read(`#- cassandra.yaml\n${yaml('127.0.0.1')}`).nodes[0]?.location.datacenter.kind).toBe('unknown')
+  expect(analyze(`#- cassandra.yaml\n${createYaml('127.0.0.1')}`).nodes[0]?.location.datacenter.kind).toBe('unknown')
 })
 
 describe('WireGuard files', () => {
@@ -117,27 +120,27 @@ AllowedIPs = 10.9.0.2/32
 PublicKey = lvi2IClLaDrGAS3QBE9fQjoGL2se7KrS9KT5QMX6wAI=
 AllowedIPs = 10.9.0.2/32
 `
-    const { meshes, leftOut } = read(text)
+    const { meshes, omitted } = analyze(text)
     expect(meshes.flatMap(({ hosts }) => hosts.map(({ name }) => name))).toEqual(['server'])
-    expect(leftOut.notNodes.map(({ name }) => name)).toEqual(['server.a'])
-    expect(findingsOf('mesh', text)).toEqual([])
+    expect(omitted.notNodes.map(({ name }) => name)).toEqual(['server.a'])
+    expect(getFindings('mesh', text)).toEqual([])
   })
 
   test('of AmneziaWG are not refused for its keys', () => {
     const keys = 'Jc = 4\nJmin = 40\nJmax = 70\nS1 = 15\nS2 = 20\nH1 = 1\nH2 = 2\nH3 = 3\nH4 = 4\n'
     const text = server.replace('Address', `${keys}Address`)
-    expect(findingsOf('wireguard/refused-line', text)).toEqual([])
-    const parsed = read(text).parsed.get('server/wg0.conf')
+    expect(getFindings('wireguard/refused-line', text)).toEqual([])
+    const parsed = analyze(text).parsed.get('server/wg0.conf')
     expect(parsed?.kind === 'wireguard' && parsed.amneziaKeys.map(({ value }) => value)).toHaveLength(9)
   })
 })
 
 test('numbered rackdc files beside one cassandra.yaml are a node each', () => {
-  const places = [1, 2, 3].map(rack => `#- files/cassandra-rackdc.properties.${rack}\ndc=east\nrack=r${rack}\n`)
-  const shared = yaml('10.0.0.1')
+  const rackdcFiles = [1, 2, 3].map(rack => `#- files/cassandra-rackdc.properties.${rack}\ndc=east\nrack=r${rack}\n`)
+  const shared = createYaml('10.0.0.1')
     .replace('listen_address: 10.0.0.1', 'listen_address:')
     .replace('RackInferringSnitch', 'GossipingPropertyFileSnitch')
-  const { clusters, findings } = read(`#- files/cassandra.yaml\n${shared}${places.join('')}`)
+  const { clusters, findings } = analyze(`#- files/cassandra.yaml\n${shared}${rackdcFiles.join('')}`)
   expect(clusters.map(({ datacenters }) => datacenters.map(({ name, racks }) => [name, racks.length]))).toEqual([
     [['east', 3]],
   ])
@@ -150,21 +153,21 @@ describe('a node is called', () => {
     ['not after a folder that is called after its content', 'templates/cassandra.yaml', '10.0.0.1', '10.0.0.1'],
     ['after its cluster where it has no address', 'files/etc/cassandra.yaml', '', 'shop'],
   ])('%s', (_, path, address, name) => {
-    expect(read(`#- ${path}\n${yaml(address)}`).nodes.map(node => node.name)).toEqual([name])
+    expect(analyze(`#- ${path}\n${createYaml(address)}`).nodes.map(node => node.name)).toEqual([name])
   })
 })
 
 test('what is not read is told with its reason', () => {
-  const { leftOut } = read(`#- foretell.yaml
+  const { omitted } = analyze(`#- foretell.yaml
 exclude: [attic/**]
 #- attic/cassandra.yaml
-${yaml('10.0.0.1')}#- playbooks/cassandra.yml
+${createYaml('10.0.0.1')}#- playbooks/cassandra.yml
 - hosts: all
 #- templates/cassandra.yaml.j2
-${yaml('{{ address }}')}`)
-  expect(leftOut.skipped).toEqual([
+${createYaml('{{ address }}')}`)
+  expect(omitted.skipped).toEqual([
     { file: 'attic/cassandra.yaml', why: 'foretell.yaml excludes it' },
     { file: 'playbooks/cassandra.yml', why: 'named like a cassandra.yaml, but holds none of its settings' },
   ])
-  expect(leftOut.templates).toEqual([{ file: 'templates/cassandra.yaml.j2', why: 'its name ends in .j2' }])
+  expect(omitted.templates).toEqual([{ file: 'templates/cassandra.yaml.j2', why: 'its name ends in .j2' }])
 })

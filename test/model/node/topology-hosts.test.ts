@@ -1,6 +1,6 @@
 /** Keys of cassandra-topology.properties, as Java's resolver and Cassandra's reader of ports take them. */
 import { expect, test } from 'vitest'
-import { hostOfKey } from '../../../server/src/core/model/node/topology-hosts.ts'
+import { parseTopologyKey } from '../../../server/src/core/model/node/topology-hosts.ts'
 
 const address = (text: string, hasPort = false) => ({ kind: 'address', address: text, hasPort })
 
@@ -18,4 +18,4 @@ test.each([
   ['256.1.1.1', { kind: 'nobody' }],
   ['Default', { kind: 'nobody' }],
   ['*', { kind: 'nobody' }],
-])('%s', (key, host) => expect(hostOfKey(key)).toEqual(host))
+])('%s', (key, host) => expect(parseTopologyKey(key)).toEqual(host))

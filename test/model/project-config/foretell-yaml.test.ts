@@ -2,20 +2,23 @@
 import Ajv from 'ajv/dist/2020.js'
 import { expect, test } from 'vitest'
 import { readForetellYaml } from '../../../server/src/core/model/project-config/foretell-yaml.ts'
-import { foretellYamlJsonSchema } from '../../../server/src/core/model/project-config/foretell-yaml-schema.ts'
+import { createForetellJsonSchema } from '../../../server/src/core/model/project-config/foretell-yaml-schema.ts'
 import {
-  readDurationMillis,
-  readRateBits,
-  readSizeBytes,
+  parseConfigDuration,
+  parseConfigRate,
+  parseConfigSize,
 } from '../../../server/src/core/model/project-config/foretell-yaml-values.ts'
-import { textAt } from '../../../server/src/core/source/span.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 
-const read = (text: string) => readForetellYaml(parseForetellYaml({ path: 'foretell.yaml', text }))
-const problems = (text: string) =>
-  read(text).problems.map(problem => [textAt(problem.span), 'detail' in problem ? problem.detail : problem.kind])
+const parseConfig = (text: string) => readForetellYaml(parseForetellYaml({ path: 'foretell.yaml', text }))
+const listProblems = (text: string) =>
+  parseConfig(text).problems.map(problem => [
+    getSpanText(problem.span),
+    'detail' in problem ? problem.detail : problem.kind,
+  ])
 
-const everything = `
+const fullConfig = `
 cassandra: "5.0"
 upgradeTo: 6.0
 java: 17
@@ -46,49 +49,49 @@ baseline: .foretell-baseline.json
 `
 
 test('everything of the documentation is declared', () => {
-  const declared = read(everything)
-  expect(declared.problems).toEqual([])
-  expect(declared.release).toMatchObject({ stated: true, line: '5.0' })
-  expect(declared.upgradeTo?.line).toBe('6.0')
-  expect(declared.wireguardTools).toBe('1.0.20210914')
-  expect(declared.clusters.get('prod')?.release?.line).toBe('4.1')
-  expect(declared.datacenters.get('dc3')).toMatchObject({ role: 'analytics', state: 'joining' })
-  expect(declared.datacenters.get('dc1')).toMatchObject({
+  const config = parseConfig(fullConfig)
+  expect(config.problems).toEqual([])
+  expect(config.release).toMatchObject({ stated: true, series: '5.0' })
+  expect(config.upgradeTo?.series).toBe('6.0')
+  expect(config.wireguardTools).toBe('1.0.20210914')
+  expect(config.clusters.get('prod')?.release?.series).toBe('4.1')
+  expect(config.datacenters.get('dc3')).toMatchObject({ role: 'analytics', state: 'joining' })
+  expect(config.datacenters.get('dc1')).toMatchObject({
     loadBytes: 480 * 2 ** 30,
     readsPerSecond: 8000,
     writesPerSecond: 9000,
     rebuildMillis: { value: 86_400_000 },
     replaceMillis: { value: 43_200_000 },
   })
-  expect(declared.nodes.get('db1')).toMatchObject({
+  expect(config.nodes.get('db1')).toMatchObject({
     memoryBytes: 64 * 2 ** 30,
     cores: 16,
     gateway: true,
     state: 'new',
     tokens: 'tokens/db1.txt',
   })
-  expect(declared.nodes.get('db1')?.address?.value).toBe('10.20.0.11')
-  expect(declared.links[0]).toMatchObject({
+  expect(config.nodes.get('db1')?.address?.value).toBe('10.20.0.11')
+  expect(config.links[0]).toMatchObject({
     between: ['dc1', 'dc2'],
     roundTripMillis: 80,
     rateBitsPerSecond: 1e9,
     mtu: 1400,
   })
-  expect(declared.workloads[0]).toMatchObject({
+  expect(config.workloads[0]).toMatchObject({
     keyspace: 'shop',
     strong: true,
     clients: ['dc1', 'dc2'],
     failover: ['dc2'],
   })
-  expect(declared.workloads[0]).toMatchObject({ writesPerSecond: 5000, readsPerSecond: 0.5, meanWriteBytes: 400 })
-  expect(declared.localRoundTripMillis).toBe(0.5)
-  expect(declared.clockSkewMillis?.value).toBe(50)
-  expect(declared.validationBytesPerSecond).toBe(50 * 2 ** 20)
-  expect(declared.longestOutageMillis?.value).toBe(6 * 3_600_000)
-  expect(declared.repairIntervalMillis?.value).toBe(7 * 86_400_000)
-  expect(declared.assertions.map(({ value }) => value)).toHaveLength(2)
-  expect(declared.rules.get('security/plain-password')?.value).toBe('off')
-  expect(declared.suppress[0]).toMatchObject({
+  expect(config.workloads[0]).toMatchObject({ writesPerSecond: 5000, readsPerSecond: 0.5, meanWriteBytes: 400 })
+  expect(config.localRoundTripMillis).toBe(0.5)
+  expect(config.clockSkewMillis?.value).toBe(50)
+  expect(config.validationBytesPerSecond).toBe(50 * 2 ** 20)
+  expect(config.longestOutageMillis?.value).toBe(6 * 3_600_000)
+  expect(config.repairIntervalMillis?.value).toBe(7 * 86_400_000)
+  expect(config.assertions.map(({ value }) => value)).toHaveLength(2)
+  expect(config.rules.get('security/plain-password')?.value).toBe('off')
+  expect(config.suppress[0]).toMatchObject({
     rule: 'seeds/too-few',
     entity: 'dc3',
     until: '2027-01-31',
@@ -97,32 +100,32 @@ test('everything of the documentation is declared', () => {
 })
 
 test('a release keeps its text: 5.0 is no 5', () => {
-  expect(read('cassandra: 5.0').release?.line).toBe('5.0')
-  expect(read('cassandra: 4.1').release?.line).toBe('4.1')
-  expect(read('cassandra: 4.1.10').release).toMatchObject({ line: '4.1', patch: 10 })
-  expect(read('cassandra: 3.0').release).toMatchObject({ line: '3.11', judgedAs30: true })
+  expect(parseConfig('cassandra: 5.0').release?.series).toBe('5.0')
+  expect(parseConfig('cassandra: 4.1').release?.series).toBe('4.1')
+  expect(parseConfig('cassandra: 4.1.10').release).toMatchObject({ series: '4.1', patch: 10 })
+  expect(parseConfig('cassandra: 3.0').release).toMatchObject({ series: '3.11', isVersion30: true })
 })
 
 test('what is not accepted is told at its place, and the rest counts', () => {
-  expect(problems('cassandra: "2.1"\njava: 17')).toEqual([['"2.1"', expect.stringContaining('a release')]])
-  expect(read('cassandra: "2.1"\njava: 17').java).toBe(17)
-  expect(problems('nodes: { db1: { memori: 3GiB, cores: many } }')).toEqual([
+  expect(listProblems('cassandra: "2.1"\njava: 17')).toEqual([['"2.1"', expect.stringContaining('a release')]])
+  expect(parseConfig('cassandra: "2.1"\njava: 17').java).toBe(17)
+  expect(listProblems('nodes: { db1: { memori: 3GiB, cores: many } }')).toEqual([
     ['memori', expect.stringContaining('memory')],
     ['many', expect.stringContaining('nodes.db1.cores')],
   ])
-  expect(problems('workloads: [{ read: ONE }]')).toEqual([['{ read: ONE }', 'workloads[0].keyspace is missing']])
-  expect(problems('workloads: [{ keyspace: a, write: QORUM }, { keyspace: b }]')).toHaveLength(1)
-  expect(read('workloads: [{ keyspace: a, write: QORUM }, { keyspace: b }]').workloads).toHaveLength(2)
-  expect(problems('- a\n- b')).toHaveLength(1)
-  expect(problems('rules: { seeds/too-few: fatal }')).toHaveLength(1)
-  expect(problems('suppress: [{ rule: a/b, until: 31.1.2027 }]')).toHaveLength(1)
-  expect(problems('network: { underlayMtu: 100 }')).toHaveLength(1)
-  expect(problems('constructor: 1\n__proto__: 2')).toHaveLength(2)
+  expect(listProblems('workloads: [{ read: ONE }]')).toEqual([['{ read: ONE }', 'workloads[0].keyspace is missing']])
+  expect(listProblems('workloads: [{ keyspace: a, write: QORUM }, { keyspace: b }]')).toHaveLength(1)
+  expect(parseConfig('workloads: [{ keyspace: a, write: QORUM }, { keyspace: b }]').workloads).toHaveLength(2)
+  expect(listProblems('- a\n- b')).toHaveLength(1)
+  expect(listProblems('rules: { seeds/too-few: fatal }')).toHaveLength(1)
+  expect(listProblems('suppress: [{ rule: a/b, until: 31.1.2027 }]')).toHaveLength(1)
+  expect(listProblems('network: { underlayMtu: 100 }')).toHaveLength(1)
+  expect(listProblems('constructor: 1\n__proto__: 2')).toHaveLength(2)
 })
 
 test('an empty file and keys without a value declare nothing', () => {
-  expect(problems('')).toEqual([])
-  expect(problems('nodes:\nexclude:\nnetwork: { links: }')).toEqual([])
+  expect(listProblems('')).toEqual([])
+  expect(listProblems('nodes:\nexclude:\nnetwork: { links: }')).toEqual([])
 })
 
 test('text that is no YAML gives problems, not a crash', () => {
@@ -137,22 +140,30 @@ test('text that is no YAML gives problems, not a crash', () => {
     '? [',
     '"',
   ])
-    expect(read(text).nodes.size).toBe(0)
+    expect(parseConfig(text).nodes.size).toBe(0)
 })
 
 test('durations, sizes and rates', () => {
   expect([
-    readDurationMillis('80ms'),
-    readDurationMillis('1.5h'),
-    readDurationMillis('7d'),
-    readDurationMillis('7 days'),
+    parseConfigDuration('80ms'),
+    parseConfigDuration('1.5h'),
+    parseConfigDuration('7d'),
+    parseConfigDuration('7 days'),
   ]).toEqual([80, 5_400_000, 604_800_000, undefined])
-  expect([readSizeBytes('64GiB'), readSizeBytes('1 MB'), readSizeBytes('64')]).toEqual([64 * 2 ** 30, 1e6, undefined])
-  expect([readRateBits('1Gbit/s'), readRateBits('125MB/s'), readRateBits('1MiB/s')]).toEqual([1e9, 1e9, 8 * 2 ** 20])
+  expect([parseConfigSize('64GiB'), parseConfigSize('1 MB'), parseConfigSize('64')]).toEqual([
+    64 * 2 ** 30,
+    1e6,
+    undefined,
+  ])
+  expect([parseConfigRate('1Gbit/s'), parseConfigRate('125MB/s'), parseConfigRate('1MiB/s')]).toEqual([
+    1e9,
+    1e9,
+    8 * 2 ** 20,
+  ])
 })
 
 test('the JSON Schema accepts what is accepted and refuses an unknown key', () => {
-  const validate = new Ajv({ strict: false }).compile(foretellYamlJsonSchema() as object)
+  const validate = new Ajv({ strict: false }).compile(createForetellJsonSchema() as object)
   expect(
     validate({ cassandra: '5.0', nodes: { db1: { memory: '64GiB' } }, workloads: [{ keyspace: 'shop', read: 'ONE' }] }),
   ).toBe(true)
@@ -162,16 +173,16 @@ test('the JSON Schema accepts what is accepted and refuses an unknown key', () =
 
 test('entries of a list that are refused take no other with them, and move no place', () => {
   const text = 'assertions:\n  - [a]\n  - [b]\n  - shop ALL survives any 1 node\n'
-  expect(problems(text).map(([at]) => at)).toEqual(['[a]', '[b]'])
-  expect(read(text).assertions.map(({ span }) => textAt(span))).toEqual(['shop ALL survives any 1 node'])
+  expect(listProblems(text).map(([spanText]) => spanText)).toEqual(['[a]', '[b]'])
+  expect(parseConfig(text).assertions.map(({ span }) => getSpanText(span))).toEqual(['shop ALL survives any 1 node'])
 })
 
 test('an entry whose needed value is refused is said once, and the rest of the file counts', () => {
   const text = 'java: 17\nnetwork: { links: [{ between: a }] }\n'
-  expect(problems(text)).toHaveLength(1)
-  expect(read(text).java).toBe(17)
+  expect(listProblems(text)).toHaveLength(1)
+  expect(parseConfig(text).java).toBe(17)
 })
 
 test('30,000 unknown keys are read', () => {
-  expect(problems(Array.from({ length: 30_000 }, (_, i) => `key${i}: 1\n`).join(''))).toHaveLength(30_000)
+  expect(listProblems(Array.from({ length: 30_000 }, (_, i) => `key${i}: 1\n`).join(''))).toHaveLength(30_000)
 })

@@ -1,16 +1,16 @@
 /** Globs of foretell.yaml: what they match, which parts they name, and that nobody can hang us with one. */
 import { describe, expect, test } from 'vitest'
-import { declarationsOf } from '../../../server/src/core/model/project-config/foretell-yaml.ts'
+import { getProjectConfig } from '../../../server/src/core/model/project-config/foretell-yaml.ts'
 import {
-  matchesPattern,
-  namesInPath,
+  matchesAnyPathPattern,
+  matchPathPattern,
   parsePathPattern,
 } from '../../../server/src/core/model/project-config/path-pattern.ts'
 import { parseForetellYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 
-const names = (pattern: string, path: string) => {
-  const found = namesInPath(parsePathPattern(pattern), path)
-  return found && Object.fromEntries(found)
+const getCaptures = (pattern: string, path: string) => {
+  const captures = matchPathPattern(parsePathPattern(pattern), path)
+  return captures && Object.fromEntries(captures)
 }
 
 test.each([
@@ -23,7 +23,7 @@ test.each([
   ['*/wg0.conf', 'a/b/wg0.conf', false],
   ['a.b', 'axb', false],
   ['{1}/x', 'a/x', true],
-])('%s and %s: %s', (pattern, path, matches) => expect(matchesPattern(path, [pattern], '')).toBe(matches))
+])('%s and %s: %s', (pattern, path, matches) => expect(matchesAnyPathPattern(path, [pattern], '')).toBe(matches))
 
 describe('named parts', () => {
   test.each([
@@ -33,13 +33,13 @@ describe('named parts', () => {
     ['{node}/{node}.yaml', 'db1/db1.yaml', { node: 'db1' }],
     ['{node}/{node}.yaml', 'db1/db2.yaml', undefined],
     ['hosts/{node}', 'hosts/', undefined],
-  ])('%s of %s', (pattern, path, found) => expect(names(pattern, path)).toEqual(found))
+  ])('%s of %s', (pattern, path, expected) => expect(getCaptures(pattern, path)).toEqual(expected))
 })
 
 test('a pattern of stars is answered, however long the name', () => {
   const name = `${'a'.repeat(4000)}/${'a'.repeat(4000)}`
   for (const pattern of [`${'*a'.repeat(200)}b`, `${'**/'.repeat(200)}b`, `${'{n}a'.repeat(20)}b`])
-    expect(matchesPattern(name, [pattern], '')).toBe(false)
+    expect(matchesAnyPathPattern(name, [pattern], '')).toBe(false)
 })
 
 test.each([
@@ -49,13 +49,13 @@ test.each([
   ['../other/**', 'a pattern below the folder of this file'],
   ['C:/conf/**', 'a pattern below the folder of this file'],
   ['!db1', 'a pattern of what is meant'],
-])('%s is a finding at its place', (pattern, taken) => {
+])('%s is a finding at its place', (pattern, expectedForm) => {
   const text = `exclude: ['${pattern}', 'attic/**']\n`
-  const { exclude, problems } = declarationsOf(parseForetellYaml({ path: 'foretell.yaml', text }))
+  const { exclude, problems } = getProjectConfig(parseForetellYaml({ path: 'foretell.yaml', text }))
   expect(exclude).toEqual(['attic/**'])
   expect(problems).toEqual([
     expect.objectContaining({
-      detail: expect.stringContaining(`exclude[0] takes ${taken}`),
+      detail: expect.stringContaining(`exclude[0] takes ${expectedForm}`),
       span: expect.objectContaining({ start: 10, end: 12 + pattern.length }),
     }),
   ])

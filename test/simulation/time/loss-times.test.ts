@@ -1,19 +1,19 @@
 /** How long a loss has to be paid for: hints, a second loss, what helps, more reads, longer ways; and when nothing is told. */
 
 import { describe, expect, test } from 'vitest'
-import { type FailureRequest, failureReport } from '../../../server/src/core/reports/failure-report.ts'
-import { snapshotOf } from '../../check.ts'
+import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
+import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
-import { filesOfSample, situationOf } from '../../plans/plan-of.ts'
+import { createClusterState, readSampleFiles } from '../../plans/plan-of.ts'
 import { unwrap } from '../../unwrap.ts'
 
-interface Declared {
+interface FixtureOptions {
   readonly workload?: string
   /** Lines in the cassandra.yaml of these nodes. */
   readonly settings?: { readonly lines: string; readonly nodes: readonly string[] }
 }
 
-function failureOf({ workload = '', settings }: Declared, request: FailureRequest) {
+function simulateOutage({ workload = '', settings }: FixtureOptions, request: FailureRequest) {
   const text = `
 #- cluster: 2x3
 #- foretell.yaml
@@ -30,17 +30,17 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       ? { ...file, text: `${file.text}${settings.lines}\n` }
       : file,
   )
-  const answer = unwrap(failureReport(snapshotOf({ ...fixture, files }), request))
-  return { failure: answer.report.clusters[0]!, times: answer.pages[0]!.times, toDo: answer.pages[0]!.toDo }
+  const result = unwrap(buildFailureReport(buildSnapshot({ ...fixture, files }), request))
+  return { failure: result.report.clusters[0]!, times: result.pages[0]!.costNotes, toDo: result.pages[0]!.advice }
 }
 
 const writes = ', writesPerSecond: 1000, meanWriteSize: 300B'
 const twoHours = { lose: ['dc:dc2'], forSeconds: 7200 }
-const inFirst = (lines: string, nodes = ['db1', 'db2', 'db3']) => ({ settings: { lines, nodes } })
+const withDc1Settings = (lines: string, nodes = ['db1', 'db2', 'db3']) => ({ settings: { lines, nodes } })
 
 describe('hints of a lost datacenter', () => {
   test('take longer back than in', () => {
-    const { times, failure } = failureOf({ workload: writes }, twoHours)
+    const { times, failure } = simulateOutage({ workload: writes }, twoHours)
     expect(times).toEqual([
       'By the end of the outage, about 2.3 GB of hints are stored on each node in dc1.',
       'Once datacenter dc2 is back, hint delivery takes at least 2 h, because hinted_handoff_throttle is divided by the 5 other nodes.',
@@ -55,14 +55,17 @@ describe('hints of a lost datacenter', () => {
   })
 
   test('of an unknown time are told by the hour', () => {
-    const { times } = failureOf({ workload: writes }, { lose: ['dc:dc2'] })
+    const { times } = simulateOutage({ workload: writes }, { lose: ['dc:dc2'] })
     expect(times).toEqual([
       'For each hour that datacenter dc2 is down, hint delivery takes at least 61 min, because hinted_handoff_throttle is divided by the 5 other nodes.',
     ])
   })
 
   test('that are full are a repair owed, and the time is named', () => {
-    const { toDo, failure } = failureOf({ workload: writes, ...inFirst('max_hints_size_per_host: 100MiB') }, twoHours)
+    const { toDo, failure } = simulateOutage(
+      { workload: writes, ...withDc1Settings('max_hints_size_per_host: 100MiB') },
+      twoHours,
+    )
     expect(toDo[0]).toContain(
       'Hint storage is full after about 16 min (max_hints_size_per_host), so this outage needs a repair.',
     )
@@ -71,8 +74,8 @@ describe('hints of a lost datacenter', () => {
   })
 
   test('that only some nodes keep are a repair owed at once', () => {
-    const { toDo, failure } = failureOf(
-      { workload: writes, ...inFirst('hinted_handoff_enabled: false', ['db2']) },
+    const { toDo, failure } = simulateOutage(
+      { workload: writes, ...withDc1Settings('hinted_handoff_enabled: false', ['db2']) },
       twoHours,
     )
     expect(toDo[0]).toContain(
@@ -82,7 +85,10 @@ describe('hints of a lost datacenter', () => {
   })
 
   test('that nobody keeps have no times', () => {
-    const { times, toDo } = failureOf({ workload: writes, ...inFirst('hinted_handoff_enabled: false') }, twoHours)
+    const { times, toDo } = simulateOutage(
+      { workload: writes, ...withDc1Settings('hinted_handoff_enabled: false') },
+      twoHours,
+    )
     expect(times).toEqual([])
     expect(toDo[0]).toContain('No hints are stored (hinted_handoff_enabled is false on every node)')
   })
@@ -90,11 +96,11 @@ describe('hints of a lost datacenter', () => {
 
 describe('what is not declared', () => {
   test('gives no numbers at all', () => {
-    const { failure, times } = failureOf({}, twoHours)
+    const { failure, times } = simulateOutage({}, twoHours)
     expect([failure.numbers, times]).toEqual([[], []])
   })
   test('in half is asked for, and never filled in', () => {
-    const { failure, times } = failureOf({ workload: ', writesPerSecond: 1000' }, twoHours)
+    const { failure, times } = simulateOutage({ workload: ', writesPerSecond: 1000' }, twoHours)
     expect(times).toEqual([])
     expect(failure.unknown).toContainEqual({
       fact: 'how long hints take',
@@ -105,20 +111,20 @@ describe('what is not declared', () => {
 
 test('a second loss is not hinted while old hints wait', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
-  const { times } = failureOf({ workload }, twoHours)
+  const { times } = simulateOutage({ workload }, twoHours)
   expect(times).toContain(
     'A second outage that starts between about 3 h and at least 12 h after the first gets no hints (hint_window_persistent_enabled). Run a repair after such an outage.',
   )
-  const asBefore = inFirst('hint_window_persistent_enabled: false')
-  expect(failureOf({ workload, ...asBefore }, twoHours).times.join()).not.toContain('second outage')
+  const nonPersistent = withDc1Settings('hint_window_persistent_enabled: false')
+  expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('second outage')
 })
 
 test('the copies that are left answer more reads', () => {
-  expect(failureOf({}, { lose: ['node:db2'] }).times).toEqual([
+  expect(simulateOutage({}, { lose: ['node:db2'] }).times).toEqual([
     'Expect about 50 % more LOCAL_QUORUM reads of keyspace shop on db1 and db3, on average.',
   ])
   // Where reads stop, nobody answers more.
-  expect(failureOf({}, { lose: ['node:db2', 'node:db3'] }).times).toEqual([])
+  expect(simulateOutage({}, { lose: ['node:db2', 'node:db3'] }).times).toEqual([])
 })
 
 test('requests whose near copies are gone have farther to go', () => {
@@ -135,8 +141,8 @@ workloads:
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${schema}};
 `
-  const { pages, report } = unwrap(failureReport(snapshotOf(parseFixture(text)), { lose: ['dc:dc2'] }))
-  expect(pages[0]!.times).toEqual([
+  const { pages, report } = unwrap(buildFailureReport(buildSnapshot(parseFixture(text)), { lose: ['dc:dc2'] }))
+  expect(pages[0]!.costNotes).toEqual([
     'Reads and writes of keyspace shop at QUORUM from dc1 will take at least 240 ms (before: at least 90 ms), because the nearer replicas are down.',
   ])
   expect(report.clusters[0]!.numbers).toContainEqual(
@@ -146,13 +152,13 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${s
 
 test('a number comes with what gives it again', () => {
   // 2 × 780 MB ÷ (1 MiB/s ÷ 5) are 7,400 s.
-  expect(failureOf({ workload: writes }, twoHours).failure.numbers[1]).toMatchObject({
+  expect(simulateOutage({ workload: writes }, twoHours).failure.numbers[1]).toMatchObject({
     title: 'Hint delivery after an outage of 2 h',
     told: 'at least 2 h',
     formula: '⌈lost nodes ÷ threads⌉ × hints for each ÷ (throttle ÷ other nodes)',
     inputs: { 'lost nodes': '3', threads: '2', 'hints for each': '780 MB', throttle: '1 MiB/s', 'other nodes': '5' },
   })
-  expect(failureOf({}, { lose: ['node:db2'] }).failure.numbers).toMatchObject([
+  expect(simulateOutage({}, { lose: ['node:db2'] }).failure.numbers).toMatchObject([
     {
       nodes: ['db1', 'db3'],
       told: 'about 50 %',
@@ -162,24 +168,24 @@ test('a number comes with what gives it again', () => {
 })
 
 describe('a link', () => {
-  const useOf = (workload: string, ...lose: string[]) =>
-    failureOf({ workload }, { lose }).failure.links.map(({ from, to, told }) => `${from} → ${to}: ${told}`)
+  const describeLinkUsage = (workload: string, ...lose: string[]) =>
+    simulateOutage({ workload }, { lose }).failure.links.map(({ from, to, told }) => `${from} → ${to}: ${told}`)
 
   test('carries one copy of each write, whatever the factor behind it', () => {
-    expect(useOf(writes)).toEqual(['dc1 → dc2: about 300 kB/s'])
-    expect(useOf(writes, 'node:db4')).toEqual(useOf(writes))
+    expect(describeLinkUsage(writes)).toEqual(['dc1 → dc2: about 300 kB/s'])
+    expect(describeLinkUsage(writes, 'node:db4')).toEqual(describeLinkUsage(writes))
   })
   test('to what is lost carries nothing', () => {
-    expect(useOf(writes, 'dc:dc2')).toEqual([])
-    expect(useOf(`${writes}, failover: [dc2]`, 'dc:dc1')).toEqual([])
+    expect(describeLinkUsage(writes, 'dc:dc2')).toEqual([])
+    expect(describeLinkUsage(`${writes}, failover: [dc2]`, 'dc:dc1')).toEqual([])
   })
   test('has no number without a write size', () => {
-    expect(useOf(', writesPerSecond: 1000')).toEqual([])
+    expect(describeLinkUsage(', writesPerSecond: 1000')).toEqual([])
   })
 })
 
 test('with a copy in each rack the mate of a lost node answers no more', () => {
-  const { snapshot } = situationOf(filesOfSample('two-hours-apart'))
-  const { numbers } = unwrap(failureReport(snapshot, { lose: ['node:db1'] })).report.clusters[0]!
+  const { snapshot } = createClusterState(readSampleFiles('two-hours-apart'))
+  const { numbers } = unwrap(buildFailureReport(snapshot, { lose: ['node:db1'] })).report.clusters[0]!
   expect(numbers.at(-1)).toMatchObject({ told: 'about 25 %', nodes: ['db2', 'db3', 'db5', 'db6'] })
 })

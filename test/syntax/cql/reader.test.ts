@@ -1,15 +1,15 @@
 /** CQL files: recognised by content, cut into statements, read forgivingly; an answer for any text. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { textAt } from '../../../server/src/core/source/span.ts'
-import { consistencyClauses } from '../../../server/src/core/syntax/cql/consistency.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
+import { findConsistencyClauses } from '../../../server/src/core/syntax/cql/consistency.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement } from '../../../server/src/core/syntax/cql/file.ts'
 import { tokenizeCql } from '../../../server/src/core/syntax/cql/lexer.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import { looksLikeCql } from '../../../server/src/core/syntax/cql/recognition.ts'
-import { cutStatements } from '../../../server/src/core/syntax/cql/statements.ts'
-import { groupEnd, isOpening, tokenTree } from '../../../server/src/core/syntax/cql/token-tree.ts'
-import { judgeCqlText, judgeSyntax } from '../../../server/src/core/validation/cql/grammar/statement.ts'
+import { splitCqlStatements } from '../../../server/src/core/syntax/cql/statements.ts'
+import { buildTokenTree, getGroupEnd, isOpeningBracket } from '../../../server/src/core/syntax/cql/token-tree.ts'
+import { validateCqlSyntax, validateCqlText } from '../../../server/src/core/validation/cql/grammar/statement.ts'
 
 const parse = (text: string) => parseCql({ path: 'a.cql', text })
 
@@ -60,7 +60,7 @@ BEGIN BATCH INSERT INTO a (id) VALUES (1); DELETE FROM a WHERE id = 2; APPLY BAT
 /* ; */ USE "a;b"`
     const { statements } = parse(text)
     expect(statements.map(({ kind }) => kind)).toEqual(['create-table', 'other', 'other', 'use'])
-    expect(textAt(statements[2]!.span)).toMatch(/^BEGIN BATCH[\s\S]*APPLY BATCH;$/)
+    expect(getSpanText(statements[2]!.span)).toMatch(/^BEGIN BATCH[\s\S]*APPLY BATCH;$/)
     expect(statements[3]!.closed).toBe(false)
   })
 
@@ -88,7 +88,7 @@ BEGIN BATCH INSERT INTO a (id) VALUES (1); DELETE FROM a WHERE id = 2; APPLY BAT
   })
 
   test('plain INSERTs are cut where a careful reading cuts them', () => {
-    const piece = fc.constantFrom(
+    const fragment = fc.constantFrom(
       "'a'",
       "'it''s'",
       "';'",
@@ -112,10 +112,10 @@ BEGIN BATCH INSERT INTO a (id) VALUES (1); DELETE FROM a WHERE id = 2; APPLY BAT
       "'",
     )
     fc.assert(
-      fc.property(fc.array(piece, { maxLength: 30 }), pieces => {
-        const rest = pieces.join('')
+      fc.property(fc.array(fragment, { maxLength: 30 }), fragments => {
+        const rest = fragments.join('')
         // A tab after the word keeps the careful way; a blank takes the quick one.
-        expect(cutStatements(`INSERT ${rest}`)).toEqual(cutStatements(`INSERT\t${rest}`))
+        expect(splitCqlStatements(`INSERT ${rest}`)).toEqual(splitCqlStatements(`INSERT\t${rest}`))
       }),
     )
   })
@@ -145,7 +145,7 @@ describe('reading', () => {
     ).statements as CqlTableStatement[]
     expect(table!.keyspace?.text).toBe('shop')
     expect(table!.name?.text).toBe('Carts')
-    expect(table!.columns.map(({ name, type, isStatic }) => [name.text, textAt(type), isStatic])).toEqual([
+    expect(table!.columns.map(({ name, type, isStatic }) => [name.text, getSpanText(type), isStatic])).toEqual([
       ['id', 'uuid', false],
       ['day', 'date', false],
       ['item', 'frozen<map<text, int>>', false],
@@ -177,7 +177,7 @@ describe('reading', () => {
     expect(statement!.name?.placeholder).toBe(true)
     const map = statement!.properties[0]!.value
     expect(map?.kind === 'map' && map.entries.at(-1)!.value?.placeholder).toBe(true)
-    expect(judgeSyntax(statement!, '5.0').accepted).toBeUndefined()
+    expect(validateCqlSyntax(statement!, '5.0').accepted).toBeUndefined()
   })
 })
 
@@ -195,26 +195,26 @@ describe('grammar', () => {
     ['DROP KEYSPACE a -- bye', '-- bye', 'line break'],
     ["CREATE KEYSPACE a WITH comment = 'x;", "'x;", "closing `'`"],
   ])('%s', (text, token, expected) => {
-    const verdict = judgeCqlText(text, '5.0')
-    if (token === undefined) expect(verdict).toEqual({ accepted: true })
+    const result = validateCqlText(text, '5.0')
+    if (token === undefined) expect(result).toEqual({ accepted: true })
     else {
-      expect(verdict).toMatchObject({ accepted: false, expected: expect.stringContaining(expected) })
-      if (verdict.accepted === false) expect(text.slice(verdict.start, verdict.end)).toBe(token)
+      expect(result).toMatchObject({ accepted: false, expected: expect.stringContaining(expected) })
+      if (result.accepted === false) expect(text.slice(result.start, result.end)).toBe(token)
     }
   })
 
   test('what a release has not yet, it refuses', () => {
-    const answers = (text: string) =>
+    const acceptanceBySeries = (text: string) =>
       (['3.11', '4.0', '4.1', '5.0', '6.0'] as const)
-        .map(line => (judgeCqlText(text, line).accepted ? 'a' : 'r'))
+        .map(series => (validateCqlText(text, series).accepted ? 'a' : 'r'))
         .join('')
-    expect(answers('ALTER KEYSPACE IF EXISTS a WITH durable_writes = true')).toBe('rraaa')
-    expect(answers("CREATE SCHEMA a WITH replication = {'class': 'X'}")).toBe('arrrr')
-    expect(answers('CREATE TABLE a (id int PRIMARY KEY, v vector<float, 3>)')).toBe('rrraa')
-    expect(answers('CREATE TABLE a (id int PRIMARY KEY, v text MASKED WITH DEFAULT)')).toBe('rrraa')
-    expect(answers('CREATE TABLE a (id int CHECK id > 3 PRIMARY KEY)')).toBe('rrrra')
-    expect(answers('CREATE TABLE a LIKE b')).toBe('rrrra')
-    expect(answers('CREATE KEYSPACE default WITH durable_writes = true')).toBe('raaaa')
+    expect(acceptanceBySeries('ALTER KEYSPACE IF EXISTS a WITH durable_writes = true')).toBe('rraaa')
+    expect(acceptanceBySeries("CREATE SCHEMA a WITH replication = {'class': 'X'}")).toBe('arrrr')
+    expect(acceptanceBySeries('CREATE TABLE a (id int PRIMARY KEY, v vector<float, 3>)')).toBe('rrraa')
+    expect(acceptanceBySeries('CREATE TABLE a (id int PRIMARY KEY, v text MASKED WITH DEFAULT)')).toBe('rrraa')
+    expect(acceptanceBySeries('CREATE TABLE a (id int CHECK id > 3 PRIMARY KEY)')).toBe('rrrra')
+    expect(acceptanceBySeries('CREATE TABLE a LIKE b')).toBe('rrrra')
+    expect(acceptanceBySeries('CREATE KEYSPACE default WITH durable_writes = true')).toBe('raaaa')
   })
 })
 
@@ -222,7 +222,7 @@ test('consistency clauses are found outside quotes', () => {
   const text =
     "INSERT INTO a (b) VALUES ('USING CONSISTENCY ONE') USING CONSISTENCY QUORUM; SELECT * FROM a WITH CL = ONE;"
   expect(
-    consistencyClauses(text, 0, text.length).map(({ start, end, level }) => [text.slice(start, end), level]),
+    findConsistencyClauses(text, 0, text.length).map(({ start, end, level }) => [text.slice(start, end), level]),
   ).toEqual([
     ['USING CONSISTENCY QUORUM', 'QUORUM'],
     ['WITH CL = ONE', 'ONE'],
@@ -235,39 +235,39 @@ test('a cut goes through words and numbers, not into letters', () => {
 })
 
 describe('token trees', () => {
-  const treeOf = (text: string) => tokenTree(text, { from: 0, start: 0, end: text.length })
+  const buildTree = (text: string) => buildTokenTree(text, { from: 0, start: 0, end: text.length })
   /** What the group holds that a text's first bracket opens, without its brackets. */
-  const group = (text: string) => {
-    const { tokens } = treeOf(text)
-    const open = tokens.findIndex(isOpening)
+  const firstGroup = (text: string) => {
+    const { tokens } = buildTree(text)
+    const openIndex = tokens.findIndex(isOpeningBracket)
     return tokens
-      .slice(open, groupEnd(tokens, open))
+      .slice(openIndex, getGroupEnd(tokens, openIndex))
       .map(token => token.text)
       .join(' ')
   }
 
   test('any closing bracket closes the innermost group, a semicolon all of them', () => {
-    expect(group('a {b (c) [d]} e')).toBe('{ b ( c ) [ d ] }')
-    expect(group('a {b (c] d) e')).toBe('{ b ( c ] d )')
-    expect(group('a {b (c; d} e')).toBe('{ b ( c ;')
-    expect(group('a {b (c')).toBe('{ b ( c')
+    expect(firstGroup('a {b (c) [d]} e')).toBe('{ b ( c ) [ d ] }')
+    expect(firstGroup('a {b (c] d) e')).toBe('{ b ( c ] d )')
+    expect(firstGroup('a {b (c; d} e')).toBe('{ b ( c ;')
+    expect(firstGroup('a {b (c')).toBe('{ b ( c')
   })
 
   test('what stands between tokens is blanks and comments', () => {
     const text = "/* a */ CREATE -- b\nKEYSPACE 'x' // c\n;"
-    const { tokens, comments } = treeOf(text)
-    const pieces = [...tokens, ...comments].sort((a, b) => a.start - b.start)
-    let last = 0
-    for (const { start, end } of pieces) {
-      expect(text.slice(last, start).trim()).toBe('')
-      last = end
+    const { tokens, comments } = buildTree(text)
+    const elements = [...tokens, ...comments].sort((a, b) => a.start - b.start)
+    let previousEnd = 0
+    for (const { start, end } of elements) {
+      expect(text.slice(previousEnd, start).trim()).toBe('')
+      previousEnd = end
     }
     expect(comments.map(({ start, end }) => text.slice(start, end))).toEqual(['/* a */', '-- b\n', '// c\n'])
   })
 
   test('a million brackets are answered, too', () => {
     const [statement] = parse(`CREATE KEYSPACE a WITH b = ${'{'.repeat(1_000_000)}`).statements
-    expect(statement && judgeSyntax(statement, '5.0').accepted).toBe(false)
+    expect(statement && validateCqlSyntax(statement, '5.0').accepted).toBe(false)
   })
 
   test('statements that may hold a password keep no tokens', () => {
@@ -316,23 +316,23 @@ describe('any text', () => {
     'PRIMARY',
     'KEY',
   )
-  const text = fc.oneof(
+  const anyText = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.array(word, { maxLength: 60 }).map(words => words.join('')),
   )
 
   test('is parsed, with places inside it and in order', () => {
     fc.assert(
-      fc.property(text, content => {
+      fc.property(anyText, content => {
         const parsed = parse(content)
-        let last = 0
+        let previousEnd = 0
         for (const statement of parsed.statements) {
-          expect(statement.span.start).toBeGreaterThanOrEqual(last)
+          expect(statement.span.start).toBeGreaterThanOrEqual(previousEnd)
           expect(statement.span.end).toBeGreaterThan(statement.span.start)
           expect(statement.span.end).toBeLessThanOrEqual(content.length)
-          last = statement.span.end
-          judgeSyntax(statement, '3.11')
-          judgeSyntax(statement, '6.0')
+          previousEnd = statement.span.end
+          validateCqlSyntax(statement, '3.11')
+          validateCqlSyntax(statement, '6.0')
         }
         looksLikeCql(content)
       }),
@@ -341,14 +341,14 @@ describe('any text', () => {
 
   test('is cut into tokens that do not overlap', () => {
     fc.assert(
-      fc.property(text, content => {
-        let last = 0
+      fc.property(anyText, content => {
+        let previousEnd = 0
         for (const token of tokenizeCql(content, 0, content.length)) {
-          expect(token.start).toBeGreaterThanOrEqual(last)
+          expect(token.start).toBeGreaterThanOrEqual(previousEnd)
           expect(token.end).toBeGreaterThan(token.start)
-          last = token.end
+          previousEnd = token.end
         }
-        expect(last).toBeLessThanOrEqual(content.length)
+        expect(previousEnd).toBeLessThanOrEqual(content.length)
       }),
     )
   })

@@ -1,19 +1,24 @@
 /** JVM option files and cassandra-env.sh: which flags the start scripts hand to Java, and where they stand. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { textAt } from '../../../server/src/core/source/span.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { parseEnvironmentScript } from '../../../server/src/core/syntax/jvm/environment-script.ts'
 import { parseJvmOptions } from '../../../server/src/core/syntax/jvm/jvm-options.ts'
 
-const options = (text: string, path = 'db1/jvm11-server.options') => parseJvmOptions({ path, text })
-const script = (text: string) => parseEnvironmentScript({ path: 'db1/cassandra-env.sh', text })
-const assigned = (text: string) =>
-  script(text).assignments.map(a => [a.name, a.value, a.placeholder ? 'unknown' : 'known', a.certain])
-const flags = (text: string) => script(text).flags.map(flag => [flag.text, flag.certain])
+const parseOptions = (text: string, path = 'db1/jvm11-server.options') => parseJvmOptions({ path, text })
+const parseScript = (text: string) => parseEnvironmentScript({ path: 'db1/cassandra-env.sh', text })
+const listAssignments = (text: string) =>
+  parseScript(text).assignments.map(assignment => [
+    assignment.name,
+    assignment.value,
+    assignment.placeholder ? 'unknown' : 'known',
+    assignment.unconditional,
+  ])
+const listFlags = (text: string) => parseScript(text).flags.map(flag => [flag.text, flag.unconditional])
 
 test('lines, comments and lines that the start script skips', () => {
-  const parsed = options('# heap\n-Xms4G\r\n-Xmx4G\n\n  -Xmn1G\nXX:+UseG1GC\n#-Xss256k\n')
-  expect(parsed.lines.map(line => [textAt(line.span), line.taken])).toEqual([
+  const parsed = parseOptions('# heap\n-Xms4G\r\n-Xmx4G\n\n  -Xmn1G\nXX:+UseG1GC\n#-Xss256k\n')
+  expect(parsed.lines.map(line => [getSpanText(line.span), line.passedToJvm])).toEqual([
     ['-Xms4G', true],
     ['-Xmx4G', true],
     ['-Xmn1G', false],
@@ -23,14 +28,14 @@ test('lines, comments and lines that the start script skips', () => {
 })
 
 test('the name says which Java and who reads it', () => {
-  expect(options('', 'jvm.options')).toMatchObject({ java: undefined, audience: 'server' })
-  expect(options('', 'jvm8-clients.options')).toMatchObject({ java: 8, audience: 'clients' })
-  expect(options('', 'jvm17-server.options.j2')).toMatchObject({ java: 17, audience: 'server', template: true })
+  expect(parseOptions('', 'jvm.options')).toMatchObject({ java: undefined, audience: 'server' })
+  expect(parseOptions('', 'jvm8-clients.options')).toMatchObject({ java: 8, audience: 'clients' })
+  expect(parseOptions('', 'jvm17-server.options.j2')).toMatchObject({ java: 17, audience: 'server', template: true })
 })
 
 test('lines under a template condition are not certain', () => {
-  const parsed = options('{% if g1 %}\n-XX:+UseG1GC\n{% endif %}\n-Xmx{{ heap }}\n-Xss1m')
-  expect(parsed.lines.map(line => [line.text, line.certain, line.placeholder])).toEqual([
+  const parsed = parseOptions('{% if g1 %}\n-XX:+UseG1GC\n{% endif %}\n-Xmx{{ heap }}\n-Xss1m')
+  expect(parsed.lines.map(line => [line.text, line.unconditional, line.placeholder])).toEqual([
     ['-XX:+UseG1GC', false, false],
     ['-Xmx{{ heap }}', true, true],
     ['-Xss1m', true, false],
@@ -39,20 +44,20 @@ test('lines under a template condition are not certain', () => {
 })
 
 test('assignments and flags of a script', () => {
-  expect(assigned('MAX_HEAP_SIZE="4G"\n#HEAP_NEWSIZE="800M"\nexport JMX_PORT=7199\nX=$Y')).toEqual([
+  expect(listAssignments('MAX_HEAP_SIZE="4G"\n#HEAP_NEWSIZE="800M"\nexport JMX_PORT=7199\nX=$Y')).toEqual([
     ['MAX_HEAP_SIZE', '4G', 'known', true],
     ['JMX_PORT', '7199', 'known', true],
     ['X', '$Y', 'unknown', true],
   ])
   expect(
-    flags('JMX_PORT=7199\nJVM_OPTS="$JVM_OPTS -Xss256k -Dport=$JMX_PORT"\nJVM_OPTS="$JVM_OPTS -Da=$UNSET"'),
+    listFlags('JMX_PORT=7199\nJVM_OPTS="$JVM_OPTS -Xss256k -Dport=$JMX_PORT"\nJVM_OPTS="$JVM_OPTS -Da=$UNSET"'),
   ).toEqual([
     ['-Xss256k', true],
     ['-Dport=7199', true],
     ['-Da=$UNSET', true],
   ])
-  const parsed = script('JVM_OPTS="$JVM_OPTS -Dcassandra.replace_address=10.0.0.1"')
-  expect(textAt(parsed.flags[0]!.span)).toBe('-Dcassandra.replace_address=10.0.0.1')
+  const parsed = parseScript('JVM_OPTS="$JVM_OPTS -Dcassandra.replace_address=10.0.0.1"')
+  expect(getSpanText(parsed.flags[0]!.span)).toBe('-Dcassandra.replace_address=10.0.0.1')
 })
 
 test('a placeholder without quotes is unknown as a whole', () => {
@@ -65,7 +70,7 @@ test('a placeholder without quotes is unknown as a whole', () => {
 })
 
 test('conditions on variables of the script are followed, others are "maybe"', () => {
-  const jmx = (local: string) => `
+  const jmxScript = (local: string) => `
 if [ "x$LOCAL_JMX" = "x" ]; then
     LOCAL_JMX=${local}
 fi
@@ -74,17 +79,17 @@ if [ "$LOCAL_JMX" = "yes" ]; then
 else
   JVM_OPTS="$JVM_OPTS -Dremote"
 fi`
-  expect(flags(jmx('yes'))).toEqual([['-Dlocal', true]])
-  expect(flags(jmx('no'))).toEqual([['-Dremote', true]])
-  expect(flags('if [ "$OTHER" = "1" ]; then\n JVM_OPTS="$JVM_OPTS -Da"\nfi\nJVM_OPTS="$JVM_OPTS -Db"')).toEqual([
+  expect(listFlags(jmxScript('yes'))).toEqual([['-Dlocal', true]])
+  expect(listFlags(jmxScript('no'))).toEqual([['-Dremote', true]])
+  expect(listFlags('if [ "$OTHER" = "1" ]; then\n JVM_OPTS="$JVM_OPTS -Da"\nfi\nJVM_OPTS="$JVM_OPTS -Db"')).toEqual([
     ['-Da', false],
     ['-Db', true],
   ])
-  expect(flags('[ -n "$A" ] && JVM_OPTS="$JVM_OPTS -Da"\nJVM_OPTS="$JVM_OPTS -Db"')).toEqual([
+  expect(listFlags('[ -n "$A" ] && JVM_OPTS="$JVM_OPTS -Da"\nJVM_OPTS="$JVM_OPTS -Db"')).toEqual([
     ['-Da', false],
     ['-Db', true],
   ])
-  expect(assigned('case "`uname`" in\n Linux)\n  A=1\n ;;\n *)\n  A=2\n ;;\nesac\nB=3')).toEqual([
+  expect(listAssignments('case "`uname`" in\n Linux)\n  A=1\n ;;\n *)\n  A=2\n ;;\nesac\nB=3')).toEqual([
     ['A', '1', 'known', false],
     ['A', '2', 'known', false],
     ['B', '3', 'known', true],
@@ -92,16 +97,16 @@ fi`
 })
 
 test('a function is defined, not called; what it sets is not certain', () => {
-  const parsed = script('configure()\n{\n  A=1\n}\nconfigure_jmx 7199\n')
+  const parsed = parseScript('configure()\n{\n  A=1\n}\nconfigure_jmx 7199\n')
   expect(parsed.calls.map(call => call.name)).toEqual(['configure_jmx'])
-  expect(parsed.assignments.map(a => a.certain)).toEqual([false])
+  expect(parsed.assignments.map(assignment => assignment.unconditional)).toEqual([false])
 })
 
 test('more flags than a call stack holds', () => {
-  expect(script(`JVM_OPTS="${'-a '.repeat(200_000)}"`).flags).toHaveLength(200_000)
+  expect(parseScript(`JVM_OPTS="${'-a '.repeat(200_000)}"`).flags).toHaveLength(200_000)
 })
 
-const soup = fc.string({
+const anyText = fc.string({
   unit: fc.oneof(
     fc.constantFrom(
       'if ',
@@ -136,13 +141,13 @@ const soup = fc.string({
 
 test('any text is answered, with places inside it', () => {
   fc.assert(
-    fc.property(soup, text => {
-      const parsed = script(text)
+    fc.property(anyText, text => {
+      const parsed = parseScript(text)
       const spans = [
-        ...parsed.assignments.flatMap(a => [a.span, a.valueSpan]),
+        ...parsed.assignments.flatMap(assignment => [assignment.span, assignment.valueSpan]),
         ...parsed.flags.map(flag => flag.span),
         ...parsed.calls.map(call => call.span),
-        ...options(text).lines.map(line => line.span),
+        ...parseOptions(text).lines.map(line => line.span),
       ]
       for (const span of spans) {
         expect(span.start).toBeGreaterThanOrEqual(0)

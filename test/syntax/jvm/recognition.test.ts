@@ -1,7 +1,7 @@
 /** Options of Java that belong to other programs, and placeholders in those that belong to Cassandra. */
 import { expect, test } from 'vitest'
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
-import { check, snapshotOf } from '../../check.ts'
+import { buildSnapshot, check } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
 test.each([
@@ -13,12 +13,15 @@ test.each([
 })
 
 test('what does not speak of Cassandra is a node’s only beside it', () => {
-  const options = (text: string) => {
+  const listOptionFiles = (text: string) => {
     const files = `#- cluster: 1x1\n#- dc1/db1/search/jvm.options\n-Xms1g\n${text}#- dc1/db1/jvm.options\n-Xms2g\n`
-    return snapshotOf(parseFixture(files)).nodes[0]!.jvmOptions.map(({ file }) => file.path)
+    return buildSnapshot(parseFixture(files)).nodes[0]!.jvmOptions.map(({ file }) => file.path)
   }
-  expect(options('')).toEqual(['dc1/db1/jvm.options'])
-  expect(options('-Dcassandra.ring_delay_ms=1\n')).toEqual(['dc1/db1/jvm.options', 'dc1/db1/search/jvm.options'])
+  expect(listOptionFiles('')).toEqual(['dc1/db1/jvm.options'])
+  expect(listOptionFiles('-Dcassandra.ring_delay_ms=1\n')).toEqual([
+    'dc1/db1/jvm.options',
+    'dc1/db1/search/jvm.options',
+  ])
 })
 
 test('a placeholder is no password', () => {

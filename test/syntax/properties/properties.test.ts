@@ -1,11 +1,11 @@
 /** Properties files are read as java.util.Properties reads them, and every part has its place. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { textAt } from '../../../server/src/core/source/span.ts'
-import { entryFor, parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
+import { getSpanText } from '../../../server/src/core/source/span.ts'
+import { findPropertyEntry, parseProperties } from '../../../server/src/core/syntax/properties/properties.ts'
 
-const read = (text: string, path = 'db1/cassandra-rackdc.properties') => parseProperties({ path, text }, 'rackdc')
-const pairs = (text: string) => read(text).entries.map(entry => [entry.key, entry.value])
+const parse = (text: string, path = 'db1/cassandra-rackdc.properties') => parseProperties({ path, text }, 'rackdc')
+const parsePairs = (text: string) => parse(text).entries.map(entry => [entry.key, entry.value])
 
 test.each<[string, [string, string][]]>([
   [
@@ -55,43 +55,47 @@ test.each<[string, [string, string][]]>([
   ['fe80\\:\\:1=DC1:RAC1', [['fe80::1', 'DC1:RAC1']]],
   ['fe80::1=DC1:RAC1', [['fe80', ':1=DC1:RAC1']]],
 ])('%j', (text, expected) => {
-  expect(pairs(text)).toEqual(expected)
+  expect(parsePairs(text)).toEqual(expected)
 })
 
 test('the last of two equal keys counts, and keys are case-sensitive', () => {
-  expect(entryFor(read('dc=a\nDC=b\ndc=c'), 'dc')?.value).toBe('c')
+  expect(findPropertyEntry(parse('dc=a\nDC=b\ndc=c'), 'dc')?.value).toBe('c')
 })
 
 test('a malformed escape ends the reading, as in Java, and says where', () => {
-  const parsed = read('dc=a\nrack=\\u12\nprefer_local=true')
+  const parsed = parse('dc=a\nrack=\\u12\nprefer_local=true')
   expect(parsed.entries.map(entry => entry.key)).toEqual(['dc'])
-  expect(parsed.problems.map(problem => [problem.kind, textAt(problem.span)])).toEqual([
+  expect(parsed.problems.map(problem => [problem.kind, getSpanText(problem.span)])).toEqual([
     ['properties-escape', 'rack=\\u12'],
   ])
 })
 
 test('every part has its place', () => {
-  const [dc, rack] = read('# places\n dc =  dc1 \nrack=ra\\\n  ck').entries
-  expect([textAt(dc!.keySpan), textAt(dc!.valueSpan), textAt(dc!.span)]).toEqual(['dc', 'dc1 ', 'dc =  dc1 '])
-  expect([textAt(rack!.keySpan), textAt(rack!.valueSpan)]).toEqual(['rack', 'ra\\\n  ck'])
+  const [dc, rack] = parse('# places\n dc =  dc1 \nrack=ra\\\n  ck').entries
+  expect([getSpanText(dc!.keySpan), getSpanText(dc!.valueSpan), getSpanText(dc!.span)]).toEqual([
+    'dc',
+    'dc1 ',
+    'dc =  dc1 ',
+  ])
+  expect([getSpanText(rack!.keySpan), getSpanText(rack!.valueSpan)]).toEqual(['rack', 'ra\\\n  ck'])
 })
 
 test('placeholders are unknown values; a whole-line expression may bring any key', () => {
-  expect(read('dc={{ dc }}\nrack=r1').entries.map(entry => entry.placeholder)).toEqual([true, false])
-  expect(read('dc={{ dc }}\nrack=r1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
-  expect(read('# {{ managed }}\ndc=dc1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
-  expect(read('{{ rackdc }}')).toMatchObject({ keysMayBeElsewhere: true })
-  expect(read('{% if x %}\ndc=a\n{% endif %}')).toMatchObject({ template: true, keysMayBeElsewhere: true })
-  expect(read('dc=a', 'cassandra-rackdc.properties.j2').template).toBe(true)
+  expect(parse('dc={{ dc }}\nrack=r1').entries.map(entry => entry.placeholder)).toEqual([true, false])
+  expect(parse('dc={{ dc }}\nrack=r1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
+  expect(parse('# {{ managed }}\ndc=dc1')).toMatchObject({ template: false, keysMayBeElsewhere: false })
+  expect(parse('{{ rackdc }}')).toMatchObject({ keysMayBeElsewhere: true })
+  expect(parse('{% if x %}\ndc=a\n{% endif %}')).toMatchObject({ template: true, keysMayBeElsewhere: true })
+  expect(parse('dc=a', 'cassandra-rackdc.properties.j2').template).toBe(true)
 })
 
 test('a merge conflict is the only thing said of its file', () => {
-  const parsed = read('dc=a\n<<<<<<< HEAD\nrack=b\n=======\nrack=c\n>>>>>>> other\n')
+  const parsed = parse('dc=a\n<<<<<<< HEAD\nrack=b\n=======\nrack=c\n>>>>>>> other\n')
   expect(parsed.entries).toEqual([])
   expect(parsed.problems.map(problem => problem.kind)).toEqual(['merge-conflict'])
 })
 
-const soup = fc.string({
+const anyText = fc.string({
   unit: fc.oneof(
     fc.constantFrom(
       '=',
@@ -119,8 +123,8 @@ const soup = fc.string({
 
 test('any text is answered, with places inside it', () => {
   fc.assert(
-    fc.property(soup, text => {
-      const parsed = read(text)
+    fc.property(anyText, text => {
+      const parsed = parse(text)
       for (const entry of parsed.entries)
         for (const span of [entry.span, entry.keySpan, entry.valueSpan]) {
           expect(span.start).toBeGreaterThanOrEqual(0)

@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { knownValue } from '../../../server/src/core/source/fact.ts'
-import { type Span, textAt } from '../../../server/src/core/source/span.ts'
+import { getSpanText, type Span } from '../../../server/src/core/source/span.ts'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
 import { looksLikeWireGuard } from '../../../server/src/core/syntax/wireguard/recognition.ts'
-import { judgeWireGuard, toolsAtLeast } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
+import { isWgToolsAtLeast, validateWgSetconf } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
 
 const privateKey = 'foretellExampleKeyOfDb1///////////////////A='
 const publicKey = 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8='
@@ -24,7 +24,7 @@ describe('reading', () => {
       '10.0.0.3/32 32',
       'fd00::3 128',
     ])
-    expect(parsed.refusals).toEqual([])
+    expect(parsed.errors).toEqual([])
   })
 
   test('secrets leave only their place', () => {
@@ -32,55 +32,55 @@ describe('reading', () => {
       `[Interface]\nPrivateKey = ${privateKey}\n[Peer]\nPublicKey = ${publicKey}\nPresharedKey = ${privateKey}\n`,
     )
     const secret = knownValue(parsed.interface.privateKey)!
-    expect(textAt(secret.span)).toBe(privateKey)
-    const seen = JSON.stringify(parsed, (key, value: unknown) => (key === 'file' ? undefined : value))
-    expect(seen).not.toContain(privateKey.slice(0, 12))
+    expect(getSpanText(secret.span)).toBe(privateKey)
+    const serialized = JSON.stringify(parsed, (key, value: unknown) => (key === 'file' ? undefined : value))
+    expect(serialized).not.toContain(privateKey.slice(0, 12))
   })
 
   test('a spoiled secret is not quoted either', () => {
     const parsed = parse(
       `[Interface]\nPrivateKey = ${privateKey.slice(1)}\nPrivateKeys = ${privateKey}\n${privateKey}\nPrivateKey: ${privateKey}\n`,
     )
-    expect(parsed.refusals.length).toBe(4)
-    expect(
-      JSON.stringify(parsed.refusals, (key, value: unknown) => (key === 'file' ? undefined : value)),
-    ).not.toContain(privateKey.slice(1, 20))
+    expect(parsed.errors.length).toBe(4)
+    expect(JSON.stringify(parsed.errors, (key, value: unknown) => (key === 'file' ? undefined : value))).not.toContain(
+      privateKey.slice(1, 20),
+    )
   })
 
   test('parts of an endpoint have their places, blanks or not', () => {
     for (const text of ['192.0.2.7:51820', '192.0.2.7 : 51820', '[2001:db8::7]:51820']) {
       const endpoint = knownValue(parse(`[Peer]\nPublicKey = ${publicKey}\nEndpoint = ${text}\n`).peers[0]!.endpoint)!
-      expect(textAt(endpoint.portSpan)).toBe('51820')
-      expect(textAt(endpoint.hostSpan)).toBe(endpoint.host)
+      expect(getSpanText(endpoint.portSpan)).toBe('51820')
+      expect(getSpanText(endpoint.hostSpan)).toBe(endpoint.host)
     }
   })
 
   test('inet_aton forms, services and cut ports are read as glibc reads them', () => {
-    const endpoint = (text: string) =>
+    const parseEndpointLine = (text: string) =>
       knownValue(parse(`[Peer]\nPublicKey = ${publicKey}\nEndpoint = ${text}\n`).peers[0]!.endpoint)
-    expect(endpoint('192.0.2:51820')).toMatchObject({ form: 'short-ipv4', address: { bits: 0xc0000002n } })
-    expect(endpoint('192.000.002.010:ntp')).toMatchObject({
+    expect(parseEndpointLine('192.0.2:51820')).toMatchObject({ form: 'short-ipv4', address: { bits: 0xc0000002n } })
+    expect(parseEndpointLine('192.000.002.010:ntp')).toMatchObject({
       address: { bits: 0xc0000208n },
       port: 123,
       portKind: 'service',
     })
-    expect(endpoint('0x7f.1:70000')).toMatchObject({ address: { bits: 0x7f000001n }, port: 4464 })
-    expect(endpoint('*:*')).toMatchObject({ form: 'any', port: 0 })
-    expect(endpoint('2001:db8::2:51820')).toMatchObject({ form: 'bare-ipv6', port: 51820 })
-    expect(endpoint('db2.example.net:51820')).toMatchObject({ form: 'name' })
-    for (const refused of ['192.0.2.256:1', '192.0.2.x:1', ':1', '192.0.2.2:2147483648', 'a..b:1', '[fe80::1%]:1'])
-      expect(endpoint(refused), refused).toBe(undefined)
+    expect(parseEndpointLine('0x7f.1:70000')).toMatchObject({ address: { bits: 0x7f000001n }, port: 4464 })
+    expect(parseEndpointLine('*:*')).toMatchObject({ form: 'any', port: 0 })
+    expect(parseEndpointLine('2001:db8::2:51820')).toMatchObject({ form: 'bare-ipv6', port: 51820 })
+    expect(parseEndpointLine('db2.example.net:51820')).toMatchObject({ form: 'name' })
+    for (const invalid of ['192.0.2.256:1', '192.0.2.x:1', ':1', '192.0.2.2:2147483648', 'a..b:1', '[fe80::1%]:1'])
+      expect(parseEndpointLine(invalid), invalid).toBe(undefined)
   })
 
   test('wg-quick does not know a header with blanks, wg does', () => {
     const parsed = parse('[ Interface ]\nListenPort = 1\nAddress = 10.0.0.1/24\n')
-    expect(parsed.refusals.map(({ kind, word }) => `${kind} ${word}`)).toEqual(['spaced-section Address'])
+    expect(parsed.errors.map(({ kind, word }) => `${kind} ${word}`)).toEqual(['spaced-section Address'])
     expect(knownValue(parsed.interface.listenPort)).toBe(1)
   })
 
   test('a hook is cut at # by old tools alone', () => {
     const [hook] = parse('[Interface]\nPostUp = echo "a#b" # c\n').interface.hooks
-    expect(hook).toMatchObject({ command: 'echo "a', wholeCommand: 'echo "a#b" # c' })
+    expect(hook).toMatchObject({ command: 'echo "a', fullCommand: 'echo "a#b" # c' })
   })
 
   test.each([
@@ -95,7 +95,7 @@ describe('reading', () => {
     'xxxx',
   ])('%s is a value to be filled in', value => {
     const parsed = parse(`[Interface]\nPrivateKey = ${value}\n[Peer]\nPublicKey = ${value}\nAllowedIPs = 10.0.0.2/32\n`)
-    expect(parsed.refusals).toEqual([])
+    expect(parsed.errors).toEqual([])
     expect(parsed.peers[0]!.publicKey.kind).toBe('unknown')
   })
 
@@ -104,31 +104,31 @@ describe('reading', () => {
       '{% for p in peers %}\n[Peer]\n# {{ p.name }}\nPublicKey = {{ p.key }}\n{% if p.host %}\nEndpoint = {{ p.host }}:51820\n{% endif %}\n{% endfor %}\n',
       'wg0.conf.j2',
     )
-    expect(parsed).toMatchObject({ template: true, linesMayBeElsewhere: true, refusals: [] })
+    expect(parsed).toMatchObject({ template: true, linesMayBeElsewhere: true, errors: [] })
   })
 
   test('peers are named by comments, never by keys', () => {
-    const names = (comment: string) =>
+    const readPeerName = (comment: string) =>
       parse(`[Interface]\n${comment}\n[Peer]\nPublicKey = ${publicKey}\n`).peers[0]!.name
-    expect(names('# db2')).toBe('db2')
-    expect(names('# Client: test1 (991ba03d-0052)')).toBe('test1')
-    expect(names('# Name = node.dc1')).toBe('node.dc1')
-    expect(names('# second peer of the office in Rome')).toBe(undefined)
-    expect(names(`# ${privateKey}`)).toBe(undefined)
-    expect(names(`# PrivateKey = ${privateKey}`)).toBe(undefined)
+    expect(readPeerName('# db2')).toBe('db2')
+    expect(readPeerName('# Client: test1 (991ba03d-0052)')).toBe('test1')
+    expect(readPeerName('# Name = node.dc1')).toBe('node.dc1')
+    expect(readPeerName('# second peer of the office in Rome')).toBe(undefined)
+    expect(readPeerName(`# ${privateKey}`)).toBe(undefined)
+    expect(readPeerName(`# PrivateKey = ${privateKey}`)).toBe(undefined)
   })
 
   test('a conflict hides everything else', () => {
     const parsed = parse('[Interface]\n<<<<<<< HEAD\nMTU = 1\n=======\nMTU = 2\n>>>>>>> x\n')
     expect(parsed.problems.map(({ kind }) => kind)).toEqual(['merge-conflict'])
-    expect(judgeWireGuard(parsed, undefined).accepted).toBe(false)
+    expect(validateWgSetconf(parsed, undefined).accepted).toBe(false)
   })
 })
 
 test('tools are compared by their numbers', () => {
-  expect(toolsAtLeast(undefined, '1.0.20250521')).toBe(false)
-  expect(toolsAtLeast('v1.0.20260223', '1.0.20250521')).toBe(true)
-  expect(toolsAtLeast('1.1', '1.0.20260223')).toBe(true)
+  expect(isWgToolsAtLeast(undefined, '1.0.20250521')).toBe(false)
+  expect(isWgToolsAtLeast('v1.0.20260223', '1.0.20250521')).toBe(true)
+  expect(isWgToolsAtLeast('1.1', '1.0.20260223')).toBe(true)
 })
 
 describe('recognition', () => {
@@ -147,7 +147,7 @@ describe('recognition', () => {
 })
 
 describe('any text', () => {
-  const pieces = fc.constantFrom(
+  const fragment = fc.constantFrom(
     '[Interface]',
     '[Peer]',
     '[ Peer ]',
@@ -181,22 +181,22 @@ describe('any text', () => {
   )
   const anyText = fc.oneof(
     fc.string({ unit: 'binary' }),
-    fc.array(fc.oneof(pieces, fc.string({ maxLength: 4 })), { maxLength: 60 }).map(parts => parts.join('')),
+    fc.array(fc.oneof(fragment, fc.string({ maxLength: 4 })), { maxLength: 60 }).map(parts => parts.join('')),
   )
 
   test('is answered, with places inside it', () => {
     fc.assert(
       fc.property(anyText, text => {
         const parsed = parse(text)
-        const inside = ({ start, end }: Span) => 0 <= start && start <= end && end <= text.length
+        const isInBounds = ({ start, end }: Span) => 0 <= start && start <= end && end <= text.length
         const spans = [
-          ...parsed.refusals.map(({ span }) => span),
+          ...parsed.errors.map(({ span }) => span),
           ...parsed.settings.flatMap(({ keySpan, valueSpan, lineSpan }) => [keySpan, valueSpan, lineSpan]),
           ...parsed.peers.flatMap(peer => [peer.header, peer.block, ...peer.allowedIps.map(({ span }) => span)]),
           ...parsed.interface.addresses.map(({ span }) => span),
           parsed.interface.insertAt,
         ]
-        expect(spans.filter(span => !inside(span))).toEqual([])
+        expect(spans.filter(span => !isInBounds(span))).toEqual([])
       }),
       { numRuns: 500 },
     )

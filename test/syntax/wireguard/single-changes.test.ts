@@ -6,10 +6,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
-import { judgeWireGuard } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
-import { findingsOf } from '../../check.ts'
+import { validateWgSetconf } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
+import { getFindings } from '../../check.ts'
 
-const keys: Record<string, string> = {
+const keysByName: Record<string, string> = {
   A_PRIV: 'foretellExampleKeyOfDb1///////////////////A=',
   B_PRIV: 'foretellExampleKeyOfDb2///////////////////A=',
   B_PUB: 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=',
@@ -19,9 +19,9 @@ const keys: Record<string, string> = {
   B_PUB_43: 'kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8',
   A_PRIV_with_space: 'foretellExampleKey OfDb1///////////////////A=',
 }
-const peerKeys = /^\s*(?:PublicKey|Pre[Ss]haredKey|AllowedIPs|Endpoint|PersistentKeepalive)\b/i
+const peerKeyPattern = /^\s*(?:PublicKey|Pre[Ss]haredKey|AllowedIPs|Endpoint|PersistentKeepalive)\b/i
 
-interface Case {
+interface ChangeCase {
   readonly id: string
   readonly category: string
   readonly text: string
@@ -30,91 +30,94 @@ interface Case {
   readonly head: string
 }
 
-const cases: Case[] = readFileSync(join(import.meta.dirname, '../../conformance/wireguard/single-changes.tsv'), 'utf8')
+const cases: ChangeCase[] = readFileSync(
+  join(import.meta.dirname, '../../conformance/wireguard/single-changes.tsv'),
+  'utf8',
+)
   .trimEnd()
   .split('\n')
   .slice(1)
   .map(line => {
     const [id = '', category = '', changes = '', setconf = '', up = '', head = ''] = line.split('\t')
-    return { id, category, text: textWith(changes.split(' ⏎ ')), setconf, up, head }
+    return { id, category, text: buildConfig(changes.split(' ⏎ ')), setconf, up, head }
   })
 
 /** The good file with lines in the place of those of their key; after a PublicKey they are a second peer's. */
-function textWith(changes: readonly string[]): string {
-  const filled = changes.map(line =>
-    line.replaceAll('\\t', '\t').replace(/\{(\w+)\}/g, (all, name: string) => keys[name] ?? all),
+function buildConfig(changes: readonly string[]): string {
+  const lines = changes.map(line =>
+    line.replaceAll('\\t', '\t').replace(/\{(\w+)\}/g, (match, name: string) => keysByName[name] ?? match),
   )
-  if (filled[0]?.startsWith('[')) return `${filled.join('\n')}\n`
-  const top: string[] = []
+  if (lines[0]?.startsWith('[')) return `${lines.join('\n')}\n`
+  const interfaceLines: string[] = []
   const peers: string[][] = [[], []]
-  let second = false
-  for (const line of filled) {
-    if (/^\s*PublicKey/.test(line) && filled.length > 1) second = true
-    if (peerKeys.test(line)) peers[second ? 1 : 0]!.push(line)
-    else top.push(line)
+  let isSecondPeer = false
+  for (const line of lines) {
+    if (/^\s*PublicKey/.test(line) && lines.length > 1) isSecondPeer = true
+    if (peerKeyPattern.test(line)) peers[isSecondPeer ? 1 : 0]!.push(line)
+    else interfaceLines.push(line)
   }
-  const nameOf = (line: string) => line.split('=')[0]!.replace(/\s/g, '').toLowerCase()
+  const parseKey = (line: string) => line.split('=')[0]!.replace(/\s/g, '').toLowerCase()
   const merge = (base: readonly string[], changed: readonly string[]) => [
-    ...base.filter(line => !changed.some(other => nameOf(other) === nameOf(line))),
+    ...base.filter(line => !changed.some(changedLine => parseKey(changedLine) === parseKey(line))),
     ...changed,
   ]
-  const first = merge(
-    [`PublicKey = ${keys.B_PUB}`, 'AllowedIPs = 10.0.0.2/32', 'Endpoint = 192.0.2.2:51820'],
+  const firstPeer = merge(
+    [`PublicKey = ${keysByName.B_PUB}`, 'AllowedIPs = 10.0.0.2/32', 'Endpoint = 192.0.2.2:51820'],
     peers[0]!,
   )
   return [
     '[Interface]',
-    ...merge([`PrivateKey = ${keys.A_PRIV}`, 'ListenPort = 51820'], top),
+    ...merge([`PrivateKey = ${keysByName.A_PRIV}`, 'ListenPort = 51820'], interfaceLines),
     '[Peer]',
-    ...first,
+    ...firstPeer,
     ...(peers[1]!.length > 0 ? ['[Peer]', ...merge(['AllowedIPs = 10.0.0.2/32'], peers[1]!)] : []),
     '',
   ].join('\n')
 }
 
 /** The machine decides: a name that had no resolver there. */
-const onTheMachine = (text: string) =>
+const dependsOnResolver = (text: string) =>
   /Endpoint = (?:[A-Za-z]\S*|192\.0\.2\.256):/.test(text) && !/localhost|udp:|fe80/.test(text)
 
 describe('single changes', () => {
-  const loadable = cases.filter(({ text }) => !/\{\w+\}|\$\{|\{\{/.test(text) && !onTheMachine(text))
+  const loadable = cases.filter(({ text }) => !/\{\w+\}|\$\{|\{\{/.test(text) && !dependsOnResolver(text))
 
   test.each([
-    ['1.0.20210914', (each: Case) => each.setconf],
-    ['1.0.20260223', (each: Case) => each.head],
-  ] as const)('loading with %s', (tools, exitOf) => {
-    const wrong = loadable.flatMap(each => {
+    ['1.0.20210914', (testCase: ChangeCase) => testCase.setconf],
+    ['1.0.20260223', (testCase: ChangeCase) => testCase.head],
+  ] as const)('loading with %s', (tools, getExitStatus) => {
+    const mismatches = loadable.flatMap(testCase => {
       // A bad SaveConfig stops wg-quick; a minus sign is read by new tools and then refused by the device of the
       // laboratory.
-      const accepted = exitOf(each) === '0' || (tools === '1.0.20260223' && each.id === 'A42')
-      const verdict = judgeWireGuard(parseWireGuard({ path: 'wgt0.conf', text: each.text }), tools)
-      return verdict.accepted === accepted
+      const accepted = getExitStatus(testCase) === '0' || (tools === '1.0.20260223' && testCase.id === 'A42')
+      const result = validateWgSetconf(parseWireGuard({ path: 'wgt0.conf', text: testCase.text }), tools)
+      return result.accepted === accepted
         ? []
         : [
-            `${each.id}: exit ${exitOf(each)}, but ${JSON.stringify(verdict.refusals.map(({ kind }) => kind))}\n${each.text}`,
+            `${testCase.id}: exit ${getExitStatus(testCase)}, but ${JSON.stringify(result.errors.map(({ kind }) => kind))}\n${testCase.text}`,
           ]
     })
     expect(loadable.length).toBeGreaterThan(220)
-    expect(wrong).toEqual([])
+    expect(mismatches).toEqual([])
   })
 
   test('what ip(8) refuses when the interface comes up is an error', () => {
-    const judged = loadable.filter(
+    const applicable = loadable.filter(
       ({ category, setconf }) => ['address', 'mtu', 'table'].includes(category) && setconf === '0',
     )
     // M16 comes up without its address. T08: a name that no table had there; T21: a route of the machine; Q22 takes the
     // default route away.
-    const elsewhere = new Set(['M16', 'T08', 'T21', 'Q22'])
-    const wrong = judged.flatMap(({ id, text, up }) => {
-      if (elsewhere.has(id)) return []
+    const excludedIds = new Set(['M16', 'T08', 'T21', 'Q22'])
+    const mismatches = applicable.flatMap(({ id, text, up }) => {
+      if (excludedIds.has(id)) return []
       const errors = ['wireguard', 'mtu']
-        .flatMap(group => findingsOf(group, `#- wg0.conf\n${text}`))
+        .flatMap(group => getFindings(group, `#- wg0.conf\n${text}`))
         .filter(({ severity }) => severity === 'error')
       return errors.length > 0 === (up !== '0')
         ? []
         : [`${id}: up ${up}, but ${errors.map(({ message }) => message).join('; ')}\n${text}`]
     })
-    expect(judged.length).toBeGreaterThan(50)
-    expect(wrong).toEqual([])
+    expect(applicable.length).toBeGreaterThan(50)
+    expect(mismatches).toEqual([])
   })
 })

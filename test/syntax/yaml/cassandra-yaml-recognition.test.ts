@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { check } from '../../check.ts'
 
-const kindOf = (text: string, path = 'conf/cassandra.yaml') => parseFile({ path, text }).kind
+const detectKind = (text: string, path = 'conf/cassandra.yaml') => parseFile({ path, text }).kind
 
 describe('of exactly that name', () => {
   test.each([
@@ -18,8 +18,8 @@ describe('of exactly that name', () => {
     ['cut inside its second key', 'cluster_name: prod\nnum_to'],
     ['a slip of the hand in its only key', 'seed_provide=r:\n  - class_name: org.apache.cassandra.locator.Own\n'],
   ])('%s', (_, text) => {
-    expect(kindOf(text)).toBe('cassandra-yaml')
-    expect(kindOf(text, 'conf/cassandra-production.yaml')).toBe('unrecognised')
+    expect(detectKind(text)).toBe('cassandra-yaml')
+    expect(detectKind(text, 'conf/cassandra-production.yaml')).toBe('unrecognised')
   })
 
   test.each([
@@ -32,7 +32,7 @@ describe('of exactly that name', () => {
     ['a template of Helm', '{{ toYaml .Values.cassandra }}\n'],
     ['a flow', '{"cluster_name": "x"}'],
   ])('not %s', (_, text) => {
-    expect(kindOf(text)).toBe('unrecognised')
+    expect(detectKind(text)).toBe('unrecognised')
   })
 })
 

@@ -2,17 +2,17 @@
 import { expect, test } from 'vitest'
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
 
-const keys = 'cluster_name: prod\nnum_tokens: 16\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
+const preamble = 'cluster_name: prod\nnum_tokens: 16\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
 test.each(['{% if a %}', '{{ a }}', '<% a %>', '{{ a }} {% b %}', '%}', '{% a %} '])(
   'four thousand of %s before a letter are answered',
   tag => {
-    const parsed = parseFile({ path: 'cassandra.yaml', text: `${keys}${tag.repeat(4000)}x\n` })
+    const parsed = parseFile({ path: 'cassandra.yaml', text: `${preamble}${tag.repeat(4000)}x\n` })
     expect(parsed.kind).toBe('cassandra-yaml')
   },
 )
 
 test('placeholders alone on a line may bring keys', () => {
-  const parsed = parseFile({ path: 'cassandra.yaml', text: `${keys}{{ a }} {{ b }}\n` })
+  const parsed = parseFile({ path: 'cassandra.yaml', text: `${preamble}{{ a }} {{ b }}\n` })
   expect(parsed).toMatchObject({ keysMayBeElsewhere: true })
 })

@@ -1,22 +1,22 @@
 /** Each character of a scalar's text knows where it stands, whatever its style. */
 import { expect, test } from 'vitest'
-import { placedScalar } from '../../../server/src/core/syntax/yaml/placed-scalar.ts'
+import { toMappedScalar } from '../../../server/src/core/syntax/yaml/placed-scalar.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 
 /** The text as it is put together, each copied piece in brackets. */
-function pieces(source: string): string {
+function formatSegments(source: string): string {
   const { root } = parseYamlDocument({ path: 'a.yaml', text: source })
   const value = root?.kind === 'mapping' ? root.entries[0]!.value : undefined
   if (value?.kind !== 'scalar') throw new Error('no scalar')
-  const placed = placedScalar(value)
-  expect(placed.text).toBe(value.text)
+  const mapped = toMappedScalar(value)
+  expect(mapped.text).toBe(value.text)
   let start = 0
-  return placed.pieces
-    .map(({ end, kind, from }) => {
-      const text = placed.text.slice(start, end)
+  return mapped.segments
+    .map(({ end, kind, origins }) => {
+      const text = mapped.text.slice(start, end)
       start = end
-      const { file, start: at, end: to } = from.at(-1)!
-      if (kind === 'verbatim') expect(file.text.slice(at, to)).toBe(text)
+      const { file, start: originStart, end: originEnd } = origins.at(-1)!
+      if (kind === 'verbatim') expect(file.text.slice(originStart, originEnd)).toBe(text)
       return kind === 'verbatim' ? `[${text}]` : text.replaceAll('\n', '\\n')
     })
     .join('')
@@ -37,5 +37,5 @@ test.each([
   ],
   ['a stripped one', 'k: >-\n  one\n  two\nnext: 1', '[one] [two]'],
 ])('%s', (_, source, expected) => {
-  expect(pieces(source)).toBe(expected)
+  expect(formatSegments(source)).toBe(expected)
 })

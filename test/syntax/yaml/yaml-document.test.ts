@@ -2,22 +2,27 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { implicitType, readBoolean, readFloat, readInteger } from '../../../server/src/core/syntax/yaml/snake-yaml.ts'
-import { parseYamlDocument, yamlParts } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
+import {
+  parseYamlBoolean,
+  parseYamlFloat,
+  parseYamlInteger,
+  resolveImplicitType,
+} from '../../../server/src/core/syntax/yaml/snake-yaml.ts'
+import { parseYamlDocument, splitYamlDocuments } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlNode } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
 
-type Plain = string | null | Plain[] | { [key: string]: Plain }
+type PlainValue = string | null | PlainValue[] | { [key: string]: PlainValue }
 
-function plain(node: YamlNode | undefined): Plain {
+function toPlainValue(node: YamlNode | undefined): PlainValue {
   if (!node) return null
   if (node.kind === 'scalar') return node.text
-  if (node.kind === 'sequence') return node.items.map(plain)
-  return Object.fromEntries(node.entries.map(entry => [entry.key.text, plain(entry.value)]))
+  if (node.kind === 'sequence') return node.items.map(toPlainValue)
+  return Object.fromEntries(node.entries.map(entry => [entry.key.text, toPlainValue(entry.value)]))
 }
-const read = (text: string) => parseYamlDocument({ path: 'cassandra.yaml', text })
+const parse = (text: string) => parseYamlDocument({ path: 'cassandra.yaml', text })
 
 describe('trees', () => {
-  test.each<[string, Plain]>([
+  test.each<[string, PlainValue]>([
     ['a: 1\nb:\n- x\n-\n- - y\nc: {d: e, f}\n', { a: '1', b: ['x', null, ['y']], c: { d: 'e', f: null } }],
     [
       'a: |\n  one\n   two\n\nb: >-\n  one\n  two\n\n  three\nc: end\n',
@@ -32,17 +37,17 @@ describe('trees', () => {
     ['%YAML 1.1\n---\na: b\n...\n', { a: 'b' }],
     ['', null],
     ['# only\n', null],
-  ])('%j', (text, wanted) => {
-    const { root, problems } = read(text)
+  ])('%j', (text, expected) => {
+    const { root, problems } = parse(text)
     expect(problems.map(problem => problem.kind)).toEqual([])
-    expect(plain(root)).toEqual(wanted)
+    expect(toPlainValue(root)).toEqual(expected)
   })
 
   test('every scalar knows its place', () => {
     const text = "a: 'x y'\nb:\n  - c: 12\n"
-    const places: string[] = []
+    const spanTexts: string[] = []
     const visit = (node: YamlNode | undefined): void => {
-      if (node?.kind === 'scalar') places.push(text.slice(node.span.start, node.span.end))
+      if (node?.kind === 'scalar') spanTexts.push(text.slice(node.span.start, node.span.end))
       else if (node?.kind === 'sequence') node.items.forEach(visit)
       else
         for (const entry of node?.entries ?? []) {
@@ -50,18 +55,18 @@ describe('trees', () => {
           visit(entry.value)
         }
     }
-    visit(read(text).root)
-    expect(places).toEqual(['a', "'x y'", 'b', 'c', '12'])
+    visit(parse(text).root)
+    expect(spanTexts).toEqual(['a', "'x y'", 'b', 'c', '12'])
   })
 })
 
 describe('several documents in a file', () => {
   const text = 'a: 1\n---\nb: |\n  ---\n  x\n--- # third\n\tno\n---\nc: [*a, 2]\nd: 3\n'
   const file = { path: 'all.yaml', text }
-  const documents = yamlParts(text).map(part => parseYamlDocument(file, { part }))
+  const documents = splitYamlDocuments(text).map(range => parseYamlDocument(file, { range }))
 
   test('each has its own tree', () => {
-    expect(documents.map(({ root }) => plain(root))).toEqual([
+    expect(documents.map(({ root }) => toPlainValue(root))).toEqual([
       { a: '1' },
       { b: '---\nx\n' },
       null,
@@ -99,18 +104,18 @@ describe('refusals', () => {
     ['[a]: b\n', 'key-not-scalar'],
     ['a: &x [*x]\n', 'recursive-alias'],
   ])('%j', (text, kind) => {
-    expect(read(text).problems.map(problem => problem.kind)).toContain(kind)
+    expect(parse(text).problems.map(problem => problem.kind)).toContain(kind)
   })
 
   test('of a key that stands twice only the last value has its tag looked up', () => {
-    expect(read('a:\n  b: !foo c\n  b: d\na: 1\n').problems).toEqual([])
-    expect(read('a: b\na: !foo c\n').problems).toHaveLength(1)
+    expect(parse('a:\n  b: !foo c\n  b: d\na: 1\n').problems).toEqual([])
+    expect(parse('a: b\na: !foo c\n').problems).toHaveLength(1)
   })
 
   test('what follows a broken line keeps its meaning', () => {
-    const { root, problems } = read('a: 1\nb: {c: d\ne: 2\nf: "g\nh: 3\n')
+    const { root, problems } = parse('a: 1\nb: {c: d\ne: 2\nf: "g\nh: 3\n')
     expect(problems).toHaveLength(2)
-    expect(plain(root)).toMatchObject({ a: '1', e: '2', h: '3' })
+    expect(toPlainValue(root)).toMatchObject({ a: '1', e: '2', h: '3' })
   })
 })
 
@@ -129,15 +134,15 @@ describe('scalars of SnakeYAML', () => {
     ['2001-01-01', 'timestamp'],
     ['10s', 'str'],
   ])('%s is %s', (text, type) => {
-    expect(implicitType(text, 'snake-1')).toBe(type)
-    expect(implicitType(text, 'snake-2')).toBe(type)
+    expect(resolveImplicitType(text, 'snake-1')).toBe(type)
+    expect(resolveImplicitType(text, 'snake-2')).toBe(type)
   })
   test('1e3 is a number to both, a bare underscore number only to neither', () => {
-    expect([implicitType('1e3', 'snake-1'), implicitType('1e3', 'snake-2'), implicitType('0_', 'snake-2')]).toEqual([
-      'float',
-      'float',
-      'str',
-    ])
+    expect([
+      resolveImplicitType('1e3', 'snake-1'),
+      resolveImplicitType('1e3', 'snake-2'),
+      resolveImplicitType('0_', 'snake-2'),
+    ]).toEqual(['float', 'float', 'str'])
   })
   test.each([
     ['017', 15n],
@@ -149,7 +154,7 @@ describe('scalars of SnakeYAML', () => {
     ['1.5', undefined],
     ['', undefined],
   ])('the whole number %s', (text, value) => {
-    expect(readInteger(text)).toBe(value)
+    expect(parseYamlInteger(text)).toBe(value)
   })
   test.each([
     ['10d', 10],
@@ -159,10 +164,10 @@ describe('scalars of SnakeYAML', () => {
     ['1:30.5', 90.5],
     ['abc', undefined],
   ])('the number %s', (text, value) => {
-    expect(readFloat(text)).toBe(value)
+    expect(parseYamlFloat(text)).toBe(value)
   })
   test('booleans in any case, anything else is nothing', () => {
-    expect([readBoolean('YeS'), readBoolean('off'), readBoolean('1')]).toEqual([true, false, null])
+    expect([parseYamlBoolean('YeS'), parseYamlBoolean('off'), parseYamlBoolean('1')]).toEqual([true, false, null])
   })
 })
 
@@ -173,10 +178,10 @@ describe('templates', () => {
     const yaml = parseCassandraYaml({ path: 'cassandra.yaml.j2', text })
     expect(yaml.problems).toEqual([])
     expect(yaml.template).toBe(true)
-    const unknown = yaml.root?.entries
+    const placeholderKeys = yaml.root?.entries
       .filter(entry => entry.value?.kind === 'scalar' && entry.value.placeholder)
       .map(entry => entry.key.text)
-    expect(unknown).toEqual(['cluster_name', 'seeds', 'listen_address'])
+    expect(placeholderKeys).toEqual(['cluster_name', 'seeds', 'listen_address'])
   })
   test('an expression on a line of its own may bring any key', () => {
     expect(
@@ -201,7 +206,7 @@ describe('templates', () => {
 })
 
 test('any text is answered, with places inside of it', () => {
-  const piece = fc.constantFrom(
+  const fragment = fc.constantFrom(
     'a',
     ': ',
     '\n',
@@ -231,9 +236,9 @@ test('any text is answered, with places inside of it', () => {
     '<<: ',
   )
   fc.assert(
-    fc.property(fc.array(piece, { maxLength: 40 }), pieces => {
-      const text = pieces.join('')
-      for (const { problems } of [read(text), parseCassandraYaml({ path: 'cassandra.yaml', text })])
+    fc.property(fc.array(fragment, { maxLength: 40 }), fragments => {
+      const text = fragments.join('')
+      for (const { problems } of [parse(text), parseCassandraYaml({ path: 'cassandra.yaml', text })])
         for (const { span } of problems)
           expect(span.start >= 0 && span.end >= span.start && span.end <= text.length).toBe(true)
     }),

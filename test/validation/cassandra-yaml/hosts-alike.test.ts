@@ -1,13 +1,13 @@
 /** Sharing parsed blocks and passed checks with other hosts changes no validation result. */
 import { expect, test } from 'vitest'
-import { type ReleaseLine, releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { topKeys } from '../../../server/src/core/catalog/settings-catalogue.ts'
+import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { listTopLevelSettings } from '../../../server/src/core/catalog/settings-catalogue.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { type BlockCache, createBlockCache } from '../../../server/src/core/syntax/yaml/known-blocks.ts'
-import { refusalsOfLoading } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
-import { validateStart } from '../../../server/src/core/validation/cassandra-yaml/start/start-validation.ts'
+import { findLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
+import { validateStartup } from '../../../server/src/core/validation/cassandra-yaml/start/start-validation.ts'
 
-const healthy = `commitlog_sync: periodic
+const validYaml = `commitlog_sync: periodic
 commitlog_sync_period_in_ms: 10000
 partitioner: Murmur3Partitioner
 endpoint_snitch: SimpleSnitch
@@ -17,21 +17,26 @@ seed_provider:
       - seeds: 10.0.0.1
 `
 
-function refusals(text: string, line: ReleaseLine, known?: BlockCache): string[] {
-  const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text }, known)
-  return [...refusalsOfLoading(yaml, line), ...validateStart(yaml, line)].map(({ kind, at }) => `${kind} ${at.start}`)
+function listErrors(text: string, series: VersionSeries, cache?: BlockCache): string[] {
+  const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text }, cache)
+  return [...findLoadErrors(yaml, series), ...validateStartup(yaml, series)].map(
+    ({ kind, span }) => `${kind} ${span.start}`,
+  )
 }
 
-test.each(releaseLines)('%s refuses a setting behind a healthy host as it refuses it alone', line => {
-  const known = createBlockCache(2)
-  expect(refusals(healthy, line)).toEqual([])
-  for (const key of topKeys(line))
+test.each(allVersionSeries)('%s refuses a setting behind a healthy host as it refuses it alone', series => {
+  const cache = createBlockCache(2)
+  expect(listErrors(validYaml, series)).toEqual([])
+  for (const key of listTopLevelSettings(series))
     for (const value of ['-7', 'true', '0ms']) {
-      const text = `${healthy}${key}: ${value}\n`
+      const text = `${validYaml}${key}: ${value}\n`
       // A file that cannot be parsed resets the cache of passed checks.
-      refusals(`${healthy}a: b: c`, line)
-      const alone = refusals(text, line)
-      refusals(healthy, line, known)
-      expect([refusals(text, line, known), refusals(text, line, known)], `${key}: ${value}`).toEqual([alone, alone])
+      listErrors(`${validYaml}a: b: c`, series)
+      const uncached = listErrors(text, series)
+      listErrors(validYaml, series, cache)
+      expect([listErrors(text, series, cache), listErrors(text, series, cache)], `${key}: ${value}`).toEqual([
+        uncached,
+        uncached,
+      ])
     }
 })

@@ -1,29 +1,34 @@
 /** Releases from a file's own words, keys and neighbours. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { linesSince } from '../../../server/src/core/catalog/release.ts'
-import { releaseLines } from '../../../server/src/core/catalog/releases/release-lines.ts'
-import { topKeys } from '../../../server/src/core/catalog/settings-catalogue.ts'
+import { listSeriesSince } from '../../../server/src/core/catalog/release.ts'
+import { allVersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import { listTopLevelSettings } from '../../../server/src/core/catalog/settings-catalogue.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { heldInEveryCandidate, inferRelease } from '../../../server/src/core/validation/cassandra-yaml/infer-release.ts'
+import {
+  checkAcrossCandidates,
+  inferVersion,
+} from '../../../server/src/core/validation/cassandra-yaml/infer-release.ts'
 
-const infer = (text: string, path = 'cassandra.yaml', beside: readonly string[] = []) =>
-  inferRelease(parseCassandraYaml({ path, text }), beside)
+const infer = (text: string, path = 'cassandra.yaml', siblings: readonly string[] = []) =>
+  inferVersion(parseCassandraYaml({ path, text }), siblings)
 
 describe('evidence', () => {
   test('none: every line, shown the newest stable', () =>
-    expect(infer('cluster_name: x\n')).toMatchObject({ stated: false, line: '5.0', candidates: releaseLines }))
+    expect(infer('cluster_name: x\n')).toMatchObject({ stated: false, series: '5.0', candidates: allVersionSeries }))
   test('a comment states it', () =>
-    expect(infer('# foretell: cassandra 4.1.3\ncluster_name: x\n')).toMatchObject({ stated: true, line: '4.1' }))
+    expect(infer('# foretell: cassandra 4.1.3\ncluster_name: x\n')).toMatchObject({ stated: true, series: '4.1' }))
   test('keys', () => {
     expect(infer('thrift_framed_transport_size_in_mb: 15\n').candidates).toEqual(['3.11'])
-    expect(infer('storage_compatibility_mode: NONE\n').candidates).toEqual(linesSince('5.0'))
-    expect(infer('read_request_timeout: 5s\n').candidates).toEqual(linesSince('4.1'))
+    expect(infer('storage_compatibility_mode: NONE\n').candidates).toEqual(listSeriesSince('5.0'))
+    expect(infer('read_request_timeout: 5s\n').candidates).toEqual(listSeriesSince('4.1'))
   })
-  test('keys of no release do not count', () => expect(infer('frobnicate: 1\n').candidates).toEqual(releaseLines))
+  test('keys of no release do not count', () => expect(infer('frobnicate: 1\n').candidates).toEqual(allVersionSeries))
   test('a folder that the keys allow', () => {
     expect(infer('cluster_name: x\n', 'apache-cassandra-4.0.7/conf/cassandra.yaml').candidates).toEqual(['4.0'])
-    expect(infer('storage_compatibility_mode: NONE\n', '3.11/cassandra.yaml').candidates).toEqual(linesSince('5.0'))
+    expect(infer('storage_compatibility_mode: NONE\n', '3.11/cassandra.yaml').candidates).toEqual(
+      listSeriesSince('5.0'),
+    )
   })
   test('files beside', () => {
     expect(infer('cluster_name: x\n', 'cassandra.yaml', ['jvm.options']).candidates).toEqual(['3.11'])
@@ -32,25 +37,25 @@ describe('evidence', () => {
 })
 
 test('the lines that know the most keys are the candidates', () => {
-  const pools = releaseLines.map(line => topKeys(line))
+  const keysBySeries = allVersionSeries.map(series => listTopLevelSettings(series))
   fc.assert(
     fc.property(
       fc
-        .nat({ max: releaseLines.length - 1 })
-        .chain(at => fc.tuple(fc.constant(at), fc.subarray([...pools[at]!], { maxLength: 12 }))),
-      ([at, keys]) => {
-        expect(infer(keys.map(key => `${key}: 1\n`).join('')).candidates).toContain(releaseLines[at])
+        .nat({ max: allVersionSeries.length - 1 })
+        .chain(index => fc.tuple(fc.constant(index), fc.subarray([...keysBySeries[index]!], { maxLength: 12 }))),
+      ([index, keys]) => {
+        expect(infer(keys.map(key => `${key}: 1\n`).join('')).candidates).toContain(allVersionSeries[index])
       },
     ),
   )
 })
 
 test('kept is what every candidate says', () => {
-  const release = infer('read_request_timeout: 5s\n')
-  const judged = heldInEveryCandidate(
-    release,
-    line => (line === '4.1' ? ['a', 'b'] : ['b', 'c']),
-    one => one,
+  const version = infer('read_request_timeout: 5s\n')
+  const common = checkAcrossCandidates(
+    version,
+    series => (series === '4.1' ? ['a', 'b'] : ['b', 'c']),
+    value => value,
   )
-  expect(judged).toEqual(['b'])
+  expect(common).toEqual(['b'])
 })

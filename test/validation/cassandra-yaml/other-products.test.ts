@@ -1,7 +1,7 @@
 /** One key or one class of DataStax Enterprise tells it; what is copied from Scylla or old releases needs two. */
 import { expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { foreignDistribution } from '../../../server/src/core/validation/cassandra-yaml/other-products.ts'
+import { detectOtherProduct } from '../../../server/src/core/validation/cassandra-yaml/other-products.ts'
 import { checkOnly } from '../../check.ts'
 
 test.each([
@@ -12,7 +12,7 @@ test.each([
   ['multithreaded_compaction: false\npreheat_kernel_page_cache: false\n', 'Cassandra 2 or older'],
 ])('%s', (text, name) => {
   const yaml = parseCassandraYaml({ path: 'cassandra.yaml', text: `cluster_name: prod\nnum_tokens: 16\n${text}` })
-  expect(foreignDistribution(yaml)?.name).toBe(name)
+  expect(detectOtherProduct(yaml)?.name).toBe(name)
 })
 
 test('placeholders in a block of parameters satisfy whatever is wanted', () => {

@@ -3,19 +3,19 @@
  * keys.
  */
 import { describe, expect, test } from 'vitest'
-import { linesSince } from '../../../server/src/core/catalog/release.ts'
+import { listSeriesSince } from '../../../server/src/core/catalog/release.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import {
-  inferRelease,
-  narrowRelease,
-  releaseInPath,
+  findVersionInPath,
+  inferVersion,
+  narrowVersions,
 } from '../../../server/src/core/validation/cassandra-yaml/infer-release.ts'
-import { takenFor } from '../../../server/src/core/validation/cassandra-yaml/release-words.ts'
+import { formatInferredVersionNote } from '../../../server/src/core/validation/cassandra-yaml/release-words.ts'
 
-const release = (path: string, text: string, others: readonly string[] = []) =>
-  inferRelease(parseCassandraYaml({ path, text }), others)
+const infer = (path: string, text: string, siblings: readonly string[] = []) =>
+  inferVersion(parseCassandraYaml({ path, text }), siblings)
 /** Every line knows these. */
-const anyLine = 'cluster_name: prod\nnum_tokens: 16\nlisten_address: 10.0.0.1\n'
+const commonSettings = 'cluster_name: prod\nnum_tokens: 16\nlisten_address: 10.0.0.1\n'
 
 describe('names of releases', () => {
   test.each([
@@ -28,7 +28,7 @@ describe('names of releases', () => {
     ['4.1.x/cassandra.yaml', '4.1'],
     ['hosts/db1/cassandra-4.1.yaml', '4.1'],
     ['4.0/then/5.0/cassandra.yaml', '5.0'],
-  ])('%s speaks of %s', (path, line) => expect(releaseInPath(path)?.line).toBe(line))
+  ])('%s speaks of %s', (path, series) => expect(findVersionInPath(path)?.series).toBe(series))
 
   test.each([
     'cassandra.yaml',
@@ -40,37 +40,39 @@ describe('names of releases', () => {
     '4.10/cassandra.yaml',
     '4/cassandra.yaml',
     'rack-4.1/cassandra.yaml',
-  ])('%s speaks of none', path => expect(releaseInPath(path)).toBeUndefined())
+  ])('%s speaks of none', path => expect(findVersionInPath(path)).toBeUndefined())
 })
 
 describe('inference', () => {
   test('a name narrows what the keys leave open', () => {
-    expect(release('db1/cassandra.yaml', anyLine).candidates.length).toBeGreaterThan(1)
-    expect(release('cassandra-4.0/db1/cassandra.yaml', anyLine)).toMatchObject({
+    expect(infer('db1/cassandra.yaml', commonSettings).candidates.length).toBeGreaterThan(1)
+    expect(infer('cassandra-4.0/db1/cassandra.yaml', commonSettings)).toMatchObject({
       stated: false,
-      line: '4.0',
+      series: '4.0',
       candidates: ['4.0'],
     })
   })
   test('keys that contradict it stand', () => {
-    const renamed = `${anyLine}read_request_timeout: 5s\n`
-    const said = release('3.11/cassandra.yaml', renamed)
-    expect(said.candidates).toEqual(release('x/cassandra.yaml', renamed).candidates)
-    expect(said.candidates).not.toContain('3.11')
+    const withNewName = `${commonSettings}read_request_timeout: 5s\n`
+    const version = infer('3.11/cassandra.yaml', withNewName)
+    expect(version.candidates).toEqual(infer('x/cassandra.yaml', withNewName).candidates)
+    expect(version.candidates).not.toContain('3.11')
   })
   test('so do the names of JVM files, and a marker comment', () => {
-    expect(release('4.1/cassandra.yaml', anyLine, ['4.1/jvm17-server.options']).candidates).toEqual(linesSince('5.0'))
-    expect(release('4.1/cassandra.yaml', `# foretell: cassandra 4.0\n${anyLine}`)).toMatchObject({
+    expect(infer('4.1/cassandra.yaml', commonSettings, ['4.1/jvm17-server.options']).candidates).toEqual(
+      listSeriesSince('5.0'),
+    )
+    expect(infer('4.1/cassandra.yaml', `# foretell: cassandra 4.0\n${commonSettings}`)).toMatchObject({
       stated: true,
-      line: '4.0',
+      series: '4.0',
     })
   })
   test('the evidence is said', () => {
-    const one = release('cassandra-4.0/cassandra.yaml', anyLine)
-    expect(takenFor(one)).toContain('taken for 4.0 from the name cassandra-4.0;')
-    expect(takenFor(narrowRelease([one, release('x/cassandra.yaml', anyLine)])!)).toContain(
+    const fromPath = infer('cassandra-4.0/cassandra.yaml', commonSettings)
+    expect(formatInferredVersionNote(fromPath)).toContain('taken for 4.0 from the name cassandra-4.0;')
+    expect(formatInferredVersionNote(narrowVersions([fromPath, infer('x/cassandra.yaml', commonSettings)])!)).toContain(
       'from the name cassandra-4.0;',
     )
-    expect(takenFor(release('x/cassandra.yaml', anyLine))).toContain('from the keys present;')
+    expect(formatInferredVersionNote(infer('x/cassandra.yaml', commonSettings))).toContain('from the keys present;')
   })
 })

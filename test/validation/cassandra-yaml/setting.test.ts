@@ -4,30 +4,31 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import type { ReleaseLine } from '../../../server/src/core/catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../../server/src/core/catalog/releases/release-lines.ts'
 import { type Fact, knownValue } from '../../../server/src/core/source/fact.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { settingAsLoaded } from '../../../server/src/core/validation/cassandra-yaml/setting/as-loaded.ts'
+import { getLoadedSetting } from '../../../server/src/core/validation/cassandra-yaml/setting/as-loaded.ts'
 import {
-  defaultSetting,
-  settingAsStarted,
+  getDefaultSetting,
+  getEffectiveSetting,
 } from '../../../server/src/core/validation/cassandra-yaml/setting/as-started.ts'
 import {
-  classAsWritten,
-  settingAsWritten,
+  getRawClassName,
+  getRawSetting,
 } from '../../../server/src/core/validation/cassandra-yaml/setting/as-written.ts'
-import { askedFile } from '../../../server/src/core/validation/cassandra-yaml/setting/resolve-setting.ts'
-import { shownName } from '../../../server/src/core/validation/cassandra-yaml/setting/written-setting.ts'
+import { getSettingLookup } from '../../../server/src/core/validation/cassandra-yaml/setting/resolve-setting.ts'
+import { getSettingDisplayName } from '../../../server/src/core/validation/cassandra-yaml/setting/written-setting.ts'
 
-const yamlOf = (text: string, path = 'cassandra.yaml') => parseCassandraYaml({ path, text })
-const started = (text: string, line: ReleaseLine, name: string) => settingAsStarted(yamlOf(text), line, name)
-const asLoaded = (yaml: ReturnType<typeof yamlOf>, line: ReleaseLine, name: string) =>
-  settingAsLoaded(askedFile(yaml, line), name)
-const template = (text: string) => yamlOf(text, 'cassandra.yaml.j2')
-const why = (fact: Fact<unknown>) => (fact.kind === 'unknown' ? fact.why : fact)
+const parse = (text: string, path = 'cassandra.yaml') => parseCassandraYaml({ path, text })
+const readEffective = (text: string, series: VersionSeries, name: string) =>
+  getEffectiveSetting(parse(text), series, name)
+const readLoaded = (yaml: ReturnType<typeof parse>, series: VersionSeries, name: string) =>
+  getLoadedSetting(getSettingLookup(yaml, series), name)
+const parseAsTemplate = (text: string) => parse(text, 'cassandra.yaml.j2')
+const getReason = (fact: Fact<unknown>) => (fact.kind === 'unknown' ? fact.reason : fact)
 
 describe('as started, by the newest name', () => {
-  test.each<[string, ReleaseLine, string, unknown]>([
+  test.each<[string, VersionSeries, string, unknown]>([
     ['read_request_timeout_in_ms: 7000', '3.11', 'read_request_timeout', 7000],
     ['read_request_timeout_in_ms: 7000', '4.1', 'read_request_timeout', 7000],
     ['read_request_timeout: 7s', '5.0', 'read_request_timeout', 7000],
@@ -55,17 +56,17 @@ describe('as started, by the newest name', () => {
     ['sstable: {selected_format: bti}', '5.0', 'sstable.selected_format', 'bti'],
     ['data_file_directories: [/a, /b]', '5.0', 'data_file_directories', ['/a', '/b']],
     ['authenticator: Foo', '5.0', 'authenticator', { class_name: 'Foo', parameters: {} }],
-  ])('%s, %s', (text, line, name, wanted) => {
-    const fact = started(`${text}\n`, line, name)
-    expect(fact).toMatchObject({ kind: 'known', value: wanted })
+  ])('%s, %s', (text, series, name, expected) => {
+    const fact = readEffective(`${text}\n`, series, name)
+    expect(fact).toMatchObject({ kind: 'known', value: expected })
     expect(fact).toHaveProperty('span')
   })
   test('of two the last counts', () => {
-    expect(started('num_tokens: 8\nnum_tokens: 16\n', '4.1', 'num_tokens')).toMatchObject({ value: 16 })
+    expect(readEffective('num_tokens: 8\nnum_tokens: 16\n', '4.1', 'num_tokens')).toMatchObject({ value: 16 })
   })
   test('an old name that is a setting of its own in a release is not the new one', () => {
     // 4.1 has both; 5.0 makes one of them the old name of the other.
-    expect(started('keyspace_count_warn_threshold: 5000\n', '4.1', 'keyspaces_warn_threshold')).toEqual({
+    expect(readEffective('keyspace_count_warn_threshold: 5000\n', '4.1', 'keyspaces_warn_threshold')).toEqual({
       kind: 'known',
       value: -1,
     })
@@ -73,7 +74,7 @@ describe('as started, by the newest name', () => {
 })
 
 describe('defaults have no place', () => {
-  test.each<[ReleaseLine, string, unknown]>([
+  test.each<[VersionSeries, string, unknown]>([
     ['3.11', 'read_request_timeout', 5000],
     ['5.0', 'read_request_timeout', 5000],
     ['4.0', 'num_tokens', 1],
@@ -82,26 +83,26 @@ describe('defaults have no place', () => {
     ['4.1', 'server_encryption_options.internode_encryption', 'none'],
     ['4.1', 'authenticator', 'AllowAllAuthenticator'],
     ['3.11', 'commitlog_sync_batch_window_in_ms', Number.NaN],
-  ])('%s %s', (line, name, wanted) => {
-    expect(started('cluster_name: x\n', line, name)).toEqual({ kind: 'known', value: wanted })
-    expect(defaultSetting(line, name)).toEqual({ kind: 'known', value: wanted })
+  ])('%s %s', (series, name, expected) => {
+    expect(readEffective('cluster_name: x\n', series, name)).toEqual({ kind: 'known', value: expected })
+    expect(getDefaultSetting(series, name)).toEqual({ kind: 'known', value: expected })
   })
   test('a block that is set has the defaults of its class', () => {
     const options = 'jmx_server_options: {remote: true}\n'
-    expect(started(options, '6.0', 'jmx_server_options.authenticate')).toEqual({ kind: 'known', value: false })
-    expect(started('cluster_name: x\n', '6.0', 'jmx_server_options.authenticate').kind).toBe('absent')
+    expect(readEffective(options, '6.0', 'jmx_server_options.authenticate')).toEqual({ kind: 'known', value: false })
+    expect(readEffective('cluster_name: x\n', '6.0', 'jmx_server_options.authenticate').kind).toBe('absent')
   })
   test('sizes and durations inside of a block count in one unit', () => {
-    expect(knownValue(defaultSetting('5.0', 'sai_options'))).toMatchObject({ segment_write_buffer_size: 1073741824 })
+    expect(knownValue(getDefaultSetting('5.0', 'sai_options'))).toMatchObject({ segment_write_buffer_size: 1073741824 })
   })
   test('absent where the release has no such setting, or works it out', () => {
-    expect(started('cluster_name: x\n', '3.11', 'storage_compatibility_mode').kind).toBe('absent')
-    expect(started('cluster_name: x\n', '4.1', 'concurrent_compactors').kind).toBe('absent')
+    expect(readEffective('cluster_name: x\n', '3.11', 'storage_compatibility_mode').kind).toBe('absent')
+    expect(readEffective('cluster_name: x\n', '4.1', 'concurrent_compactors').kind).toBe('absent')
   })
 })
 
 describe('unknown', () => {
-  test.each<[string, ReleaseLine, string, string]>([
+  test.each<[string, VersionSeries, string, string]>([
     ['num_tokens: many', '4.1', 'num_tokens', 'num_tokens has a value that Cassandra refuses'],
     ['read_request_timeout: 7s', '4.0', 'read_request_timeout', 'read_request_timeout is no setting of 4.0'],
     ['default_keyspace_rf: 3', '3.11', 'default_keyspace_rf', 'default_keyspace_rf is no setting of 3.11'],
@@ -111,50 +112,53 @@ describe('unknown', () => {
       'server_encryption_options.internode_encryption',
       'Cassandra refuses a line beside server_encryption_options.internode_encryption',
     ],
-  ])('what the release refuses: %s, %s', (text, line, name, said) => {
-    expect(why(started(`${text}\n`, line, name))).toBe(said)
+  ])('what the release refuses: %s, %s', (text, series, name, reason) => {
+    expect(getReason(readEffective(`${text}\n`, series, name))).toBe(reason)
   })
   test('beside what is refused in a block, what was loaded is known', () => {
     const text = 'server_encryption_options: {internode_encryption: all, kyestore: x}\n'
-    expect(started(text, '4.1', 'server_encryption_options.internode_encryption')).toMatchObject({ value: 'all' })
-    expect(started(text, '4.1', 'server_encryption_options.keystore').kind).toBe('unknown')
+    expect(readEffective(text, '4.1', 'server_encryption_options.internode_encryption')).toMatchObject({ value: 'all' })
+    expect(readEffective(text, '4.1', 'server_encryption_options.keystore').kind).toBe('unknown')
   })
-  test('without a file', () => expect(why(settingAsStarted(undefined, '4.1', 'num_tokens'))).toBe('no cassandra.yaml'))
+  test('without a file', () =>
+    expect(getReason(getEffectiveSetting(undefined, '4.1', 'num_tokens'))).toBe('no cassandra.yaml'))
   test('a placeholder', () => {
-    const yaml = template('cluster_name: {{ name }}\ndata_file_directories: ["{{ a }}", /b]\n')
-    expect(why(settingAsStarted(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
-    expect(why(settingAsStarted(yaml, '4.1', 'data_file_directories'))).toBe('data_file_directories is a placeholder')
-    expect(why(settingAsWritten(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
+    const yaml = parseAsTemplate('cluster_name: {{ name }}\ndata_file_directories: ["{{ a }}", /b]\n')
+    expect(getReason(getEffectiveSetting(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
+    expect(getReason(getEffectiveSetting(yaml, '4.1', 'data_file_directories'))).toBe(
+      'data_file_directories is a placeholder',
+    )
+    expect(getReason(getRawSetting(yaml, '4.1', 'cluster_name'))).toBe('cluster_name is a placeholder')
   })
   test('branches of a template', () => {
-    const yaml = template('{% if a %}\nnum_tokens: 8\n{% else %}\nnum_tokens: 16\n{% endif %}\n')
-    const said = 'num_tokens is set in several branches of the template'
-    expect(why(settingAsStarted(yaml, '4.1', 'num_tokens'))).toBe(said)
-    expect(why(asLoaded(yaml, '4.1', 'num_tokens'))).toBe(said)
-    expect(why(settingAsWritten(yaml, '4.1', 'num_tokens'))).toBe(said)
+    const yaml = parseAsTemplate('{% if a %}\nnum_tokens: 8\n{% else %}\nnum_tokens: 16\n{% endif %}\n')
+    const reason = 'num_tokens is set in several branches of the template'
+    expect(getReason(getEffectiveSetting(yaml, '4.1', 'num_tokens'))).toBe(reason)
+    expect(getReason(readLoaded(yaml, '4.1', 'num_tokens'))).toBe(reason)
+    expect(getReason(getRawSetting(yaml, '4.1', 'num_tokens'))).toBe(reason)
   })
   test('a template may bring any key', () => {
-    const yaml = template('{% include "more" %}\nsstable: {format: {}}\n')
-    expect(why(settingAsStarted(yaml, '5.0', 'num_tokens'))).toBe('num_tokens may be set elsewhere')
-    expect(why(settingAsStarted(yaml, '5.0', 'sstable.selected_format'))).toBe(
+    const yaml = parseAsTemplate('{% include "more" %}\nsstable: {format: {}}\n')
+    expect(getReason(getEffectiveSetting(yaml, '5.0', 'num_tokens'))).toBe('num_tokens may be set elsewhere')
+    expect(getReason(getEffectiveSetting(yaml, '5.0', 'sstable.selected_format'))).toBe(
       'sstable.selected_format may be set by the template',
     )
-    expect(why(settingAsWritten(yaml, '5.0', 'cluster_name'))).toBe('cluster_name may be set by the template')
+    expect(getReason(getRawSetting(yaml, '5.0', 'cluster_name'))).toBe('cluster_name may be set by the template')
   })
   test('a file that cannot be read whole may hold it; an empty one holds nothing', () => {
-    expect(settingAsStarted(yamlOf('cluster_name: a: b\n'), '5.0', 'num_tokens').kind).toBe('unknown')
-    expect(settingAsStarted(yamlOf(''), '5.0', 'num_tokens')).toEqual({ kind: 'known', value: 1 })
+    expect(getEffectiveSetting(parse('cluster_name: a: b\n'), '5.0', 'num_tokens').kind).toBe('unknown')
+    expect(getEffectiveSetting(parse(''), '5.0', 'num_tokens')).toEqual({ kind: 'known', value: 1 })
   })
 })
 
 describe('as loaded', () => {
   test('before the start fills in what is empty', () => {
-    expect(asLoaded(yamlOf('cluster_name: x\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
-    expect(asLoaded(yamlOf('num_tokens:\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
-    expect(settingAsStarted(yamlOf('num_tokens:\n'), '5.0', 'num_tokens')).toMatchObject({ value: 1 })
+    expect(readLoaded(parse('cluster_name: x\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
+    expect(readLoaded(parse('num_tokens:\n'), '5.0', 'num_tokens')).toEqual({ kind: 'absent' })
+    expect(getEffectiveSetting(parse('num_tokens:\n'), '5.0', 'num_tokens')).toMatchObject({ value: 1 })
   })
   test('an old name is converted', () => {
-    expect(asLoaded(yamlOf('read_request_timeout_in_ms: 7000\n'), '4.1', 'read_request_timeout')).toMatchObject({
+    expect(readLoaded(parse('read_request_timeout_in_ms: 7000\n'), '4.1', 'read_request_timeout')).toMatchObject({
       value: { kind: 'quantity', amount: 7000 },
     })
   })
@@ -166,40 +170,40 @@ describe('as written', () => {
     ['max_hint_window: 3h', 'max_hint_window', '3h'],
     ['max_hint_window: 3h\nmax_hint_window_in_ms: 1', 'max_hint_window', '1'],
     ['num_tokens: "0x10"', 'num_tokens', '0x10'],
-  ])('%s', (text, name, wanted) => {
+  ])('%s', (text, name, expected) => {
     // The same in every release.
-    for (const line of ['3.11', '6.0'] as const)
-      expect(settingAsWritten(yamlOf(`${text}\n`), line, name)).toMatchObject({ kind: 'known', value: wanted })
+    for (const series of ['3.11', '6.0'] as const)
+      expect(getRawSetting(parse(`${text}\n`), series, name)).toMatchObject({ kind: 'known', value: expected })
   })
   test('the default, as the release writes it', () => {
-    expect(settingAsWritten(yamlOf('cluster_name:\n'), '5.0', 'cluster_name')).toEqual({
+    expect(getRawSetting(parse('cluster_name:\n'), '5.0', 'cluster_name')).toEqual({
       kind: 'known',
       value: 'Test Cluster',
     })
-    expect(settingAsWritten(yamlOf('cluster_name: x\n'), '5.0', 'max_hint_window')).toMatchObject({ value: '3h' })
-    expect(settingAsWritten(yamlOf('cluster_name: x\n'), '5.0', 'listen_address')).toEqual({ kind: 'absent' })
+    expect(getRawSetting(parse('cluster_name: x\n'), '5.0', 'max_hint_window')).toMatchObject({ value: '3h' })
+    expect(getRawSetting(parse('cluster_name: x\n'), '5.0', 'listen_address')).toEqual({ kind: 'absent' })
   })
   test.each<[string, unknown]>([
     ['authenticator: org.apache.cassandra.auth.PasswordAuthenticator', 'PasswordAuthenticator'],
     ['authenticator: com.example.Own', 'com.example.Own'],
     ['authenticator: [{class_name: PasswordAuthenticator}]', 'PasswordAuthenticator'],
     ['authenticator: {class_name: PasswordAuthenticator, parameters: {a: b}}', 'PasswordAuthenticator'],
-  ])('a class: %s', (text, wanted) => {
-    expect(classAsWritten(yamlOf(`${text}\n`), '5.0', 'authenticator')).toMatchObject({ value: wanted })
+  ])('a class: %s', (text, expected) => {
+    expect(getRawClassName(parse(`${text}\n`), '5.0', 'authenticator')).toMatchObject({ value: expected })
   })
   test('a block is no text, and a block without a class names none', () => {
-    const yaml = yamlOf('authenticator: {parameters: {a: b}}\n')
-    expect(why(settingAsWritten(yaml, '5.0', 'authenticator'))).toBe('authenticator is no plain value')
-    expect(classAsWritten(yaml, '5.0', 'authenticator')).toEqual({ kind: 'absent' })
+    const yaml = parse('authenticator: {parameters: {a: b}}\n')
+    expect(getReason(getRawSetting(yaml, '5.0', 'authenticator'))).toBe('authenticator is no plain value')
+    expect(getRawClassName(yaml, '5.0', 'authenticator')).toEqual({ kind: 'absent' })
   })
 })
 
-test.each<[string, ReleaseLine, string, string]>([
+test.each<[string, VersionSeries, string, string]>([
   ['max_hint_window_in_ms: 1', '5.0', 'max_hint_window', 'max_hint_window_in_ms'],
   ['cluster_name: x', '4.0', 'max_hint_window', 'max_hint_window_in_ms'],
   ['cluster_name: x', '5.0', 'max_hint_window', 'max_hint_window'],
   ['sstable.selected_format: big', '5.0', 'sstable.selected_format', 'sstable.selected_format'],
   ['sstable: {}', '5.0', 'sstable.selected_format', 'sstable.selected_format'],
-])('the name to show: %s, %s', (text, line, name, shown) => {
-  expect(shownName(yamlOf(`${text}\n`), line, name)).toBe(shown)
+])('the name to show: %s, %s', (text, series, name, expected) => {
+  expect(getSettingDisplayName(parse(`${text}\n`), series, name)).toBe(expected)
 })

@@ -1,7 +1,10 @@
 /** How bounds are said: computed from them, so that a bound and its words cannot differ. */
 import { expect, test } from 'vitest'
-import { ranges } from '../../../server/src/core/validation/cassandra-yaml/start/ranges.ts'
-import { rangeWords, wantedWords } from '../../../server/src/core/validation/cassandra-yaml/start/start-words.ts'
+import { settingRanges } from '../../../server/src/core/validation/cassandra-yaml/start/ranges.ts'
+import {
+  describeExpectedSetting,
+  describeSettingRange,
+} from '../../../server/src/core/validation/cassandra-yaml/start/start-words.ts'
 
 test.each<[string, string, string]>([
   ['phi_convict_threshold', '5.0', 'between 5 and 16'],
@@ -23,13 +26,17 @@ test.each<[string, string, string]>([
   ['sai_options.segment_write_buffer_size', '5.0', 'at most 32768 MiB'],
   ['storage_port', '5.0', 'between 1 and 65535'],
   ['write_tombstone_warn_threshold', '6.0', '-1 or more'],
-])('%s in %s', (setting, line, words) => {
-  const range = ranges.find(one => one.setting === setting && (one.lines as readonly string[]).includes(line))
-  expect(range && rangeWords(range)).toBe(words)
+])('%s in %s', (setting, series, expected) => {
+  const range = settingRanges.find(
+    candidate => candidate.setting === setting && (candidate.series as readonly string[]).includes(series),
+  )
+  expect(range && describeSettingRange(range)).toBe(expected)
 })
 
 test('words and names', () => {
-  expect(wantedWords({ kind: 'words', words: ['auto', 'direct'] })).toBe('auto or direct')
-  expect(wantedWords({ kind: 'words', words: ['true', 'false', 'optional'] })).toBe('true, false or optional')
-  expect(wantedWords({ kind: 'names', names: ['ALL', 'ONE'] })).toBe('ALL, ONE')
+  expect(describeExpectedSetting({ kind: 'words', words: ['auto', 'direct'] })).toBe('auto or direct')
+  expect(describeExpectedSetting({ kind: 'words', words: ['true', 'false', 'optional'] })).toBe(
+    'true, false or optional',
+  )
+  expect(describeExpectedSetting({ kind: 'names', names: ['ALL', 'ONE'] })).toBe('ALL, ONE')
 })

@@ -2,97 +2,109 @@
  * Whether a promise holds in a cluster: by the analysis, with the smallest counterexample, or with the fact that is
  * missing.
  */
-import { lossOf } from '../analysis/network/reachability.ts'
-import { memo } from '../cache/memo.ts'
+import { resolveFailureUnits } from '../analysis/network/reachability.ts'
+import { memoize } from '../cache/memo.ts'
 import { formatDuration } from '../format/duration.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { placedReplication } from '../model/keyspace/workload.ts'
-import type { ReadablePromise, Survival } from '../model/project-config/assertion.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
-import { clockOf } from '../simulation/loss-timeline.ts'
-import { judgeReach } from './promise-of-reach.ts'
-import { judgeDelivery, judgeLocality, judgeRebuild } from './promise-of-time.ts'
-import { survivesLosses } from './promised-losses.ts'
-import { promisedRequests } from './promised-requests.ts'
-import { type AssertionVerdict, existsIn, holds, lossUnit, namedIn, undecidable } from './things-of-a-promise.ts'
+import { getOutageSettings } from '../simulation/loss-timeline.ts'
+import { evaluateReachability } from './promise-of-reach.ts'
+import { evaluateHintDelivery, evaluateLocality, evaluateRebuild } from './promise-of-time.ts'
+import { evaluateSurvival } from './promised-losses.ts'
+import { listAssertedRequests } from './promised-requests.ts'
+import {
+  type AssertionResult,
+  checkEntityExists,
+  listAssertedEntities,
+  passed,
+  toFailureUnit,
+  undecided,
+} from './things-of-a-promise.ts'
 
-const verdictsOf: (cluster: Cluster) => Map<string, AssertionVerdict> = memo(() => new Map())
+const getResultCache: (cluster: Cluster) => Map<string, AssertionResult> = memoize(() => new Map())
 
 /** Remembered by cluster and by what the promise says. */
-export function judgeAssertion(cluster: Cluster, promise: ReadablePromise): AssertionVerdict {
-  const known = verdictsOf(cluster)
-  const key = JSON.stringify(promise, (name, value) => (name === 'span' ? undefined : value))
-  const verdict = known.get(key) ?? judge(cluster, promise)
-  known.set(key, verdict)
-  return verdict
+export function evaluateAssertion(cluster: Cluster, assertion: ValidAssertion): AssertionResult {
+  const cache = getResultCache(cluster)
+  const key = JSON.stringify(assertion, (name, value) => (name === 'span' ? undefined : value))
+  const result = cache.get(key) ?? evaluateUncached(cluster, assertion)
+  cache.set(key, result)
+  return result
 }
 
-function judge(cluster: Cluster, promise: ReadablePromise): AssertionVerdict {
-  const unnamed = namedIn(promise).some(thing => existsIn(cluster, thing.unit, thing.name) !== 'yes')
-  if (unnamed) return { kind: 'elsewhere' }
-  if (promise.kind === 'reaches') return judgeReach(cluster, promise)
-  if (promise.kind === 'delivered') return judgeDelivery(cluster, promise)
-  if (promise.kind === 'rebuilt') return judgeRebuild(cluster, promise)
-  const keyspaces = promise.keyspace
-    ? cluster.keyspaces.filter(({ name }) => name === promise.keyspace!.value)
+function evaluateUncached(cluster: Cluster, assertion: ValidAssertion): AssertionResult {
+  const hasForeignEntity = listAssertedEntities(assertion).some(
+    entity => checkEntityExists(cluster, entity.unit, entity.name) !== 'yes',
+  )
+  if (hasForeignEntity) return { kind: 'elsewhere' }
+  if (assertion.kind === 'reaches') return evaluateReachability(cluster, assertion)
+  if (assertion.kind === 'delivered') return evaluateHintDelivery(cluster, assertion)
+  if (assertion.kind === 'rebuilt') return evaluateRebuild(cluster, assertion)
+  const keyspaces = assertion.keyspace
+    ? cluster.keyspaces.filter(({ name }) => name === assertion.keyspace!.value)
     : cluster.keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
-  if (keyspaces.length === 0) return undecidable('no keyspace is in these files')
-  return worst(
+  if (keyspaces.length === 0) return undecided('no keyspace is in these files')
+  return findWorstResult(
     keyspaces.map(keyspace =>
-      promise.kind === 'survives'
-        ? judgeKeyspace(cluster, keyspace, promise)
-        : judgeLocality(cluster, keyspace, promise),
+      assertion.kind === 'survives'
+        ? evaluateKeyspace(cluster, keyspace, assertion)
+        : evaluateLocality(cluster, keyspace, assertion),
     ),
   )
 }
 
 /** The smallest counterexample, else what is undecidable. */
-function worst(verdicts: readonly AssertionVerdict[]): AssertionVerdict {
-  let failed: Extract<AssertionVerdict, { kind: 'failed' }> | undefined
-  for (const verdict of verdicts)
-    if (verdict.kind === 'failed' && (!failed || verdict.size < failed.size)) failed = verdict
-  return failed ?? verdicts.find(({ kind }) => kind === 'undecidable') ?? holds
+function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
+  let smallest: Extract<AssertionResult, { kind: 'failed' }> | undefined
+  for (const result of results)
+    if (result.kind === 'failed' && (!smallest || result.size < smallest.size)) smallest = result
+  return smallest ?? results.find(({ kind }) => kind === 'undecidable') ?? passed
 }
 
-function judgeKeyspace(cluster: Cluster, keyspace: Keyspace, promise: Survival): AssertionVerdict {
-  const replication = placedReplication(keyspace)
-  if (!replication) return undecidable(`the replication of ${keyspace.name} is not known`)
-  const requests = promisedRequests(cluster, keyspace, replication, promise)
-  if (!requests.ok) return undecidable(requests.error)
+function evaluateKeyspace(cluster: Cluster, keyspace: Keyspace, assertion: SurvivalAssertion): AssertionResult {
+  const replication = getRingReplication(keyspace)
+  if (!replication) return undecided(`the replication of ${keyspace.name} is not known`)
+  const requests = listAssertedRequests(cluster, keyspace, replication, assertion)
+  if (!requests.ok) return undecided(requests.error)
   const projection = projectCluster(cluster)
-  const verdicts = requests.value.map(request =>
-    survivesLosses({ cluster, projection, replication, request, keyspace: keyspace.name }, promise.loss),
+  const results = requests.value.map(request =>
+    evaluateSurvival({ cluster, projection, replication, request, keyspace: keyspace.name }, assertion.failure),
   )
-  return worst([...verdicts, ...repairSpared(cluster, keyspace, promise)])
+  return findWorstResult([...results, ...evaluateHintCoverage(cluster, keyspace, assertion)])
 }
 
 /** `for 6h`: hints hold everything that is written meanwhile, so that no repair is owed. */
-function repairSpared(
+function evaluateHintCoverage(
   cluster: Cluster,
   { name }: Keyspace,
-  { loss: promised, forSeconds }: Survival,
-): readonly AssertionVerdict[] {
-  if (forSeconds === undefined) return []
-  const { shape, network } = projectCluster(cluster)
-  const named = promised.named.map(({ unit, name: called }) => lossUnit(unit, called.value))
+  { failure: asserted, outageSeconds }: SurvivalAssertion,
+): readonly AssertionResult[] {
+  if (outageSeconds === undefined) return []
+  const { topology, network } = projectCluster(cluster)
+  const named = asserted.named.map(({ unit, name: unitName }) => toFailureUnit(unit, unitName.value))
   // Any datacenter may be the one that no hints are kept for.
-  const losses = promised.any.length > 0 ? shape.datacenters.map(each => [lossUnit('datacenter', each)]) : [named]
-  return losses.flatMap(units => {
-    const clock = clockOf(cluster, lossOf(shape, network, units).loss, [name])
-    const because = whyRepairIsOwed(clock, forSeconds)
-    if (because === undefined) return []
+  const failures =
+    asserted.any.length > 0
+      ? topology.datacenters.map(datacenter => [toFailureUnit('datacenter', datacenter)])
+      : [named]
+  return failures.flatMap(units => {
+    const settings = getOutageSettings(cluster, resolveFailureUnits(topology, network, units).failure, [name])
+    const reason = findRepairReason(settings, outageSeconds)
+    if (reason === undefined) return []
     return [
-      { kind: 'failed', size: 1, because: `a repair of ${name} is owed: ${because}`, keyspace: name, datacenters: [] },
+      { kind: 'failed', size: 1, reason: `a repair of ${name} is owed: ${reason}`, keyspace: name, datacenters: [] },
     ]
   })
 }
 
-function whyRepairIsOwed(clock: ReturnType<typeof clockOf>, forSeconds: number): string | undefined {
-  if (clock.whyNoHints !== undefined)
-    return `${clock.hintsEnabled ? 'some writes have no hints' : 'no hints are stored'}, because ${clock.whyNoHints}`
-  if (clock.maxHintWindow < forSeconds)
-    return `hints are stored for ${formatDuration(clock.maxHintWindow * 1000, 'rounded')} only`
-  const expired = clock.tables?.find(({ gcGraceSeconds }) => gcGraceSeconds < forSeconds)
+function findRepairReason(settings: ReturnType<typeof getOutageSettings>, forSeconds: number): string | undefined {
+  if (settings.noHintsReason !== undefined)
+    return `${settings.hintsEnabled ? 'some writes have no hints' : 'no hints are stored'}, because ${settings.noHintsReason}`
+  if (settings.maxHintWindow < forSeconds)
+    return `hints are stored for ${formatDuration(settings.maxHintWindow * 1000, 'rounded')} only`
+  const expired = settings.tables?.find(({ gcGraceSeconds }) => gcGraceSeconds < forSeconds)
   if (!expired) return undefined
   const grace = formatDuration(expired.gcGraceSeconds * 1000, 'rounded')
   return `hints for ${expired.name} expire after its gc_grace_seconds, ${grace}`

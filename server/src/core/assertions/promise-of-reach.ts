@@ -3,116 +3,136 @@
  * runs over.
  */
 
-import { nodesTalk } from '../analysis/network/reach-after-loss.ts'
+import { canNodesCommunicate } from '../analysis/network/reach-after-loss.ts'
 import {
-  type Chain,
-  type Loss,
-  lossOf,
+  type Failure,
+  formatTunnelName,
+  type GatewayChain,
+  getTunnelKey,
+  listChainTunnels,
   type Network,
-  nothingLost,
-  route,
-  tunnelKey,
-  tunnelName,
-  tunnelsOfChain,
+  noFailure,
+  resolveFailureUnits,
+  routeKind,
 } from '../analysis/network/reachability.ts'
-import { wayBetween } from '../analysis/network/routes.ts'
-import type { ClusterShape } from '../analysis/ring/cluster-shape.ts'
-import { type Cluster, isComplete } from '../model/cluster/cluster.ts'
-import type { AssertedEnd, AssertedUnit, Reach } from '../model/project-config/assertion.ts'
+import { getRoute } from '../analysis/network/routes.ts'
+import type { ClusterTopology } from '../analysis/ring/cluster-shape.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { AssertedEndpoint, AssertedUnit, ReachabilityAssertion } from '../model/project-config/assertion.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
-import { type AssertionVerdict, holds, lossUnit, missingOf, undecidable } from './things-of-a-promise.ts'
+import {
+  type AssertionResult,
+  describeMissingTopology,
+  passed,
+  toFailureUnit,
+  undecided,
+} from './things-of-a-promise.ts'
 
-interface Mesh {
-  readonly shape: ClusterShape
+interface ClusterNetwork {
+  readonly topology: ClusterTopology
   readonly network: Network
 }
 
 /** Two nodes by index. */
-type Pair = readonly [number, number]
+type NodePair = readonly [number, number]
 
-export function judgeReach(cluster: Cluster, promise: Reach): AssertionVerdict {
+export function evaluateReachability(cluster: Cluster, assertion: ReachabilityAssertion): AssertionResult {
   const projection = projectCluster(cluster)
-  const { shape, network } = projection
-  const { any, named } = promise.loss
+  const { topology, network } = projection
+  const { any, named } = assertion.failure
   const units = any.map(({ unit }) => unit)
   if (!network) {
-    const overTheMesh = units.length === 0 || units.some(unit => unit === 'tunnel' || unit === 'gateway')
-    return overTheMesh ? undecidable('no WireGuard file of the cluster is here') : holds
+    const dependsOnMesh = units.length === 0 || units.some(unit => unit === 'tunnel' || unit === 'gateway')
+    return dependsOnMesh ? undecided('no WireGuard file of the cluster is here') : passed
   }
-  const things = named.map(({ unit, name }) => lossUnit(unit, name.value))
-  const { loss } = lossOf(shape, network, things)
-  for (const pair of pairsOf(shape, promise)) {
-    if (pair.some(node => loss.hosts.has(node))) continue
-    const broken = brokenPair({ shape, network }, pair, loss, units)
-    if (broken) return broken
+  const namedUnits = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
+  const { failure } = resolveFailureUnits(topology, network, namedUnits)
+  for (const pair of listNodePairs(topology, assertion)) {
+    if (pair.some(node => failure.hosts.has(node))) continue
+    const result = evaluatePair({ topology, network }, pair, failure, units)
+    if (result) return result
   }
-  if (!isComplete(cluster)) return undecidable(missingOf(cluster, projection, 'node'))
-  return projection.networkIsKnown ? holds : undecidable(network.assuming[0]!)
+  if (!isClusterComplete(cluster)) return undecided(describeMissingTopology(cluster, projection, 'node'))
+  return projection.isNetworkKnown ? passed : undecided(network.assumptions[0]!)
 }
 
-function* pairsOf(shape: ClusterShape, { from, to }: Reach): Generator<Pair> {
+function* listNodePairs(
+  topology: ClusterTopology,
+  { clientDatacenters, to }: ReachabilityAssertion,
+): Generator<NodePair> {
   // "every datacenter reaches every other": pairs within one datacenter are not asked for.
-  const apart = isDatacenter(shape, from) && isDatacenter(shape, to)
-  const ends = nodesOf(shape, to)
-  for (const a of nodesOf(shape, from))
-    for (const b of ends) if (a !== b && !(apart && shape.datacenterOf[a] === shape.datacenterOf[b])) yield [a, b]
+  const isCrossDatacenter = isDatacenter(topology, clientDatacenters) && isDatacenter(topology, to)
+  const targets = resolveNodes(topology, to)
+  for (const a of resolveNodes(topology, clientDatacenters))
+    for (const b of targets)
+      if (a !== b && !(isCrossDatacenter && topology.datacenterByNode[a] === topology.datacenterByNode[b])) yield [a, b]
 }
 
-function isDatacenter(shape: ClusterShape, end: AssertedEnd): boolean {
+function isDatacenter(topology: ClusterTopology, end: AssertedEndpoint): boolean {
   if (end.kind === 'every' || end.unit !== undefined) return end.unit === 'datacenter'
-  return shape.datacenters.includes(end.name.value)
+  return topology.datacenters.includes(end.name.value)
 }
 
-function nodesOf(shape: ClusterShape, end: AssertedEnd): readonly number[] {
-  const all = shape.nodes.map((_, i) => i)
-  if (end.kind === 'every') return all
-  const datacenter = shape.datacenters.indexOf(end.name.value)
-  if (end.unit !== 'node' && datacenter >= 0) return all.filter(i => shape.datacenterOf[i] === datacenter)
-  return all.filter(i => shape.nodes[i]!.name === end.name.value)
+function resolveNodes(topology: ClusterTopology, end: AssertedEndpoint): readonly number[] {
+  const indexes = topology.nodes.map((_, i) => i)
+  if (end.kind === 'every') return indexes
+  const datacenter = topology.datacenters.indexOf(end.name.value)
+  if (end.unit !== 'node' && datacenter >= 0) return indexes.filter(i => topology.datacenterByNode[i] === datacenter)
+  return indexes.filter(i => topology.nodes[i]!.name === end.name.value)
 }
 
 /** Why a pair does not talk after a loss, or after that and one more thing of these kinds. */
-function brokenPair(
-  mesh: Mesh,
-  [a, b]: Pair,
-  loss: Loss,
+function evaluatePair(
+  mesh: ClusterNetwork,
+  [a, b]: NodePair,
+  failure: Failure,
   units: readonly AssertedUnit[],
-): AssertionVerdict | undefined {
-  const { shape } = mesh
-  const [from, to] = [shape.nodes[a]!, shape.nodes[b]!]
-  const pair = `${from.name} in ${from.datacenter} does not reach ${to.name} in ${to.datacenter}`
+): AssertionResult | undefined {
+  const { topology } = mesh
+  const [from, to] = [topology.nodes[a]!, topology.nodes[b]!]
+  const problem = `${from.name} in ${from.datacenter} does not reach ${to.name} in ${to.datacenter}`
   const datacenters = [from.datacenter, to.datacenter]
-  if (!nodesTalk(mesh, loss, a, b)) {
-    const atRest = !nodesTalk(mesh, nothingLost, a, b)
-    const because = `${pair}${atRest ? ', with nothing lost' : ''}`
-    return { kind: 'failed', size: atRest ? 0 : 1, because, datacenters }
+  if (!canNodesCommunicate(mesh, failure, a, b)) {
+    const alreadyFails = !canNodesCommunicate(mesh, noFailure, a, b)
+    const reason = `${problem}${alreadyFails ? ', with nothing lost' : ''}`
+    return { kind: 'failed', size: alreadyFails ? 0 : 1, reason, datacenters }
   }
   for (const unit of units) {
-    const cutter = cutterOf(mesh, unit, [a, b]) ?? cutterOf(mesh, unit, [b, a])
-    if (cutter === undefined) continue
+    const unitName = findDisconnectingUnit(mesh, unit, [a, b]) ?? findDisconnectingUnit(mesh, unit, [b, a])
+    if (unitName === undefined) continue
     const kind = unit === 'gateway' || unit === 'node' ? '' : `${unit} `
-    return { kind: 'failed', size: 1, because: `${pair} without ${kind}${cutter}`, datacenters }
+    return { kind: 'failed', size: 1, reason: `${problem} without ${kind}${unitName}`, datacenters }
   }
   return undefined
 }
 
 /** One thing of a kind, not holding either node, whose loss cuts the way; undefined when there is none. */
-function cutterOf({ shape, network }: Mesh, unit: AssertedUnit, [from, to]: Pair): string | undefined {
-  const way = wayBetween(network.routes, from, to)
-  const nameOfTunnel = (key: number) => tunnelName(network.hosts, key)
-  if (way === route.tunnel && unit === 'tunnel') return nameOfTunnel(tunnelKey(network.hosts.length, from, to))
-  const chain = way < 0 ? undefined : network.chains[way]
+function findDisconnectingUnit(
+  { topology, network }: ClusterNetwork,
+  unit: AssertedUnit,
+  [from, to]: NodePair,
+): string | undefined {
+  const routeId = getRoute(network.routes, from, to)
+  const formatTunnel = (key: number) => formatTunnelName(network.hosts, key)
+  if (routeId === routeKind.tunnel && unit === 'tunnel')
+    return formatTunnel(getTunnelKey(network.hosts.length, from, to))
+  const chain = routeId < 0 ? undefined : network.chains[routeId]
   if (!chain) return undefined
-  if (unit === 'tunnel') return tunnelsOfChain(network, chain, from, to).map(nameOfTunnel)[0]
+  if (unit === 'tunnel') return listChainTunnels(network, chain, from, to).map(formatTunnel)[0]
   if (unit === 'gateway') return chain.via.map(host => network.hosts[host]!)[0]
-  return onTheWay(shape, unit, chain, [from, to])
+  return findTransitUnit(topology, unit, chain, [from, to])
 }
 
 /** A node between two others, or its rack or datacenter where neither end is in it. */
-function onTheWay(shape: ClusterShape, unit: AssertedUnit, { via }: Chain, pair: Pair): string | undefined {
-  const ends = pair.map(node => shape.nodes[node]!)
+function findTransitUnit(
+  topology: ClusterTopology,
+  unit: AssertedUnit,
+  { via }: GatewayChain,
+  pair: NodePair,
+): string | undefined {
+  const ends = pair.map(node => topology.nodes[node]!)
   for (const host of via) {
-    const node = shape.nodes[host]
+    const node = topology.nodes[host]
     if (!node) continue
     const { name, datacenter, rack } = node
     if (unit === 'node') return name

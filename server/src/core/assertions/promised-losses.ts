@@ -4,57 +4,66 @@
  */
 
 import {
-  type FatalSets,
+  computeResilienceRows,
+  type FailureUnitKind,
+  type MinimalCutSets,
   type ResilienceRow,
-  resilienceRows,
-  type UnitKind,
 } from '../analysis/cut-sets/smallest-fatal-set.ts'
-import { askedRequest, hasEmptyCopiesAnywhere } from '../analysis/failure/asked-request.ts'
-import type { SingleLoss } from '../analysis/failure/single-loss.ts'
-import { fatalAlone } from '../analysis/failure/single-loss-search.ts'
+import { hasScatteredEmptyReplicas, resolveRequest } from '../analysis/failure/asked-request.ts'
+import type { SinglePointOfFailure } from '../analysis/failure/single-loss.ts'
+import { findSinglePointsOfFailure } from '../analysis/failure/single-loss-search.ts'
 import {
-  gatewaysOf,
-  type LossUnit,
-  lossOf,
-  nothingLost,
-  tunnelName,
-  tunnelsOf,
+  type FailureUnit,
+  formatTunnelName,
+  listGateways,
+  listUsedTunnels,
+  noFailure,
+  resolveFailureUnits,
 } from '../analysis/network/reachability.ts'
-import { checksOf } from '../analysis/requests/request-checks.ts'
-import { replicationKey } from '../analysis/ring/cluster-shape.ts'
-import { memo } from '../cache/memo.ts'
-import { say } from '../format/say.ts'
-import { list } from '../format/words.ts'
-import { type Cluster, isComplete } from '../model/cluster/cluster.ts'
-import type { AssertedLoss, AssertedUnit } from '../model/project-config/assertion.ts'
+import { getRequirements } from '../analysis/requests/request-checks.ts'
+import { getReplicationKey } from '../analysis/ring/cluster-shape.ts'
+import { memoize } from '../cache/memo.ts'
+import { msg } from '../format/say.ts'
+import { formatList } from '../format/words.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { AssertedFailure, AssertedUnit } from '../model/project-config/assertion.ts'
 import type { ClusterProjection } from '../simulation/cluster-projection.ts'
 import { operationNouns } from '../simulation/operation-words.ts'
-import { type RequestInCluster, requestAfter } from '../simulation/request-after-loss.ts'
-import { shortageText } from '../simulation/shortage-words.ts'
-import { fatalCuts } from '../simulation/workload-cuts.ts'
-import { lossQuestion } from '../simulation/workload-losses.ts'
-import { type AssertionVerdict, holds, lossUnit, missingOf, tokensMissing, undecidable } from './things-of-a-promise.ts'
+import { evaluateAvailability, type RequestInCluster } from '../simulation/request-after-loss.ts'
+import { describeShortage } from '../simulation/shortage-words.ts'
+import { findCriticalNetworkUnits } from '../simulation/workload-cuts.ts'
+import { buildFailureQuery } from '../simulation/workload-losses.ts'
+import {
+  type AssertionResult,
+  describeMissingTokens,
+  describeMissingTopology,
+  passed,
+  toFailureUnit,
+  undecided,
+} from './things-of-a-promise.ts'
 
 /** A request of a promise on one keyspace. */
-export interface PromisedRequest extends RequestInCluster {
+export interface AssertedRequest extends RequestInCluster {
   readonly cluster: Cluster
   readonly keyspace: string
 }
 
-type AnyOfKind = AssertedLoss['any'][number]
+type UnitAllowance = AssertedFailure['any'][number]
 
-export function survivesLosses(asked: PromisedRequest, { any, named }: AssertedLoss): AssertionVerdict {
+export function evaluateSurvival(context: AssertedRequest, { any, named }: AssertedFailure): AssertionResult {
   const units = [...any, ...named].map(({ unit }) => unit)
-  if (!asked.projection.network && units.some(unit => unit === 'tunnel' || unit === 'gateway'))
-    return undecidable('no WireGuard file of the cluster is here')
-  const fixed = named.map(({ unit, name }) => lossUnit(unit, name.value))
+  if (!context.projection.network && units.some(unit => unit === 'tunnel' || unit === 'gateway'))
+    return undecided('no WireGuard file of the cluster is here')
+  const fixed = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const [only] = any
-  return only && any.length === 1 && fixed.length === 0 ? anyOfOneKind(asked, only) : anyChoice(asked, any, fixed)
+  return only && any.length === 1 && fixed.length === 0
+    ? evaluateByCutSets(context, only)
+    : evaluateByEnumeration(context, any, fixed)
 }
 
 // Any so many of one kind: by the smallest fatal sets
 
-const kinds: { readonly [U in AssertedUnit]: UnitKind } = {
+const unitKindByUnit: { readonly [U in AssertedUnit]: FailureUnitKind } = {
   node: 'nodes',
   rack: 'racks',
   datacenter: 'datacenters',
@@ -62,66 +71,70 @@ const kinds: { readonly [U in AssertedUnit]: UnitKind } = {
   gateway: 'gateways',
 }
 
-function anyOfOneKind(asked: PromisedRequest, { number, unit }: AnyOfKind): AssertionVerdict {
-  const { cluster, projection, request } = asked
-  const row = resilienceOf(asked)
-  if (!row) return undecidable(`no node of ${request.client} is here`)
-  const fatal = row.smallestFatal[kinds[unit]]
-  const isWhole = isWhollyKnown(cluster, unit)
-  const own = ownUnits(projection, request.client, unit)
-  if (isWhole && fatal.size !== null && fatal.size <= number && fatal.basis === 'exact') {
-    const found = theFatal(asked, { ...fatal, size: fatal.size }, unit, own)
-    return found.kind === 'holds' ? anyChoice(asked, [{ number, unit }], []) : found
+function evaluateByCutSets(context: AssertedRequest, { count, unit }: UnitAllowance): AssertionResult {
+  const { cluster, projection, request } = context
+  const row = findResilienceRow(context)
+  if (!row) return undecided(`no node of ${request.client} is here`)
+  const cutSets = row.smallestFatal[unitKindByUnit[unit]]
+  const isFullyKnown = areUnitsKnown(cluster, unit)
+  const clientUnits = listClientUnits(projection, request.client, unit)
+  if (isFullyKnown && cutSets.size !== null && cutSets.size <= count && cutSets.basis === 'exact') {
+    const result = evaluateCutSets(context, { ...cutSets, size: cutSets.size }, unit, clientUnits)
+    return result.kind === 'holds' ? evaluateByEnumeration(context, [{ count, unit }], []) : result
   }
-  const alone = fatalByItself(asked, unit)
-  if (alone) return withoutOne(asked, alone)
-  if (own && own.length <= number && (isWhole || unit === 'datacenter')) {
-    const rest = request.failover.length > 0 ? number - own.length : 0
-    const found = anyChoice(asked, rest > 0 ? [{ number: rest, unit }] : [], own)
-    if (found.kind !== 'holds') return found
+  const singleFailure = findSingleCutUnit(context, unit)
+  if (singleFailure) return reportSingleFailure(context, singleFailure)
+  if (clientUnits && clientUnits.length <= count && (isFullyKnown || unit === 'datacenter')) {
+    const rest = request.failover.length > 0 ? count - clientUnits.length : 0
+    const result = evaluateByEnumeration(context, rest > 0 ? [{ count: rest, unit }] : [], clientUnits)
+    if (result.kind !== 'holds') return result
   }
-  if (!isWhole) return undecidable(missingOf(cluster, projection, unit))
-  return withinSearched(asked, fatal, { number, unit })
+  if (!isFullyKnown) return undecided(describeMissingTopology(cluster, projection, unit))
+  return evaluateSearchBounds(context, cutSets, { count, unit })
 }
 
 /** What the smallest fatal sets come to; kept where clients of a lost datacenter may be served elsewhere. */
-function theFatal(
-  asked: PromisedRequest,
-  { size, sets }: FatalSets & { readonly size: number },
+function evaluateCutSets(
+  context: AssertedRequest,
+  { size, sets }: MinimalCutSets & { readonly size: number },
   unit: AssertedUnit,
-  own: readonly LossUnit[] | undefined,
-): AssertionVerdict {
+  clientUnits: readonly FailureUnit[] | undefined,
+): AssertionResult {
   const [set] = sets
   if (set)
-    return judged(
-      asked,
-      set.map(name => lossUnit(unit, name)),
+    return evaluateFailure(
+      context,
+      set.map(name => toFailureUnit(unit, name)),
     )
-  const mayMove = asked.request.failover.length > 0 && own !== undefined && own.length <= size
-  return mayMove ? holds : lostTogether(asked, size, unit)
+  const mayFailOver = context.request.failover.length > 0 && clientUnits !== undefined && clientUnits.length <= size
+  return mayFailOver ? passed : reportUnnamedCutSet(context, size, unit)
 }
 
 /** In larger clusters one loss takes too long for trying many. */
-const mostNodesForTrying = 100
+const maxNodesToEnumerate = 100
 
 /** Kept unless a loss of that size may be fatal: for some tokens, or for the search did not come so far. */
-function withinSearched(asked: PromisedRequest, { size, atLeast }: FatalSets, any: AnyOfKind): AssertionVerdict {
-  const { shape } = asked.projection
-  if (size !== null && size <= any.number) return undecidable(whatDecides(asked))
-  if (atLeast === undefined || atLeast > any.number) return holds
-  if (shape.nodes.length <= mostNodesForTrying) return anyChoice(asked, [any], [])
-  return undecidable(`${shape.nodes.length} nodes with tunnels to different others have too many losses to try`)
+function evaluateSearchBounds(
+  context: AssertedRequest,
+  { size, atLeast }: MinimalCutSets,
+  allowance: UnitAllowance,
+): AssertionResult {
+  const { topology } = context.projection
+  if (size !== null && size <= allowance.count) return undecided(describeMissingFact(context))
+  if (atLeast === undefined || atLeast > allowance.count) return passed
+  if (topology.nodes.length <= maxNodesToEnumerate) return evaluateByEnumeration(context, [allowance], [])
+  return undecided(`${topology.nodes.length} nodes with tunnels to different others have too many losses to try`)
 }
 
 /** By replication, operation, levels and client datacenter. */
-const rowsOf: (cluster: Cluster) => Map<string, ResilienceRow | undefined> = memo(() => new Map())
+const getRowCache: (cluster: Cluster) => Map<string, ResilienceRow | undefined> = memoize(() => new Map())
 
-function resilienceOf({ cluster, projection, replication, request }: PromisedRequest): ResilienceRow | undefined {
+function findResilienceRow({ cluster, projection, replication, request }: AssertedRequest): ResilienceRow | undefined {
   const { operation, level, commitLevel, client } = request
-  const rows = rowsOf(cluster)
-  const key = `${replicationKey(replication)} ${operation} ${level} ${commitLevel ?? ''} ${client}`
+  const rows = getRowCache(cluster)
+  const key = `${getReplicationKey(replication)} ${operation} ${level} ${commitLevel ?? ''} ${client}`
   if (!rows.has(key)) {
-    const [row] = resilienceRows(projection.view, [{ name: '', replication }], {
+    const [row] = computeResilienceRows(projection.simulated, [{ name: '', replication }], {
       operations: [operation],
       levels: [level],
       ...(commitLevel ? { commitLevels: [commitLevel] } : {}),
@@ -133,168 +146,194 @@ function resilienceOf({ cluster, projection, replication, request }: PromisedReq
 }
 
 /** Counts of nodes and racks are what they seem. */
-function isWhollyKnown(cluster: Cluster, unit: AssertedUnit): boolean {
-  return isComplete(cluster) && (unit !== 'rack' || !cluster.datacenters.some(({ racksUnknown }) => racksUnknown))
+function areUnitsKnown(cluster: Cluster, unit: AssertedUnit): boolean {
+  return (
+    isClusterComplete(cluster) && (unit !== 'rack' || !cluster.datacenters.some(({ racksUnknown }) => racksUnknown))
+  )
 }
 
 /** One thing that is fatal whatever else there is: certain in a cluster that is not wholly known, too. */
-function fatalByItself({ cluster, projection, replication, request }: PromisedRequest, unit: AssertedUnit) {
+function findSingleCutUnit({ cluster, projection, replication, request }: AssertedRequest, unit: AssertedUnit) {
   const { operation, level, commitLevel, client } = request
-  const { paxos, release } = projection.view
-  const asks = checksOf(
+  const { paxos, version } = projection.simulated
+  const resolved = getRequirements(
     { operation, level, datacenter: client, ...(commitLevel ? { commitLevel } : {}), ...(paxos ? { paxos } : {}) },
     replication,
-    release,
+    version,
   )
-  if (asks.kind !== 'checks') return undefined
-  const question = lossQuestion(cluster, replication, asks.checks, client)
-  if (unit === 'tunnel' || unit === 'gateway') return fatalCuts(cluster, question, unit)[0]
-  return fatalAlone(question, unit).find(({ certainty }) => certainty !== 'possible')
+  if (resolved.kind !== 'checks') return undefined
+  const query = buildFailureQuery(cluster, replication, resolved.requirements, client)
+  if (unit === 'tunnel' || unit === 'gateway') return findCriticalNetworkUnits(cluster, query, unit)[0]
+  return findSinglePointsOfFailure(query, unit).find(({ certainty }) => certainty !== 'possible')
 }
 
-function withoutOne(asked: PromisedRequest, { kind, datacenter, units, short }: SingleLoss): AssertionVerdict {
+function reportSingleFailure(
+  context: AssertedRequest,
+  { kind, datacenter, units, short }: SinglePointOfFailure,
+): AssertionResult {
   const [name = ''] = units
-  const lost = {
+  const failedUnits = {
     node: `any node of ${datacenter} that holds the data`,
-    rack: units.length === 1 ? `rack ${datacenter}/${name}` : `one of the racks ${list(units)} of ${datacenter}`,
+    rack: units.length === 1 ? `rack ${datacenter}/${name}` : `one of the racks ${formatList(units)} of ${datacenter}`,
     datacenter,
     tunnel: `tunnel ${name}`,
     gateway: `gateway ${name}`,
   }[kind]
-  return failed(asked, { size: 1, lost, because: shortageText(short) })
+  return createFailedResult(context, { size: 1, failedUnits, reason: describeShortage(short) })
 }
 
-function lostTogether(asked: PromisedRequest, size: number, unit: AssertedUnit): AssertionVerdict {
-  return failed(asked, {
+function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: AssertedUnit): AssertionResult {
+  return createFailedResult(context, {
     size,
-    lost: size === 1 ? `a ${unit} that holds the data` : `${size} ${kinds[unit]} that hold copies of the same data`,
-    because: 'some of it is not served',
+    failedUnits:
+      size === 1
+        ? `a ${unit} that holds the data`
+        : `${size} ${unitKindByUnit[unit]} that hold copies of the same data`,
+    reason: 'some of it is not served',
   })
 }
 
 /** What takes every node of a datacenter; undefined where units of the kind cannot. */
-function ownUnits({ shape, network }: ClusterProjection, client: string, unit: AssertedUnit): LossUnit[] | undefined {
-  const at = shape.datacenters.indexOf(client)
-  const nodes = (shape.nodesOfDatacenter[at] ?? []).map(node => shape.nodes[node]!)
+function listClientUnits(
+  { topology, network }: ClusterProjection,
+  client: string,
+  unit: AssertedUnit,
+): FailureUnit[] | undefined {
+  const index = topology.datacenters.indexOf(client)
+  const nodes = (topology.nodesByDatacenter[index] ?? []).map(node => topology.nodes[node]!)
   if (nodes.length === 0 || unit === 'tunnel') return undefined
   if (unit === 'datacenter') return [{ kind: 'datacenter', name: client }]
   if (unit === 'rack')
     return [...new Set(nodes.map(({ rack }) => rack))].map(rack => ({ kind: 'rack', datacenter: client, rack }))
-  const forwards = new Set(unit === 'gateway' && network ? gatewaysOf(network) : [])
-  const isEvery = unit === 'node' || shape.nodesOfDatacenter[at]!.every(node => forwards.has(node))
-  return isEvery ? nodes.map(({ name }) => ({ kind: unit, name })) : undefined
+  const gateways = new Set(unit === 'gateway' && network ? listGateways(network) : [])
+  const coversAllNodes = unit === 'node' || topology.nodesByDatacenter[index]!.every(node => gateways.has(node))
+  return coversAllNodes ? nodes.map(({ name }) => ({ kind: unit, name })) : undefined
 }
 
 // Everything else: by trying
 
 /** So many losses are tried while somebody types. */
-const mostTried = 2000
+const maxEnumeratedFailures = 2000
 
 /** Every choice of up to so many of each kind, the smallest first, together with what is lost anyway. */
-function anyChoice(asked: PromisedRequest, any: readonly AnyOfKind[], fixed: readonly LossUnit[]): AssertionVerdict {
-  const { cluster, projection } = asked
-  const unknownKind = any.find(({ unit }) => !isWhollyKnown(cluster, unit))
-  if (unknownKind && unknownKind.unit !== 'datacenter')
-    return undecidable(missingOf(cluster, projection, unknownKind.unit))
-  const pools = any.map(({ number, unit }) => ({ number, units: unitsOf(projection, unit) }))
-  const most = any.reduce((sum, { number }) => sum + number, 0)
+function evaluateByEnumeration(
+  context: AssertedRequest,
+  allowances: readonly UnitAllowance[],
+  fixed: readonly FailureUnit[],
+): AssertionResult {
+  const { cluster, projection } = context
+  const unknownAllowance = allowances.find(({ unit }) => !areUnitsKnown(cluster, unit))
+  if (unknownAllowance && unknownAllowance.unit !== 'datacenter')
+    return undecided(describeMissingTopology(cluster, projection, unknownAllowance.unit))
+  const pools = allowances.map(({ count, unit }) => ({ number: count, units: listUnits(projection, unit) }))
+  const maxSize = allowances.reduce((sum, { count }) => sum + count, 0)
   let tried = 0
-  let unknown: AssertionVerdict | undefined
-  for (let size = 0; size <= most; size++)
-    for (const chosen of choices(pools, size)) {
-      if (++tried > mostTried) return undecidable(`more than ${mostTried} different losses would have to be tried`)
-      const verdict = judged(asked, [...fixed, ...chosen])
-      if (verdict.kind === 'failed') return verdict
-      if (verdict.kind === 'undecidable') unknown ??= verdict
+  let firstUndecided: AssertionResult | undefined
+  for (let size = 0; size <= maxSize; size++)
+    for (const chosen of enumerateChoices(pools, size)) {
+      if (++tried > maxEnumeratedFailures)
+        return undecided(`more than ${maxEnumeratedFailures} different losses would have to be tried`)
+      const result = evaluateFailure(context, [...fixed, ...chosen])
+      if (result.kind === 'failed') return result
+      if (result.kind === 'undecidable') firstUndecided ??= result
     }
-  return unknown ?? holds
+  return firstUndecided ?? passed
 }
 
-function unitsOf({ shape, network }: ClusterProjection, unit: AssertedUnit): readonly LossUnit[] {
+function listUnits({ topology, network }: ClusterProjection, unit: AssertedUnit): readonly FailureUnit[] {
   switch (unit) {
     case 'node':
-      return shape.nodes.map(({ name }) => ({ kind: 'node', name }))
+      return topology.nodes.map(({ name }) => ({ kind: 'node', name }))
     case 'rack':
-      return shape.racks.map(({ datacenter, name }) => ({
+      return topology.racks.map(({ datacenter, name }) => ({
         kind: 'rack',
-        datacenter: shape.datacenters[datacenter]!,
+        datacenter: topology.datacenters[datacenter]!,
         rack: name,
       }))
     case 'datacenter':
-      return shape.datacenters.map(name => ({ kind: 'datacenter', name }))
+      return topology.datacenters.map(name => ({ kind: 'datacenter', name }))
     case 'gateway':
-      return (network ? gatewaysOf(network) : []).map(host => ({ kind: 'gateway', name: network!.hosts[host]! }))
+      return (network ? listGateways(network) : []).map(host => ({ kind: 'gateway', name: network!.hosts[host]! }))
     case 'tunnel':
-      return (network ? tunnelsOf(network) : []).map(key => lossUnit('tunnel', tunnelName(network!.hosts, key)))
+      return (network ? listUsedTunnels(network) : []).map(key =>
+        toFailureUnit('tunnel', formatTunnelName(network!.hosts, key)),
+      )
   }
 }
 
-interface Pool {
+interface UnitPool {
   readonly number: number
-  readonly units: readonly LossUnit[]
+  readonly units: readonly FailureUnit[]
 }
 
 /** Sets of `size` units in all, at most `number` from each pool. */
-function* choices([pool, ...others]: readonly Pool[], size: number): Generator<readonly LossUnit[]> {
+function* enumerateChoices(
+  [pool, ...otherPools]: readonly UnitPool[],
+  size: number,
+): Generator<readonly FailureUnit[]> {
   if (!pool) {
     if (size === 0) yield []
     return
   }
-  for (let own = 0; own <= Math.min(size, pool.number); own++)
-    for (const chosen of subsets(pool.units, own))
-      for (const further of choices(others, size - own)) yield [...chosen, ...further]
+  for (let taken = 0; taken <= Math.min(size, pool.number); taken++)
+    for (const chosen of enumerateSubsets(pool.units, taken))
+      for (const rest of enumerateChoices(otherPools, size - taken)) yield [...chosen, ...rest]
 }
 
-function* subsets<T>(list: readonly T[], size: number, from = 0): Generator<readonly T[]> {
+function* enumerateSubsets<T>(items: readonly T[], size: number, start = 0): Generator<readonly T[]> {
   if (size === 0) yield []
   else
-    for (let at = from; at <= list.length - size; at++)
-      for (const rest of subsets(list, size - 1, at + 1)) yield [list[at]!, ...rest]
+    for (let index = start; index <= items.length - size; index++)
+      for (const rest of enumerateSubsets(items, size - 1, index + 1)) yield [items[index]!, ...rest]
 }
 
 /** What one certain loss does. */
-function judged(asked: PromisedRequest, units: readonly LossUnit[]): AssertionVerdict {
-  const { cluster, projection } = asked
-  const { loss, unknownUnits } = lossOf(projection.shape, projection.network, units)
+function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]): AssertionResult {
+  const { cluster, projection } = context
+  const { failure, unknownUnits } = resolveFailureUnits(projection.topology, projection.network, units)
   // A tunnel that no traffic uses changes nothing.
-  if (unknownUnits.some(({ kind }) => kind !== 'tunnel')) return undecidable(missingOf(cluster, projection, 'node'))
-  const after = requestAfter(asked, loss)
-  if (after.kind === 'unknown') return undecidable(whatDecides(asked))
-  if (after.kind === 'served') return holds
+  if (unknownUnits.some(({ kind }) => kind !== 'tunnel'))
+    return undecided(describeMissingTopology(cluster, projection, 'node'))
+  const outcome = evaluateAvailability(context, failure)
+  if (outcome.kind === 'unknown') return undecided(describeMissingFact(context))
+  if (outcome.kind === 'served') return passed
   // Where nodes are missing from the files, what fails with nothing lost says nothing of the loss.
-  if (!isComplete(cluster) && requestAfter(asked, nothingLost).kind !== 'served')
-    return undecidable(missingOf(cluster, projection, 'node'))
-  return failed(asked, { size: units.length, lost: sayUnits(units), because: after.because })
+  if (!isClusterComplete(cluster) && evaluateAvailability(context, noFailure).kind !== 'served')
+    return undecided(describeMissingTopology(cluster, projection, 'node'))
+  return createFailedResult(context, { size: units.length, failedUnits: formatUnits(units), reason: outcome.reason })
 }
 
 /** What is not known, and would tell whether a request is served. */
-function whatDecides({ projection, replication, request }: PromisedRequest): string {
+function describeMissingFact({ projection, replication, request }: AssertedRequest): string {
   const { operation, level, client } = request
-  const read = askedRequest(projection.view, replication, { operation, level, datacenter: client })
-  if (read?.readOfNothing || (read && hasEmptyCopiesAnywhere(read)))
-    return say`${read.empty} [is|are] joining and may answer, and [holds|hold] no data until nodetool rebuild has ended`
-  return tokensMissing(projection)
+  const read = resolveRequest(projection.simulated, replication, { operation, level, datacenter: client })
+  if (read?.emptyRead || (read && hasScatteredEmptyReplicas(read)))
+    return msg`${read.emptyDatacenters} [is|are] joining and may answer, and [holds|hold] no data until nodetool rebuild has ended`
+  return describeMissingTokens(projection)
 }
 
 interface Counterexample {
   readonly size: number
   /** In words. */
-  readonly lost: string
-  readonly because: string
+  readonly failedUnits: string
+  readonly reason: string
 }
 
-function failed({ keyspace, request }: PromisedRequest, { size, lost, because }: Counterexample): AssertionVerdict {
+function createFailedResult(
+  { keyspace, request }: AssertedRequest,
+  { size, failedUnits, reason }: Counterexample,
+): AssertionResult {
   const { operation, level, client } = request
-  const what = `${operationNouns[operation]} of ${keyspace} at ${level} from ${client} fail`
-  const when = size === 0 ? 'with nothing lost' : `without ${lost}`
-  return { kind: 'failed', size, because: `${when}, ${what}: ${because}`, keyspace, datacenters: [client] }
+  const effect = `${operationNouns[operation]} of ${keyspace} at ${level} from ${client} fail`
+  const condition = size === 0 ? 'with nothing lost' : `without ${failedUnits}`
+  return { kind: 'failed', size, reason: `${condition}, ${effect}: ${reason}`, keyspace, datacenters: [client] }
 }
 
-function sayUnits(units: readonly LossUnit[]): string {
+function formatUnits(units: readonly FailureUnit[]): string {
   const names = units.map(unit => {
     if (unit.kind === 'rack') return `rack ${unit.datacenter}/${unit.rack}`
     if (unit.kind === 'tunnel') return `tunnel ${unit.between.join('/')}`
     return unit.kind === 'gateway' ? `gateway ${unit.name}` : unit.name
   })
-  return list(names, 6)
+  return formatList(names, 6)
 }

@@ -1,85 +1,90 @@
 /** Which requests a promise is about: what it says itself, and the declared workloads where it says nothing. */
 
 import {
-  allowedLevels,
   type ConsistencyLevel,
-  isLocal,
-  isSerial,
+  isLocalLevel,
+  isSerialLevel,
+  listAllowedLevels,
   type Operation,
 } from '../analysis/requests/consistency-level.ts'
-import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
+import type { RingReplication } from '../analysis/ring/cluster-shape.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { type UseKind, type Workload, workloadsOf } from '../model/keyspace/workload.ts'
-import type { Locality, Survival } from '../model/project-config/assertion.ts'
+import { getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
+import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
 import {
+  type ClientLocations,
   type ClientRequest,
-  commitLevelOf,
-  datacentersWithCopies,
-  operationOfUse,
-  type Whereabouts,
-  whereaboutsOf,
+  getDefaultCommitLevel,
+  listReplicaDatacenters,
+  operationByUseKind,
+  resolveClientLocations,
 } from '../simulation/workload-requests.ts'
 
 /** The client requests that an assertion covers. */
-export function promisedRequests(
+export function listAssertedRequests(
   cluster: Cluster,
   keyspace: Keyspace,
-  replication: PlacedReplication,
-  promise: Survival | Locality,
+  replication: RingReplication,
+  assertion: SurvivalAssertion | LocalityAssertion,
 ): Result<readonly ClientRequest[]> {
-  const workloads = workloadsOf(keyspace)
-  const found = new Map<string, ClientRequest>()
-  const placed =
+  const workloads = getWorkloads(keyspace)
+  const requests = new Map<string, ClientRequest>()
+  const located =
     workloads.length > 0
-      ? workloads.map(workload => ({ workload, where: whereaboutsOf(cluster, replication, workload) }))
-      : [{ workload: undefined, where: anywhere(datacentersWithCopies(cluster, replication)) }]
-  for (const { workload, where } of placed) {
-    const from = clientsOf(promise, workload, where)
-    for (const { operation, level } of askedOf(promise, workload)) {
-      if (promise.from.length === 0 && where.clientsUnknown && isLocal(level) && cluster.datacenters.length > 1)
+      ? workloads.map(workload => ({ workload, where: resolveClientLocations(cluster, replication, workload) }))
+      : [{ workload: undefined, where: locateAnywhere(listReplicaDatacenters(cluster, replication)) }]
+  for (const { workload, where: locations } of located) {
+    const resolved = resolveClients(assertion, workload, locations)
+    for (const { operation, level } of listOperations(assertion, workload)) {
+      if (
+        assertion.clientDatacenters.length === 0 &&
+        locations.clientsUnknown &&
+        isLocalLevel(level) &&
+        cluster.datacenters.length > 1
+      )
         return err(`foretell.yaml does not say in which datacenter the clients of ${keyspace.name} are`)
-      for (const client of from.clients) {
+      for (const client of resolved.clients) {
         const key = `${operation} ${level} ${client}`
-        const failover = [...(found.get(key)?.failover ?? []), ...from.failover].filter(name => name !== client)
-        found.set(key, {
+        const failover = [...(requests.get(key)?.failover ?? []), ...resolved.failover].filter(name => name !== client)
+        requests.set(key, {
           operation,
           level,
-          ...commitLevelOf(operation, level),
+          ...getDefaultCommitLevel(operation, level),
           client,
           failover: [...new Set(failover)],
         })
       }
     }
   }
-  if (found.size > 0) return ok([...found.values()])
-  const what = promise.operation ? ` with ${promise.operation}` : ''
-  return err(`no workload of ${keyspace.name}${what} is known, and the promise names no level`)
+  if (requests.size > 0) return ok([...requests.values()])
+  const operationClause = assertion.operation ? ` with ${assertion.operation}` : ''
+  return err(`no workload of ${keyspace.name}${operationClause} is known, and the promise names no level`)
 }
 
-const anywhere = (holders: readonly string[]): Whereabouts => ({
-  clients: holders,
-  failover: holders,
+const locateAnywhere = (datacenters: readonly string[]): ClientLocations => ({
+  clients: datacenters,
+  failover: datacenters,
   clientsUnknown: false,
 })
 
 /** Clients that the promise names go on from the failover of the workload that is theirs. */
-function clientsOf(
-  { from }: Survival | Locality,
+function resolveClients(
+  { clientDatacenters }: SurvivalAssertion | LocalityAssertion,
   workload: Workload | undefined,
-  where: Whereabouts,
-): Pick<Whereabouts, 'clients' | 'failover'> {
-  if (from.length === 0) return where
-  return { clients: from.map(({ value }) => value), failover: workload?.declared ? where.failover : [] }
+  locations: ClientLocations,
+): Pick<ClientLocations, 'clients' | 'failover'> {
+  if (clientDatacenters.length === 0) return locations
+  return { clients: clientDatacenters.map(({ value }) => value), failover: workload?.config ? locations.failover : [] }
 }
 
-interface Asked {
+interface OperationAtLevel {
   readonly operation: Operation
   readonly level: ConsistencyLevel
 }
 
 /** Which use of a workload tells the level of an operation. */
-const useOfOperation: { readonly [O in Operation]: UseKind } = {
+const useKindByOperation: { readonly [O in Operation]: WorkloadOperation } = {
   read: 'read',
   scan: 'read',
   write: 'write',
@@ -89,20 +94,23 @@ const useOfOperation: { readonly [O in Operation]: UseKind } = {
   lwt: 'serial',
 }
 
-function askedOf({ operation, level }: Survival | Locality, workload: Workload | undefined): readonly Asked[] {
+function listOperations(
+  { operation, level }: SurvivalAssertion | LocalityAssertion,
+  workload: Workload | undefined,
+): readonly OperationAtLevel[] {
   if (level) {
-    const plain: readonly Operation[] = isSerial(level) ? ['read', 'lwt'] : ['read', 'write']
-    return (operation ? [operation] : plain)
-      .filter(each => allowedLevels(each).includes(level))
-      .map(each => ({ operation: each, level }))
+    const defaults: readonly Operation[] = isSerialLevel(level) ? ['read', 'lwt'] : ['read', 'write']
+    return (operation ? [operation] : defaults)
+      .filter(candidate => listAllowedLevels(candidate).includes(level))
+      .map(candidate => ({ operation: candidate, level }))
   }
   const uses = workload?.uses ?? []
   if (!operation)
-    return uses.flatMap(use => use.kinds.map(kind => ({ operation: operationOfUse[kind], level: use.level })))
-  const told = uses.filter(({ kinds }) => kinds.includes(useOfOperation[operation]))
+    return uses.flatMap(use => use.kinds.map(kind => ({ operation: operationByUseKind[kind], level: use.level })))
+  const matchingUses = uses.filter(({ kinds }) => kinds.includes(useKindByOperation[operation]))
   // Conditional updates that nobody declares are usually those of one datacenter.
-  if (told.length === 0 && operation === 'lwt' && workload) return [{ operation, level: 'LOCAL_SERIAL' }]
-  return told
+  if (matchingUses.length === 0 && operation === 'lwt' && workload) return [{ operation, level: 'LOCAL_SERIAL' }]
+  return matchingUses
     .map(use => ({ operation, level: use.level }))
-    .filter(each => allowedLevels(operation).includes(each.level))
+    .filter(candidate => listAllowedLevels(operation).includes(candidate.level))
 }

@@ -1,68 +1,72 @@
 /** What promises name, and what can be said of them: names that exist, units that can be lost, verdicts. */
-import type { LossUnit } from '../analysis/network/reachability.ts'
-import { systemKeyspaceOf } from '../catalog/cql-replication.ts'
-import { list } from '../format/words.ts'
-import { type Cluster, isComplete } from '../model/cluster/cluster.ts'
-import type { AssertedUnit, ReadablePromise } from '../model/project-config/assertion.ts'
+import type { FailureUnit } from '../analysis/network/reachability.ts'
+import { findSystemKeyspace } from '../catalog/cql-replication.ts'
+import { formatList } from '../format/words.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { AssertedUnit, ValidAssertion } from '../model/project-config/assertion.ts'
 import type { ClusterProjection } from '../simulation/cluster-projection.ts'
 import type { Span } from '../source/span.ts'
 
-export type AssertionVerdict =
+export type AssertionResult =
   | { readonly kind: 'holds' }
   /** `size`: how many things it takes; 0: it fails as it is. */
   | {
       readonly kind: 'failed'
       readonly size: number
-      readonly because: string
+      readonly reason: string
       readonly keyspace?: string
       readonly datacenters: readonly string[]
     }
   | { readonly kind: 'undecidable'; readonly missing: string }
   /** Nothing known speaks against it, and nothing could prove it. */
-  | { readonly kind: 'unrefuted'; readonly as: string }
+  | { readonly kind: 'unrefuted'; readonly detail: string }
   /** It names something that is not in this cluster. */
   | { readonly kind: 'elsewhere' }
 
-export const holds: AssertionVerdict = { kind: 'holds' }
-export const undecidable = (missing: string): AssertionVerdict => ({ kind: 'undecidable', missing })
+export const passed: AssertionResult = { kind: 'holds' }
+export const undecided = (missing: string): AssertionResult => ({ kind: 'undecidable', missing })
 
-export interface NamedThing {
+export interface AssertedEntity {
   readonly unit: AssertedUnit | 'keyspace' | 'datacenter or node'
   readonly name: string
   readonly span: Span
 }
 
 /** Everything that a promise names. */
-export function namedIn(assertion: ReadablePromise): readonly NamedThing[] {
-  const things: NamedThing[] = []
+export function listAssertedEntities(assertion: ValidAssertion): readonly AssertedEntity[] {
+  const entities: AssertedEntity[] = []
   const add = (
-    unit: NamedThing['unit'],
-    { value, span }: { readonly value: string; readonly span: NamedThing['span'] },
-  ) => things.push({ unit, name: value, span })
+    unit: AssertedEntity['unit'],
+    { value, span }: { readonly value: string; readonly span: AssertedEntity['span'] },
+  ) => entities.push({ unit, name: value, span })
   if (assertion.kind === 'survives' || assertion.kind === 'stays local') {
     if (assertion.keyspace) add('keyspace', assertion.keyspace)
-    for (const name of assertion.from) add('datacenter', name)
+    for (const name of assertion.clientDatacenters) add('datacenter', name)
   } else if (assertion.kind === 'reaches')
-    for (const end of [assertion.from, assertion.to])
+    for (const end of [assertion.clientDatacenters, assertion.to])
       if (end.kind === 'one') add(end.unit ?? 'datacenter or node', end.name)
-  for (const { unit, name } of assertion.loss.named) add(unit, name)
-  return things
+  for (const { unit, name } of assertion.failure.named) add(unit, name)
+  return entities
 }
 
 /** Whether a cluster has something of that name; `unknown` where not everything of the kind is known. */
-export function existsIn(cluster: Cluster, unit: NamedThing['unit'], name: string): 'yes' | 'no' | 'unknown' {
-  const names = namesOf(cluster, unit)
+export function checkEntityExists(
+  cluster: Cluster,
+  unit: AssertedEntity['unit'],
+  name: string,
+): 'yes' | 'no' | 'unknown' {
+  const names = listAssertableNames(cluster, unit)
   if (names.includes(name)) return 'yes'
   // Every cluster has its system keyspaces, whether or not a schema file alters them.
   if (unit === 'keyspace')
-    return cluster.keyspaces.length === 0 || systemKeyspaceOf(name, cluster.release.line) ? 'unknown' : 'no'
+    return cluster.keyspaces.length === 0 || findSystemKeyspace(name, cluster.version.series) ? 'unknown' : 'no'
   if (unit === 'rack' && cluster.datacenters.some(({ racksUnknown }) => racksUnknown)) return 'unknown'
   if ((unit === 'tunnel' || unit === 'gateway') && !cluster.mesh) return 'unknown'
-  return isComplete(cluster) ? 'no' : 'unknown'
+  return isClusterComplete(cluster) ? 'no' : 'unknown'
 }
 
 /** Names of one kind of thing, as promises name them. */
-export function namesOf(cluster: Cluster, unit: NamedThing['unit']): readonly string[] {
+export function listAssertableNames(cluster: Cluster, unit: AssertedEntity['unit']): readonly string[] {
   const datacenters = () => cluster.datacenters.map(({ name }) => name as string)
   const nodes = () => cluster.nodes.map(({ name }) => name as string)
   switch (unit) {
@@ -79,21 +83,21 @@ export function namesOf(cluster: Cluster, unit: NamedThing['unit']): readonly st
     case 'gateway':
       return [...nodes(), ...(cluster.mesh?.hosts.map(({ name }) => name) ?? [])]
     case 'tunnel': {
-      const hosts = cluster.mesh?.tunnels.map(({ a, b }) => [a.end.host.name, b.end.host.name] as const) ?? []
+      const hosts = cluster.mesh?.tunnels.map(({ a, b }) => [a.iface.host.name, b.iface.host.name] as const) ?? []
       return hosts.flatMap(([a, b]) => [`${a}/${b}`, `${b}/${a}`])
     }
   }
 }
 
-export function lossUnit(unit: AssertedUnit, name: string): LossUnit {
-  const cut = name.indexOf('/')
-  if (unit === 'rack') return { kind: 'rack', datacenter: name.slice(0, cut), rack: name.slice(cut + 1) }
-  if (unit === 'tunnel') return { kind: 'tunnel', between: [name.slice(0, cut), name.slice(cut + 1)] }
+export function toFailureUnit(unit: AssertedUnit, name: string): FailureUnit {
+  const slash = name.indexOf('/')
+  if (unit === 'rack') return { kind: 'rack', datacenter: name.slice(0, slash), rack: name.slice(slash + 1) }
+  if (unit === 'tunnel') return { kind: 'tunnel', between: [name.slice(0, slash), name.slice(slash + 1)] }
   return { kind: unit, name }
 }
 
 /** Why counts of nodes and racks are not what they seem. */
-export function missingOf(cluster: Cluster, projection: ClusterProjection, unit: AssertedUnit): string {
+export function describeMissingTopology(cluster: Cluster, projection: ClusterProjection, unit: AssertedUnit): string {
   const template = cluster.templates[0]
   const [unknown] = projection.unknown.filter(({ fact }) => unit === 'rack' || !fact.startsWith('rack of'))
   if (unknown) return `${unknown.fact}: ${unknown.why}`
@@ -101,8 +105,8 @@ export function missingOf(cluster: Cluster, projection: ClusterProjection, unit:
   return 'not every node is here'
 }
 
-export function tokensMissing({ shape }: ClusterProjection): string {
-  const without = shape.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
-  if (without.length === 0) return 'the partitioner is not one whose ring is known'
-  return `the tokens of ${list(without, 4)} are not known (initial_token, or a token file in foretell.yaml)`
+export function describeMissingTokens({ topology }: ClusterProjection): string {
+  const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(({ name }) => name)
+  if (names.length === 0) return 'the partitioner is not one whose ring is known'
+  return `the tokens of ${formatList(names, 4)} are not known (initial_token, or a token file in foretell.yaml)`
 }

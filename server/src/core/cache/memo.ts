@@ -4,7 +4,7 @@
  */
 
 /** Memoizes a function of one object. */
-export function memo<K extends WeakKey, V>(compute: (key: K) => V): (key: K) => V {
+export function memoize<K extends WeakKey, V>(compute: (key: K) => V): (key: K) => V {
   const results = new WeakMap<K, V>()
   return key => {
     const cached = results.get(key)
@@ -16,10 +16,10 @@ export function memo<K extends WeakKey, V>(compute: (key: K) => V): (key: K) => 
 }
 
 /** Memoizes a function of an object and a primitive. All results live as long as the object. */
-export function memoByKey<K extends WeakKey, N extends string | number | undefined, V>(
+export function memoizeByKey<K extends WeakKey, N extends string | number | undefined, V>(
   compute: (owner: K, key: N) => V,
 ): (owner: K, key: N) => V {
-  const getResults = memo((_owner: K) => new Map<N, V>())
+  const getResults = memoize((_owner: K) => new Map<N, V>())
   return (owner, key) => {
     const results = getResults(owner)
     const cached = results.get(key)
@@ -77,7 +77,7 @@ export function memoizeGenerator<K extends WeakKey, Step, V extends object>(
 }
 
 /** Memoizes a function without arguments. */
-export function once<T>(compute: () => T): () => T {
+export function lazy<T>(compute: () => T): () => T {
   let result: { readonly value: T } | undefined
   return () => {
     result ??= { value: compute() }

@@ -1,33 +1,44 @@
 /** The calculations by name, and how typed-in numbers reach them: what cannot be used is said, never filled in. */
 
 import * as z from 'zod/mini'
-import { once } from '../cache/memo.ts'
+import { lazy } from '../cache/memo.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { unknownNameText } from '../help/unknown-name.ts'
-import { nearestName } from '../strings/nearest-name.ts'
-import type { Calculated, Calculation } from './calculation.ts'
-import { load, repair, skew, staleness } from './cluster-calculations.ts'
-import { batchlog, bytesOfHint, hints } from './hint-calculations.ts'
-import { covered, detour, latency, notice } from './request-calculations.ts'
-import { disk, sources, streaming, wan, wg } from './transfer-calculations.ts'
+import { formatUnknownName } from '../help/unknown-name.ts'
+import { findClosestName } from '../strings/nearest-name.ts'
+import type { Calculation, CalculationResult } from './calculation.ts'
+import { loadCalculation, repairCalculation, skewCalculation, stalenessCalculation } from './cluster-calculations.ts'
+import { batchlogCalculation, hintSizeCalculation, hintsCalculation } from './hint-calculations.ts'
+import {
+  detourCalculation,
+  failureDetectionCalculation,
+  latencyCalculation,
+  timeoutCalculation,
+} from './request-calculations.ts'
+import {
+  diskUsageCalculation,
+  streamingCalculation,
+  streamSourcesCalculation,
+  tunnelEfficiencyCalculation,
+  wanTrafficCalculation,
+} from './transfer-calculations.ts'
 
 const calculations: { readonly [name: string]: Calculation & { readonly summary: string } } = {
-  latency: { ...latency, summary: 'Minimum latency of a request' },
-  covered: { ...covered, summary: 'Whether a timeout covers the minimum latency of a request' },
-  detour: { ...detour, summary: 'Round-trip time over several links' },
-  notice: { ...notice, summary: 'Time until a failed node is marked down' },
-  hints: { ...hints, summary: 'Hints stored during an outage, and the time to deliver them' },
-  hintBytes: { ...bytesOfHint, summary: 'Size of one hint on disk' },
-  batchlog: { ...batchlog, summary: 'Rate and delay of batchlog replay' },
-  wan: { ...wan, summary: 'Bandwidth that writes use between datacenters' },
-  wg: { ...wg, summary: 'Overhead of a WireGuard tunnel' },
-  streaming: { ...streaming, summary: 'Time to stream data to a node' },
-  sources: { ...sources, summary: 'Maximum number of nodes that stream to a node' },
-  disk: { ...disk, summary: 'Disk usage of the remaining nodes after one leaves' },
-  load: { ...load, summary: 'Read load on the remaining nodes during an outage' },
-  staleness: { ...staleness, summary: 'Whether a read can miss the latest write' },
-  skew: { ...skew, summary: 'Writes that clock skew can put in the wrong order' },
-  repair: { ...repair, summary: 'Whether a repair cycle finishes within gc_grace_seconds' },
+  latency: { ...latencyCalculation, summary: 'Minimum latency of a request' },
+  covered: { ...timeoutCalculation, summary: 'Whether a timeout covers the minimum latency of a request' },
+  detour: { ...detourCalculation, summary: 'Round-trip time over several links' },
+  notice: { ...failureDetectionCalculation, summary: 'Time until a failed node is marked down' },
+  hints: { ...hintsCalculation, summary: 'Hints stored during an outage, and the time to deliver them' },
+  hintBytes: { ...hintSizeCalculation, summary: 'Size of one hint on disk' },
+  batchlog: { ...batchlogCalculation, summary: 'Rate and delay of batchlog replay' },
+  wan: { ...wanTrafficCalculation, summary: 'Bandwidth that writes use between datacenters' },
+  wg: { ...tunnelEfficiencyCalculation, summary: 'Overhead of a WireGuard tunnel' },
+  streaming: { ...streamingCalculation, summary: 'Time to stream data to a node' },
+  sources: { ...streamSourcesCalculation, summary: 'Maximum number of nodes that stream to a node' },
+  disk: { ...diskUsageCalculation, summary: 'Disk usage of the remaining nodes after one leaves' },
+  load: { ...loadCalculation, summary: 'Read load on the remaining nodes during an outage' },
+  staleness: { ...stalenessCalculation, summary: 'Whether a read can miss the latest write' },
+  skew: { ...skewCalculation, summary: 'Writes that clock skew can put in the wrong order' },
+  repair: { ...repairCalculation, summary: 'Whether a repair cycle finishes within gc_grace_seconds' },
 }
 
 export const calculationNames: readonly string[] = Object.keys(calculations)
@@ -41,8 +52,8 @@ export interface CalculationDescription {
 
 /** Lists each calculation with the input names from its schema. */
 export function describeCalculations(): readonly CalculationDescription[] {
-  return Object.entries(calculations).map(([name, { summary, inputs }]) => {
-    const { shape } = inputs().def
+  return Object.entries(calculations).map(([name, { summary, getInputSchema }]) => {
+    const { shape } = getInputSchema().def
     const names = Object.keys(shape)
     const optional = names.filter(input => z.safeParse(shape[input]!, undefined).success)
     return { name, summary, required: names.filter(input => !optional.includes(input)), optional }
@@ -50,32 +61,32 @@ export function describeCalculations(): readonly CalculationDescription[] {
 }
 
 /** Inputs of all calculations: a table of numbers may serve several. */
-const inputNames = once(
-  () => new Set(Object.values(calculations).flatMap(({ inputs }) => Object.keys(inputs().def.shape))),
+const getAllInputNames = lazy(
+  () => new Set(Object.values(calculations).flatMap(({ getInputSchema }) => Object.keys(getInputSchema().def.shape))),
 )
 
 /** Runs a calculation on its inputs, which `text` gives as a JSON object. */
-export function calculate(name: string, text: string): Result<Calculated> {
-  const chosen = Object.hasOwn(calculations, name) ? calculations[name]! : undefined
-  if (!chosen) return err(unknownNameText('calculation', name, calculationNames))
-  let typed: unknown
+export function runCalculation(name: string, json: string): Result<CalculationResult> {
+  const calculation = Object.hasOwn(calculations, name) ? calculations[name]! : undefined
+  if (!calculation) return err(formatUnknownName('calculation', name, calculationNames))
+  let input: unknown
   try {
-    typed = JSON.parse(text)
+    input = JSON.parse(json)
   } catch {
     return err('the input is no JSON')
   }
-  if (typeof typed !== 'object' || typed === null || Array.isArray(typed)) return err('the input is no JSON object')
-  const own = Object.keys(chosen.inputs().def.shape)
-  const unknown = Object.keys(typed).find(key => !inputNames().has(key))
-  if (unknown !== undefined) {
-    const nearest = nearestName(unknown, own)
+  if (typeof input !== 'object' || input === null || Array.isArray(input)) return err('the input is no JSON object')
+  const inputNames = Object.keys(calculation.getInputSchema().def.shape)
+  const unknownKey = Object.keys(input).find(key => !getAllInputNames().has(key))
+  if (unknownKey !== undefined) {
+    const nearest = findClosestName(unknownKey, inputNames)
     return err(
-      `${name} has no input "${unknown}"${nearest ? `: "${nearest}" is meant?` : `: it takes ${own.join(', ')}`}`,
+      `${name} has no input "${unknownKey}"${nearest ? `: "${nearest}" is meant?` : `: it takes ${inputNames.join(', ')}`}`,
     )
   }
-  const read = chosen.inputs().safeParse(typed)
-  if (read.success) return ok(chosen.answer(read.data))
-  const [issue] = read.error.issues
-  const place = issue!.path.join('.')
-  return err(`${name} needs ${place || 'its inputs'}: ${issue!.message}`)
+  const parsed = calculation.getInputSchema().safeParse(input)
+  if (parsed.success) return ok(calculation.run(parsed.data))
+  const [issue] = parsed.error.issues
+  const path = issue!.path.join('.')
+  return err(`${name} needs ${path || 'its inputs'}: ${issue!.message}`)
 }

@@ -1,47 +1,58 @@
 /** Calculations on a whole cluster: load after a loss, answers that are stale, clocks that differ, cycles of repair. */
 
 import * as z from 'zod/mini'
-import { clusterShape, type RingNode } from '../analysis/ring/cluster-shape.ts'
-import { ringOf } from '../analysis/ring/token-ring.ts'
-import { dataAfterRemoval, readLoad } from '../analysis/time/load-after-loss.ts'
-import { cycleSeconds, repairMargin, validationRate } from '../analysis/time/repair-cycle.ts'
-import { misorderedWrites, staleReadChance, withinVersions } from '../analysis/time/staleness.ts'
-import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
-import { sayTold } from '../format/told-number.ts'
+import { createTopology, type RingNode } from '../analysis/ring/cluster-shape.ts'
+import { buildTokenRing } from '../analysis/ring/token-ring.ts'
+import { computeOwnershipAfterRemoval, computeReadLoad } from '../analysis/time/load-after-loss.ts'
 import {
-  type Answer,
-  amount,
-  atLeastOne,
-  calculation,
-  level,
-  numberByDatacenter,
-  positive,
-  ReleaseDefaults,
-  release,
-  type Step,
-  settings,
-  truth,
-  word,
+  computeRepairMargin,
+  computeValidationRate,
+  estimateRepairCycleSeconds,
+} from '../analysis/time/repair-cycle.ts'
+import {
+  computeBoundedStalenessProbability,
+  computeQuorumMissProbability,
+  estimateMisorderedWrites,
+} from '../analysis/time/staleness.ts'
+import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
+import { formatEstimate } from '../format/told-number.ts'
+import {
+  booleanInput,
+  type CalculationStep,
+  type CalculationValue,
+  consistencyLevelInput,
+  countByDatacenter,
+  createSettingsInput,
+  defineCalculation,
+  nameInput,
+  nonNegativeNumber,
+  positiveInteger,
+  positiveNumber,
+  SettingDefaults,
+  versionInput,
 } from './calculation.ts'
 
-const token = z.string('a decimal token').check(z.refine(isDecimal, 'a decimal token, as text'))
+const tokenInput = z.string('a decimal token').check(z.refine(isDecimal, 'a decimal token, as text'))
 
 /** No longer than the tokens of any partitioner. */
 function isDecimal(text: string): boolean {
   const digits = text.startsWith('-') ? text.slice(1) : text
-  return digits.length > 0 && digits.length < 40 && [...digits].every(sign => sign >= '0' && sign <= '9')
+  return digits.length > 0 && digits.length < 40 && [...digits].every(char => char >= '0' && char <= '9')
 }
 
-export const load = calculation(
+export const loadCalculation = defineCalculation(
   () => ({
     nodes: z.array(
-      z.object({ name: word, dc: word, rack: word, tokens: z.array(token, 'a list of tokens') }, 'a node'),
+      z.object(
+        { name: nameInput, dc: nameInput, rack: nameInput, tokens: z.array(tokenInput, 'a list of tokens') },
+        'a node',
+      ),
       'a list of nodes',
     ),
-    replication: numberByDatacenter,
-    lost: z._default(z.array(word, 'a list of nodes'), []),
-    clientDatacenter: word,
-    level,
+    replication: countByDatacenter,
+    lost: z._default(z.array(nameInput, 'a list of nodes'), []),
+    clientDatacenter: nameInput,
+    level: consistencyLevelInput,
   }),
   inputs => {
     const nodes = inputs.nodes.map(
@@ -53,152 +64,164 @@ export const load = calculation(
         tokenCount: tokens.length,
       }),
     )
-    const ring = ringOf(clusterShape(nodes))
-    const factors = new Map(Object.entries(inputs.replication).map(([name, all]) => [name, { all, transient: 0 }]))
-    const replication = { kind: 'networkTopology', factors } as const
-    const lost = new Set(nodes.flatMap(({ name }, index) => (inputs.lost.includes(name) ? [index] : [])))
-    const asked = { level: inputs.level, from: inputs.clientDatacenter }
-    const before = readLoad(ring, replication, { ...asked, lost: new Set() })!
-    const after = readLoad(ring, replication, { ...asked, lost })!
-    const data = dataAfterRemoval(ring, replication, lost)!
-    const left = nodes.flatMap(({ name }, index) => (lost.has(index) ? [] : [{ name, index }]))
-    const byNode = (was: Float64Array, is: Float64Array): Answer =>
-      Object.fromEntries(left.map(({ name, index }) => [name, { before: was[index]!, after: is[index]! }]))
-    const here = nodes.flatMap(({ datacenter }, index) => (datacenter === inputs.clientDatacenter ? [index] : []))
-    const coordinators = (count: number) => (count > 0 ? 1 / count : null)
+    const ring = buildTokenRing(createTopology(nodes))
+    const rfByDatacenter = new Map(
+      Object.entries(inputs.replication).map(([name, rf]) => [name, { total: rf, transient: 0 }]),
+    )
+    const replication = { kind: 'networkTopology', rfByDatacenter } as const
+    const downNodes = new Set(nodes.flatMap(({ name }, index) => (inputs.lost.includes(name) ? [index] : [])))
+    const request = { level: inputs.level, clientDatacenter: inputs.clientDatacenter }
+    const before = computeReadLoad(ring, replication, { ...request, failedNodes: new Set() })!
+    const after = computeReadLoad(ring, replication, { ...request, failedNodes: downNodes })!
+    const data = computeOwnershipAfterRemoval(ring, replication, downNodes)!
+    const liveNodes = nodes.flatMap(({ name }, index) => (downNodes.has(index) ? [] : [{ name, index }]))
+    const compareByNode = (oldValues: Float64Array, newValues: Float64Array): CalculationValue =>
+      Object.fromEntries(
+        liveNodes.map(({ name, index }) => [name, { before: oldValues[index]!, after: newValues[index]! }]),
+      )
+    const localNodes = nodes.flatMap(({ datacenter }, index) => (datacenter === inputs.clientDatacenter ? [index] : []))
+    const getCoordinatorShare = (count: number) => (count > 0 ? 1 / count : null)
     return {
-      answers: {
-        served: after.served,
-        reads: byNode(before.reads, after.reads),
-        dataIfRemoved: byNode(data.before, data.after),
+      values: {
+        served: after.availableShare,
+        reads: compareByNode(before.reads, after.reads),
+        dataIfRemoved: compareByNode(data.before, data.after),
         coordinators: {
-          before: coordinators(here.length),
-          after: coordinators(here.filter(index => !lost.has(index)).length),
+          before: getCoordinatorShare(localNodes.length),
+          after: getCoordinatorShare(localNodes.filter(index => !downNodes.has(index)).length),
         },
       },
-      steps: left.flatMap(({ name, index }): Step[] => {
-        const [was, is] = [before.reads[index]!, after.reads[index]!]
-        if (was === 0) return []
-        const growth = is / was - 1
-        const amount = sayTold({ value: Math.abs(growth), unit: 'share', relation: 'about' })
-        const says = `${amount} ${growth < 0 ? 'fewer' : 'more'} reads`
-        return [{ what: name, says: Math.abs(growth) < 0.005 ? 'as many reads as before' : says }]
+      steps: liveNodes.flatMap(({ name, index }): CalculationStep[] => {
+        const [readsBefore, readsAfter] = [before.reads[index]!, after.reads[index]!]
+        if (readsBefore === 0) return []
+        const growth = readsAfter / readsBefore - 1
+        const percentage = formatEstimate({ value: Math.abs(growth), unit: 'share', relation: 'about' })
+        const text = `${percentage} ${growth < 0 ? 'fewer' : 'more'} reads`
+        return [{ label: name, text: Math.abs(growth) < 0.005 ? 'as many reads as before' : text }]
       }),
-      assuming: ['reads spread evenly over the live replicas that the level may use'],
+      assumptions: ['reads spread evenly over the live replicas that the level may use'],
     }
   },
 )
 
-export const staleness = calculation(
+export const stalenessCalculation = defineCalculation(
   () => ({
-    n: atLeastOne,
-    r: atLeastOne,
-    w: atLeastOne,
-    versions: z._default(z.union([atLeastOne, z.array(atLeastOne)], 'numbers of versions'), [1, 2, 5]),
-    roundTripMs: z.optional(amount),
+    n: positiveInteger,
+    r: positiveInteger,
+    w: positiveInteger,
+    versions: z._default(z.union([positiveInteger, z.array(positiveInteger)], 'numbers of versions'), [1, 2, 5]),
+    roundTripMs: z.optional(nonNegativeNumber),
   }),
   ({ n, r, w, versions, roundTripMs }) => {
     const quorum = { replicas: n, read: Math.min(r, n), written: Math.min(w, n) }
-    const pStale = staleReadChance(quorum)
-    const asked = typeof versions === 'number' ? [versions] : versions
-    const steps: Step[] = [
+    const pStale = computeQuorumMissProbability(quorum)
+    const versionCounts = typeof versions === 'number' ? [versions] : versions
+    const steps: CalculationStep[] = [
       {
-        what: 'misses the latest',
-        says:
+        label: 'misses the latest',
+        text:
           pStale === 0
             ? 'never: every read meets the latest write'
-            : `${sayTold({ value: pStale, unit: 'share', relation: 'about' })} of reads, until the other replicas have it`,
+            : `${formatEstimate({ value: pStale, unit: 'share', relation: 'about' })} of reads, until the other replicas have it`,
       },
     ]
     if (roundTripMs) {
-      const half = sayTold({ value: roundTripMs / 2, unit: 'ms', relation: 'atLeast' })
-      steps.push({ what: 'seen elsewhere', says: `after ${half}: half a round trip; no upper bound is known` })
+      const halfRoundTrip = formatEstimate({ value: roundTripMs / 2, unit: 'ms', relation: 'atLeast' })
+      steps.push({
+        label: 'seen elsewhere',
+        text: `after ${halfRoundTrip}: half a round trip; no upper bound is known`,
+      })
     }
     return {
-      answers: {
+      values: {
         pStale,
-        withinK: Object.fromEntries(asked.map(k => [String(k), withinVersions(quorum, k)])),
+        withinK: Object.fromEntries(versionCounts.map(k => [String(k), computeBoundedStalenessProbability(quorum, k)])),
         remoteVisibleNotBeforeMs: roundTripMs === undefined ? null : roundTripMs / 2,
       },
       steps,
-      assuming: [],
+      assumptions: [],
     }
   },
 )
 
-export const skew = calculation(
-  () => ({ skewMs: amount, conflictingWritesPerS: z.optional(amount) }),
+export const skewCalculation = defineCalculation(
+  () => ({ skewMs: nonNegativeNumber, conflictingWritesPerS: z.optional(nonNegativeNumber) }),
   ({ skewMs, conflictingWritesPerS }) => {
-    const atRisk = conflictingWritesPerS === undefined ? null : misorderedWrites(skewMs, conflictingWritesPerS)
-    const steps: Step[] = [
-      { what: 'window', says: `exactly ${skewMs} ms: two writes of a cell that are closer may end in the wrong order` },
+    const atRisk = conflictingWritesPerS === undefined ? null : estimateMisorderedWrites(skewMs, conflictingWritesPerS)
+    const steps: CalculationStep[] = [
+      {
+        label: 'window',
+        text: `exactly ${skewMs} ms: two writes of a cell that are closer may end in the wrong order`,
+      },
     ]
     if (atRisk !== null)
       steps.push({
-        what: 'at risk',
-        says: `about ${Number(atRisk.toPrecision(2))} writes a second, if they come by chance`,
+        label: 'at risk',
+        text: `about ${Number(atRisk.toPrecision(2))} writes a second, if they come by chance`,
       })
-    return { answers: { windowMs: skewMs, atRiskPerS: atRisk }, steps, assuming: [] }
+    return { values: { windowMs: skewMs, atRiskPerS: atRisk }, steps, assumptions: [] }
   },
 )
 
-export const repair = calculation(
+export const repairCalculation = defineCalculation(
   () => ({
-    release,
-    nodes: atLeastOne,
-    rf: atLeastOne,
-    dataBytes: amount,
-    intervalS: z.optional(amount),
-    gcGraceS: z._default(amount, defaultGcGraceSeconds),
-    validationBps: z.optional(positive),
-    sequential: z._default(truth, false),
-    primaryRange: z._default(truth, true),
-    settings: settings(),
+    release: versionInput,
+    nodes: positiveInteger,
+    rf: positiveInteger,
+    dataBytes: nonNegativeNumber,
+    intervalS: z.optional(nonNegativeNumber),
+    gcGraceS: z._default(nonNegativeNumber, defaultGcGraceSeconds),
+    validationBps: z.optional(positiveNumber),
+    sequential: z._default(booleanInput, false),
+    primaryRange: z._default(booleanInput, true),
+    settings: createSettingsInput(),
   }),
   inputs => {
-    const { intervalS, gcGraceS, settings: typed } = inputs
-    const defaults = new ReleaseDefaults(inputs.release)
-    const throughput = typed.compactionMiBps === undefined ? undefined : typed.compactionMiBps * 1024 * 1024
-    const cycle = cycleSeconds({
+    const { intervalS, gcGraceS, settings: overrides } = inputs
+    const defaults = new SettingDefaults(inputs.release)
+    const throughput = overrides.compactionMiBps === undefined ? undefined : overrides.compactionMiBps * 1024 * 1024
+    const cycle = estimateRepairCycleSeconds({
       nodes: inputs.nodes,
-      factor: inputs.rf,
+      rf: inputs.rf,
       bytesPerNode: inputs.dataBytes,
-      validationRate: validationRate(
+      validationRate: computeValidationRate(
         inputs.release,
         inputs.validationBps,
-        defaults.number(throughput, 'compaction_throughput'),
+        defaults.getNumber(throughput, 'compaction_throughput'),
       ),
-      sequential: inputs.sequential,
+      isSequential: inputs.sequential,
       primaryRange: inputs.primaryRange,
     })
-    const told = (value: number) => sayTold({ value, unit: 's', relation: 'atLeast' })
-    const steps: Step[] = [
+    const formatSeconds = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })
+    const steps: CalculationStep[] = [
       {
-        what: 'one cycle',
-        says:
-          cycle === undefined ? 'unknown: no speed of validation is declared' : `${told(cycle)}, limited by validation`,
+        label: 'one cycle',
+        text:
+          cycle === undefined
+            ? 'unknown: no speed of validation is declared'
+            : `${formatSeconds(cycle)}, limited by validation`,
       },
     ]
-    if (intervalS === undefined) return { answers: { cycleS: cycle ?? null }, steps, assuming: defaults.assuming }
-    const { verdict, longestSeconds, marginSeconds } = repairMargin(intervalS, gcGraceS, cycle)
-    const within = `holds if a cycle takes at most ${marginSeconds} s`
+    if (intervalS === undefined) return { values: { cycleS: cycle ?? null }, steps, assumptions: defaults.assumptions }
+    const { verdict, maxWaitSeconds, marginSeconds } = computeRepairMargin(intervalS, gcGraceS, cycle)
+    const marginText = `holds if a cycle takes at most ${marginSeconds} s`
     steps.push({
-      what: 'gc_grace_seconds',
-      says: {
+      label: 'gc_grace_seconds',
+      text: {
         holds: 'nothing known speaks against it',
         fails: 'is over before the next repair',
-        'within margin': within,
+        'within margin': marginText,
       }[verdict],
     })
     return {
-      answers: {
+      values: {
         cycleS: cycle ?? null,
-        longestUnrepairedS: longestSeconds,
-        verdict: verdict === 'within margin' ? within : verdict,
+        longestUnrepairedS: maxWaitSeconds,
+        verdict: verdict === 'within margin' ? marginText : verdict,
         marginS: marginSeconds,
       },
       steps,
-      assuming: defaults.assuming,
+      assumptions: defaults.assumptions,
     }
   },
 )

@@ -2,165 +2,173 @@
 
 import * as z from 'zod/mini'
 import {
-  batchReplayAge,
-  batchReplayInterval,
-  batchReplayRate,
+  batchReplayIntervalSeconds,
+  computeBatchReplayAge,
+  computeBatchReplayRate,
+  computeHintBytes,
+  estimateHintBacklog,
   type HintBacklog,
-  hintBacklog,
-  hintBytes,
 } from '../analysis/time/hint-backlog.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
-import { sayTold } from '../format/told-number.ts'
+import { formatEstimate } from '../format/told-number.ts'
 import {
-  amount,
-  atLeastOne,
-  calculation,
-  numberByDatacenter,
-  ReleaseDefaults,
-  release,
-  type Step,
-  settings,
-  word,
+  type CalculationStep,
+  countByDatacenter,
+  createSettingsInput,
+  defineCalculation,
+  nameInput,
+  nonNegativeNumber,
+  positiveInteger,
+  SettingDefaults,
+  versionInput,
 } from './calculation.ts'
 
-export const hints = calculation(
+export const hintsCalculation = defineCalculation(
   () => ({
-    release,
-    nodes: numberByDatacenter,
-    replication: numberByDatacenter,
-    lost: numberByDatacenter,
-    writeDatacenters: z.optional(z.array(word, 'a list of datacenters')),
-    writesPerS: amount,
-    mutationBytes: amount,
-    outageS: amount,
-    roundTripMs: z._default(amount, 0),
-    gcGraceS: z._default(amount, defaultGcGraceSeconds),
-    diskFreeBytes: z.optional(amount),
-    settings: settings(),
+    release: versionInput,
+    nodes: countByDatacenter,
+    replication: countByDatacenter,
+    lost: countByDatacenter,
+    writeDatacenters: z.optional(z.array(nameInput, 'a list of datacenters')),
+    writesPerS: nonNegativeNumber,
+    mutationBytes: nonNegativeNumber,
+    outageS: nonNegativeNumber,
+    roundTripMs: z._default(nonNegativeNumber, 0),
+    gcGraceS: z._default(nonNegativeNumber, defaultGcGraceSeconds),
+    diskFreeBytes: z.optional(nonNegativeNumber),
+    settings: createSettingsInput(),
   }),
   inputs => {
-    const { nodes, lost, outageS, gcGraceS, diskFreeBytes, settings: typed } = inputs
-    const defaults = new ReleaseDefaults(inputs.release)
-    const writers = inputs.writeDatacenters ?? Object.keys(nodes)
-    const coordinators = sum(writers.map(name => Math.max(0, (nodes[name] ?? 0) - (lost[name] ?? 0))))
-    const bytes = hintBytes(inputs.mutationBytes, gcGraceS)
-    const enabled = typed.hintsEnabled ?? true
+    const { nodes, lost, outageS, gcGraceS, diskFreeBytes, settings: overrides } = inputs
+    const defaults = new SettingDefaults(inputs.release)
+    const writeDatacenters = inputs.writeDatacenters ?? Object.keys(nodes)
+    const coordinators = sum(writeDatacenters.map(name => Math.max(0, (nodes[name] ?? 0) - (lost[name] ?? 0))))
+    const bytes = computeHintBytes(inputs.mutationBytes, gcGraceS)
+    const enabled = overrides.hintsEnabled ?? true
     /** Of all coordinators, for each lost node. */
-    const stored = Object.entries(lost).flatMap(([name, count]) => {
-      const here = nodes[name] ?? 0
-      const share = here > 0 ? Math.min(inputs.replication[name] ?? 0, here) / here : 0
+    const hintRates = Object.entries(lost).flatMap(([name, count]) => {
+      const nodeCount = nodes[name] ?? 0
+      const share = nodeCount > 0 ? Math.min(inputs.replication[name] ?? 0, nodeCount) / nodeCount : 0
       return Array.from({ length: count }, () => inputs.writesPerS * share * bytes)
     })
-    const backlog = hintBacklog({
-      release: inputs.release,
-      targets: coordinators > 0 ? stored.map(rate => rate / coordinators) : [],
+    const backlog = estimateHintBacklog({
+      version: inputs.release,
+      targetRates: coordinators > 0 ? hintRates.map(rate => rate / coordinators) : [],
       endpoints: sum(Object.values(nodes)),
       outageSeconds: outageS,
       roundTripMillis: inputs.roundTripMs,
       settings: {
-        throttle: defaults.number(times(typed.hintThrottleKiB, 1024), 'hinted_handoff_throttle'),
-        threads: defaults.number(typed.hintThreads, 'max_hints_delivery_threads'),
-        window: defaults.number(times(typed.hintWindowS, 1000), 'max_hint_window') / 1000,
-        sizePerHost: defaults.number(typed.hintsPerHostBytes, 'max_hints_size_per_host'),
-        windowIsPersistent: defaults.truth('hint_window_persistent_enabled'),
+        throttle: defaults.getNumber(scaleOptional(overrides.hintThrottleKiB, 1024), 'hinted_handoff_throttle'),
+        threads: defaults.getNumber(overrides.hintThreads, 'max_hints_delivery_threads'),
+        window: defaults.getNumber(scaleOptional(overrides.hintWindowS, 1000), 'max_hint_window') / 1000,
+        sizePerHost: defaults.getNumber(overrides.hintsPerHostBytes, 'max_hints_size_per_host'),
+        windowIsPersistent: defaults.getBoolean('hint_window_persistent_enabled'),
         enabled,
-        phiConvictThreshold: defaults.number(typed.phi, 'phi_convict_threshold'),
+        phiConvictThreshold: defaults.getNumber(overrides.phi, 'phi_convict_threshold'),
       },
     })
     return {
-      answers: {
+      values: {
         hintBytes: bytes,
         hintedS: backlog.hintedSeconds,
-        repairOwed: backlog.repairOwed,
-        clusterBytesPerS: enabled ? sum(stored) : 0,
+        repairOwed: backlog.needsRepair,
+        clusterBytesPerS: enabled ? sum(hintRates) : 0,
         perCoordinatorBytes: backlog.bytes,
         perCoordinatorPerTargetBytes: backlog.bytesPerTarget,
         perTargetRate: backlog.rate ?? null,
         deliveryS: backlog.deliverySeconds,
         capReachedS: backlog.capReachedSeconds ?? null,
-        secondNotHintedFromS: backlog.refusal?.from ?? null,
-        secondNotHintedUntilS: backlog.refusal?.until ?? null,
+        secondNotHintedFromS: backlog.blackout?.from ?? null,
+        secondNotHintedUntilS: backlog.blackout?.until ?? null,
         arrivingAtNode: backlog.rate === undefined ? null : backlog.rate * coordinators,
         expiresBeforeDelivered: outageS + backlog.deliverySeconds > gcGraceS,
         ...(diskFreeBytes === undefined ? {} : { fits: backlog.bytes <= diskFreeBytes }),
       },
-      steps: backlogSteps(backlog),
-      assuming: defaults.assuming,
+      steps: describeBacklog(backlog),
+      assumptions: defaults.assumptions,
     }
   },
 )
 
-const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0)
-const times = (value: number | undefined, factor: number) => (value === undefined ? undefined : value * factor)
+const sum = (numbers: readonly number[]) => numbers.reduce((total, value) => total + value, 0)
+const scaleOptional = (value: number | undefined, factor: number) => (value === undefined ? undefined : value * factor)
 
-function backlogSteps(backlog: HintBacklog): readonly Step[] {
-  const { hintedSeconds, bytes, rate, limitedBy, deliverySeconds, capReachedSeconds, repairOwed } = backlog
-  const told = (value: number, unit: 's' | 'B' | 'B/s', relation: 'about' | 'atLeast') =>
-    sayTold({ value, unit, relation })
-  if (bytes === 0) return [{ what: 'hints', says: 'none are stored' }]
-  const steps: Step[] = [
+function describeBacklog(backlog: HintBacklog): readonly CalculationStep[] {
+  const { hintedSeconds, bytes, rate, limitedBy, deliverySeconds, capReachedSeconds, needsRepair } = backlog
+  const format = (value: number, unit: 's' | 'B' | 'B/s', relation: 'about' | 'atLeast') =>
+    formatEstimate({ value, unit, relation })
+  if (bytes === 0) return [{ label: 'hints', text: 'none are stored' }]
+  const steps: CalculationStep[] = [
     {
-      what: 'stored',
-      says: `${told(bytes, 'B', 'about')} on each coordinator, in ${told(hintedSeconds, 's', 'about')}`,
+      label: 'stored',
+      text: `${format(bytes, 'B', 'about')} on each coordinator, in ${format(hintedSeconds, 's', 'about')}`,
     },
   ]
   if (capReachedSeconds !== undefined)
-    steps.push({ what: 'full', says: `after ${told(capReachedSeconds, 's', 'about')}: max_hints_size_per_host` })
-  if (rate === undefined) steps.push({ what: 'delivery', says: 'unknown: nothing declared limits it' })
+    steps.push({ label: 'full', text: `after ${format(capReachedSeconds, 's', 'about')}: max_hints_size_per_host` })
+  if (rate === undefined) steps.push({ label: 'delivery', text: 'unknown: nothing declared limits it' })
   else {
     steps.push({
-      what: 'delivery',
-      says: `${told(deliverySeconds, 's', 'atLeast')}, starting up to 20 s after the return`,
+      label: 'delivery',
+      text: `${format(deliverySeconds, 's', 'atLeast')}, starting up to 20 s after the return`,
     })
-    const why = {
+    const bottleneck = {
       throttle: 'hinted_handoff_throttle, divided by the number of other nodes',
       'round trip': 'one page of hints for each round trip',
       'nothing known': '',
     }[limitedBy]
-    steps.push({ what: 'limited by', says: `${why}: ${told(rate, 'B/s', 'about')} from each coordinator to each node` })
+    steps.push({
+      label: 'limited by',
+      text: `${bottleneck}: ${format(rate, 'B/s', 'about')} from each coordinator to each node`,
+    })
   }
-  if (backlog.refusal) {
-    const { from, until } = backlog.refusal
-    const span = `from ${told(from, 's', 'about')} to ${told(until, 's', 'atLeast')} after the first`
-    steps.push({ what: 'a second loss', says: `is not hinted ${span} (hint_window_persistent_enabled)` })
+  if (backlog.blackout) {
+    const { from, until } = backlog.blackout
+    const period = `from ${format(from, 's', 'about')} to ${format(until, 's', 'atLeast')} after the first`
+    steps.push({ label: 'a second loss', text: `is not hinted ${period} (hint_window_persistent_enabled)` })
   }
   return [
     ...steps,
-    { what: 'repair', says: repairOwed ? 'owed: some writes have no hint' : 'not owed once hints are delivered' },
+    { label: 'repair', text: needsRepair ? 'owed: some writes have no hint' : 'not owed once hints are delivered' },
   ]
 }
 
-export const bytesOfHint = calculation(
-  () => ({ mutationBytes: amount, gcGraceS: z._default(amount, defaultGcGraceSeconds) }),
+export const hintSizeCalculation = defineCalculation(
+  () => ({ mutationBytes: nonNegativeNumber, gcGraceS: z._default(nonNegativeNumber, defaultGcGraceSeconds) }),
   ({ mutationBytes, gcGraceS }) => {
-    const bytes = hintBytes(mutationBytes, gcGraceS)
+    const bytes = computeHintBytes(mutationBytes, gcGraceS)
     return {
-      answers: { bytes },
-      steps: [{ what: 'one hint', says: `exactly ${bytes} bytes on disk, unless hints_compression is set` }],
-      assuming: [],
+      values: { bytes },
+      steps: [{ label: 'one hint', text: `exactly ${bytes} bytes on disk, unless hints_compression is set` }],
+      assumptions: [],
     }
   },
 )
 
-export const batchlog = calculation(
-  () => ({ release, nodes: atLeastOne, throttleKiB: z.optional(amount), settings: settings() }),
-  ({ release: line, nodes, throttleKiB, settings: typed }) => {
-    const defaults = new ReleaseDefaults(line)
-    const throttle = defaults.number(times(throttleKiB, 1024), 'batchlog_replay_throttle') / 1024
-    const rate = batchReplayRate(throttle, nodes)
-    const replayAfterS = batchReplayAge(defaults.number(typed.writeTimeoutMs, 'write_request_timeout'))
+export const batchlogCalculation = defineCalculation(
+  () => ({
+    release: versionInput,
+    nodes: positiveInteger,
+    throttleKiB: z.optional(nonNegativeNumber),
+    settings: createSettingsInput(),
+  }),
+  ({ release: series, nodes, throttleKiB, settings: overrides }) => {
+    const defaults = new SettingDefaults(series)
+    const throttle = defaults.getNumber(scaleOptional(throttleKiB, 1024), 'batchlog_replay_throttle') / 1024
+    const rate = computeBatchReplayRate(throttle, nodes)
+    const replayAfterS = computeBatchReplayAge(defaults.getNumber(overrides.writeTimeoutMs, 'write_request_timeout'))
     return {
-      answers: { replayBytesPerS: rate ?? null, replayAfterS, everyS: batchReplayInterval },
+      values: { replayBytesPerS: rate ?? null, replayAfterS, everyS: batchReplayIntervalSeconds },
       steps: [
         {
-          what: 'replay',
-          says:
+          label: 'replay',
+          text:
             rate === undefined
               ? 'without a limit: less than 1 KiB/s for each node is none'
               : `exactly ${rate / 1024} KiB/s on each node, at the most`,
         },
       ],
-      assuming: defaults.assuming,
+      assumptions: defaults.assumptions,
     }
   },
 )

@@ -4,69 +4,72 @@
  */
 import * as z from 'zod/mini'
 import {
-  convictionSeconds,
-  freshConvictionSeconds,
-  gossipInterval,
-  requestsBeforeConviction,
+  computeConvictionSeconds,
+  computeStartupConvictionSeconds,
+  countRequestsBeforeConviction,
+  gossipIntervalSeconds,
 } from '../analysis/failure/failure-detection.ts'
 import {
-  type Distances,
-  detourMillis,
-  millisWithinTimeout,
-  mismatchMillis,
-  type RequestTime,
-  requestTime,
+  computeDigestMismatchMillis,
+  computeMinLatency,
+  getMillisWithinTimeout,
+  type LatencyModel,
+  type MinLatency,
+  sumRoundTrips,
   type TimedRequest,
   timedOperations,
 } from '../analysis/time/request-time.ts'
-import { sayTold } from '../format/told-number.ts'
+import { formatEstimate } from '../format/told-number.ts'
 import {
-  amount,
-  calculation,
-  level,
-  numberByDatacenter,
-  positive,
-  type Step,
-  share,
-  truth,
-  word,
+  booleanInput,
+  type CalculationStep,
+  consistencyLevelInput,
+  countByDatacenter,
+  defineCalculation,
+  fractionInput,
+  nameInput,
+  nonNegativeNumber,
+  positiveNumber,
 } from './calculation.ts'
 
 const requestShape = {
-  replication: numberByDatacenter,
+  replication: countByDatacenter,
   links: z._default(
     z.array(
-      z.object({ between: z.tuple([word, word], 'two datacenters'), roundTripMs: amount }, 'a link'),
+      z.object(
+        { between: z.tuple([nameInput, nameInput], 'two datacenters'), roundTripMs: nonNegativeNumber },
+        'a link',
+      ),
       'a list of links',
     ),
     [],
   ),
-  clientDatacenter: word,
+  clientDatacenter: nameInput,
   operation: z.enum(timedOperations, `one of ${timedOperations.join(', ')}`),
-  level: z.optional(level),
+  level: z.optional(consistencyLevelInput),
   serial: z.optional(z.enum(['SERIAL', 'LOCAL_SERIAL'], 'SERIAL or LOCAL_SERIAL')),
   paxos: z._default(z.enum(['v1', 'v2'], 'v1 or v2'), 'v1'),
-  intraMs: z._default(amount, 0),
-  down: z._default(numberByDatacenter, {}),
-  tokenAware: z._default(truth, true),
+  intraMs: z._default(nonNegativeNumber, 0),
+  down: z._default(countByDatacenter, {}),
+  tokenAware: z._default(booleanInput, true),
   readRepair: z._default(z.enum(['blocking', 'none'], 'blocking or none'), 'blocking'),
 }
 type RequestInputs = z.output<z.ZodMiniObject<typeof requestShape, z.core.$strip>>
 
-function distancesOf({ replication, links, intraMs, down, tokenAware }: RequestInputs): Distances {
-  const factors = new Map(Object.entries(replication).map(([name, all]) => [name, { all, transient: 0 }]))
+function toDistances({ replication, links, intraMs, down, tokenAware }: RequestInputs): LatencyModel {
+  const rfByDatacenter = new Map(Object.entries(replication).map(([name, rf]) => [name, { total: rf, transient: 0 }]))
   return {
-    replication: { kind: 'networkTopology', factors },
-    lost: new Map(Object.entries(down)),
+    replication: { kind: 'networkTopology', rfByDatacenter },
+    failedReplicas: new Map(Object.entries(down)),
     localMillis: intraMs,
-    between: (one, other) =>
-      links.find(({ between: [a, b] }) => (a === one && b === other) || (a === other && b === one))?.roundTripMs,
+    getRoundTrip: (from, to) =>
+      links.find(({ between: [a, b] }) => (a === from && b === to) || (a === to && b === from))?.roundTripMs,
     tokenAware,
   }
 }
 
 /** A read at a serial level is a serial read, whatever it is called. */
-function requestOf({ operation, level, serial, paxos, clientDatacenter }: RequestInputs): TimedRequest {
+function toTimedRequest({ operation, level, serial, paxos, clientDatacenter }: RequestInputs): TimedRequest {
   const serialLevel = level === 'SERIAL' || level === 'LOCAL_SERIAL' ? level : undefined
   return {
     operation: operation === 'read' && serialLevel ? 'serialRead' : operation,
@@ -77,103 +80,113 @@ function requestOf({ operation, level, serial, paxos, clientDatacenter }: Reques
   }
 }
 
-const unavailable: Step = { what: 'floor', says: 'none: too few replicas answer' }
+const unavailableStep: CalculationStep = { label: 'floor', text: 'none: too few replicas answer' }
 
-function floorStep(time: RequestTime | undefined): Step {
-  if (!time) return unavailable
-  if (time.floorMillis === 0) return { what: 'floor', says: 'no round trip that takes time is waited for' }
+function describeMinLatency(time: MinLatency | undefined): CalculationStep {
+  if (!time) return unavailableStep
+  if (time.minMillis === 0) return { label: 'floor', text: 'no round trip that takes time is waited for' }
   const trips = `${time.roundTrips} ${time.roundTrips === 1 ? 'round trip' : 'round trips, one after another'}`
-  return { what: 'floor', says: `${sayTold(millis(time.floorMillis))}, for the links of ${trips}` }
+  return { label: 'floor', text: `${formatEstimate(atLeastMillis(time.minMillis))}, for the links of ${trips}` }
 }
 
-const millis = (value: number) => ({ value, unit: 'ms', relation: 'atLeast' }) as const
+const atLeastMillis = (value: number) => ({ value, unit: 'ms', relation: 'atLeast' }) as const
 
-export const latency = calculation(
+export const latencyCalculation = defineCalculation(
   () => requestShape,
   inputs => {
-    const request = requestOf(inputs)
-    const time = requestTime(distancesOf(inputs), request)
-    const mismatch = time && mismatchMillis(time.floorMillis, inputs.readRepair)
-    const steps = [floorStep(time)]
+    const request = toTimedRequest(inputs)
+    const time = computeMinLatency(toDistances(inputs), request)
+    const mismatch = time && computeDigestMismatchMillis(time.minMillis, inputs.readRepair)
+    const steps = [describeMinLatency(time)]
     if (time?.consensusMillis)
-      steps.push({ what: 'decided after', says: `${sayTold(millis(time.consensusMillis))}, without the commit` })
-    if (request.operation === 'read' && mismatch)
-      steps.push({ what: 'replicas differ', says: `${sayTold(millis(mismatch))}, for they are read again` })
-    if (time?.worstLeaderMillis && time.worstLeaderMillis > time.floorMillis)
       steps.push({
-        what: 'another leads',
-        says: `${sayTold(millis(time.worstLeaderMillis))}, for the replica that leads is drawn`,
+        label: 'decided after',
+        text: `${formatEstimate(atLeastMillis(time.consensusMillis))}, without the commit`,
+      })
+    if (request.operation === 'read' && mismatch)
+      steps.push({
+        label: 'replicas differ',
+        text: `${formatEstimate(atLeastMillis(mismatch))}, for they are read again`,
+      })
+    if (time?.worstLeaderMillis && time.worstLeaderMillis > time.minMillis)
+      steps.push({
+        label: 'another leads',
+        text: `${formatEstimate(atLeastMillis(time.worstLeaderMillis))}, for the replica that leads is drawn`,
       })
     return {
-      answers: {
-        floorMs: time?.floorMillis ?? null,
+      values: {
+        floorMs: time?.minMillis ?? null,
         rounds: time?.roundTrips ?? null,
         ...(request.operation === 'lwt' ? { consensusMs: time?.consensusMillis ?? null } : {}),
         ...(request.operation === 'read' ? { digestMismatchMs: mismatch ?? null } : {}),
         ...(request.operation === 'counter' ? { worstLeaderMs: time?.worstLeaderMillis ?? null } : {}),
       },
       steps,
-      assuming: [],
+      assumptions: [],
     }
   },
 )
 
-export const covered = calculation(
-  () => ({ ...requestShape, timeoutMs: amount }),
+export const timeoutCalculation = defineCalculation(
+  () => ({ ...requestShape, timeoutMs: nonNegativeNumber }),
   inputs => {
     const { timeoutMs } = inputs
-    const request = requestOf(inputs)
-    const time = requestTime(distancesOf(inputs), request)
+    const request = toTimedRequest(inputs)
+    const time = computeMinLatency(toDistances(inputs), request)
     if (!time) {
-      const answers = { floorMs: null, timeoutMs, verdict: 'unavailable', headroomMs: null }
-      return { answers, steps: [unavailable], assuming: [] }
+      const values = { floorMs: null, timeoutMs, verdict: 'unavailable', headroomMs: null }
+      return { values, steps: [unavailableStep], assumptions: [] }
     }
-    const floorMs = millisWithinTimeout(time, request)
-    const never = floorMs >= timeoutMs
-    const within = floorMs > 0 ? `${sayTold(millis(floorMs))} of round trips` : 'no round trip that takes time'
+    const floorMs = getMillisWithinTimeout(time, request)
+    const alwaysTimesOut = floorMs >= timeoutMs
+    const latencyText =
+      floorMs > 0 ? `${formatEstimate(atLeastMillis(floorMs))} of round trips` : 'no round trip that takes time'
     return {
-      answers: { floorMs, timeoutMs, verdict: never ? 'never' : 'covered', headroomMs: timeoutMs - floorMs },
+      values: { floorMs, timeoutMs, verdict: alwaysTimesOut ? 'never' : 'covered', headroomMs: timeoutMs - floorMs },
       steps: [
-        { what: 'has to fit', says: `${within} into exactly ${timeoutMs} ms` },
-        { what: 'so', says: never ? 'it always times out' : 'nothing known speaks against it' },
+        { label: 'has to fit', text: `${latencyText} into exactly ${timeoutMs} ms` },
+        { label: 'so', text: alwaysTimesOut ? 'it always times out' : 'nothing known speaks against it' },
       ],
-      assuming: [],
+      assumptions: [],
     }
   },
 )
 
-export const detour = calculation(
-  () => ({ legsMs: z.array(amount, 'a list of round trips') }),
+export const detourCalculation = defineCalculation(
+  () => ({ legsMs: z.array(nonNegativeNumber, 'a list of round trips') }),
   ({ legsMs }) => {
-    const roundTripMs = detourMillis(legsMs)
+    const roundTripMs = sumRoundTrips(legsMs)
     return {
-      answers: { roundTripMs },
-      steps: [{ what: 'round trip', says: `${sayTold(millis(roundTripMs))}, the sum of the links` }],
-      assuming: [],
+      values: { roundTripMs },
+      steps: [{ label: 'round trip', text: `${formatEstimate(atLeastMillis(roundTripMs))}, the sum of the links` }],
+      assumptions: [],
     }
   },
 )
 
-export const notice = calculation(
+export const failureDetectionCalculation = defineCalculation(
   () => ({
-    phi: z._default(positive, 8),
-    freshWindow: z._default(truth, false),
-    requestsPerS: z.optional(amount),
-    shareNeedingLost: z._default(share, 1),
-    timeoutMs: z.optional(amount),
+    phi: z._default(positiveNumber, 8),
+    freshWindow: z._default(booleanInput, false),
+    requestsPerS: z.optional(nonNegativeNumber),
+    shareNeedingLost: z._default(fractionInput, 1),
+    timeoutMs: z.optional(nonNegativeNumber),
   }),
   ({ phi, freshWindow, requestsPerS, shareNeedingLost, timeoutMs }) => {
-    const convictedS = convictionSeconds(phi)
-    const steps: Step[] = [
-      { what: 'marked down', says: `after about ${convictedS.toFixed(0)} s, for phi_convict_threshold is ${phi}` },
+    const convictedS = computeConvictionSeconds(phi)
+    const steps: CalculationStep[] = [
+      { label: 'marked down', text: `after about ${convictedS.toFixed(0)} s, for phi_convict_threshold is ${phi}` },
     ]
-    const answers = { convictedS, latestS: freshWindow ? freshConvictionSeconds(phi) : convictedS + gossipInterval }
-    if (requestsPerS === undefined) return { answers, steps, assuming: [] }
+    const values = {
+      convictedS,
+      latestS: freshWindow ? computeStartupConvictionSeconds(phi) : convictedS + gossipIntervalSeconds,
+    }
+    if (requestsPerS === undefined) return { values, steps, assumptions: [] }
     const perSecond = requestsPerS * shareNeedingLost
-    const { timedOut, inFlight } = requestsBeforeConviction({ perSecond, timeoutMillis: timeoutMs ?? 0 }, phi)
-    steps.push({ what: 'until then', says: `about ${Number(timedOut.toPrecision(2))} requests time out` })
-    if (timeoutMs === undefined) return { answers: { ...answers, timedOut }, steps, assuming: [] }
-    steps.push({ what: 'at once', says: `about ${Number(inFlight.toPrecision(2))} requests wait` })
-    return { answers: { ...answers, timedOut, inFlight }, steps, assuming: [] }
+    const { timedOut, inFlight } = countRequestsBeforeConviction({ perSecond, timeoutMillis: timeoutMs ?? 0 }, phi)
+    steps.push({ label: 'until then', text: `about ${Number(timedOut.toPrecision(2))} requests time out` })
+    if (timeoutMs === undefined) return { values: { ...values, timedOut }, steps, assumptions: [] }
+    steps.push({ label: 'at once', text: `about ${Number(inFlight.toPrecision(2))} requests wait` })
+    return { values: { ...values, timedOut, inFlight }, steps, assumptions: [] }
   },
 )

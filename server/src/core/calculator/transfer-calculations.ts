@@ -1,109 +1,109 @@
 /** Calculations on bytes that move: over links and tunnels, to a node that joins, and to those that take over. */
 import * as z from 'zod/mini'
-import { tunnelOverhead } from '../analysis/network/tunnel-mtu.ts'
+import { getTunnelOverhead } from '../analysis/network/tunnel-mtu.ts'
 import {
-  bytesAfterRemoval,
-  mostSenders,
-  streamingTime,
-  tunnelEfficiency,
-  writeTraffic,
+  computeBytesAfterRemoval,
+  computeTunnelEfficiency,
+  computeWriteTraffic,
+  countMaxSenders,
+  estimateStreamingTime,
 } from '../analysis/time/streaming-time.ts'
-import { sayTold } from '../format/told-number.ts'
+import { formatEstimate } from '../format/told-number.ts'
 import {
-  amount,
-  atLeastOne,
-  calculation,
-  positive,
-  ReleaseDefaults,
-  release,
-  type Step,
-  settings,
-  share,
-  truth,
-  wholeNumber,
+  booleanInput,
+  type CalculationStep,
+  createSettingsInput,
+  defineCalculation,
+  fractionInput,
+  nonNegativeInteger,
+  nonNegativeNumber,
+  positiveInteger,
+  positiveNumber,
+  SettingDefaults,
+  versionInput,
 } from './calculation.ts'
 
-const efficiency = z._default(share.check(z.positive('a share above 0')), 1)
+const efficiencyInput = z._default(fractionInput.check(z.positive('a share above 0')), 1)
 
-export const wan = calculation(
+export const wanTrafficCalculation = defineCalculation(
   () => ({
-    writesPerS: amount,
-    mutationBytes: amount,
-    linkBps: z.optional(positive),
-    linkEfficiency: efficiency,
-    roundTripMs: z.optional(amount),
+    writesPerS: nonNegativeNumber,
+    mutationBytes: nonNegativeNumber,
+    linkBps: z.optional(positiveNumber),
+    linkEfficiency: efficiencyInput,
+    roundTripMs: z.optional(nonNegativeNumber),
   }),
   ({ writesPerS, mutationBytes, linkBps, linkEfficiency, roundTripMs }) => {
-    const bytesPerS = writeTraffic(writesPerS, mutationBytes, linkEfficiency)
-    const utilisation = linkBps === undefined ? null : bytesPerS / linkBps
-    const tooSlow = utilisation !== null && utilisation > 1
+    const bytesPerS = computeWriteTraffic(writesPerS, mutationBytes, linkEfficiency)
+    const utilization = linkBps === undefined ? null : bytesPerS / linkBps
+    const tooSlow = utilization !== null && utilization > 1
     const verdict = tooSlow ? 'too slow' : 'carries it'
-    const steps: Step[] = [
+    const steps: CalculationStep[] = [
       {
-        what: 'writes',
-        says: `${sayTold({ value: bytesPerS, unit: 'B/s', relation: 'atLeast' })} to each other datacenter`,
+        label: 'writes',
+        text: `${formatEstimate({ value: bytesPerS, unit: 'B/s', relation: 'atLeast' })} to each other datacenter`,
       },
     ]
-    if (utilisation !== null)
+    if (utilization !== null)
       steps.push({
-        what: 'the link',
-        says: tooSlow
+        label: 'the link',
+        text: tooSlow
           ? 'is too slow for that'
-          : `has ${sayTold({ value: utilisation, unit: 'share', relation: 'atLeast' })} in use; nothing speaks against it`,
+          : `has ${formatEstimate({ value: utilization, unit: 'share', relation: 'atLeast' })} in use; nothing speaks against it`,
       })
     return {
-      answers: {
+      values: {
         bytesPerS,
-        utilisation,
-        verdict: utilisation === null ? null : verdict,
+        utilisation: utilization,
+        verdict: utilization === null ? null : verdict,
         bandwidthDelayBytes: linkBps === undefined || roundTripMs === undefined ? null : (linkBps * roundTripMs) / 1000,
       },
       steps,
-      assuming: [],
+      assumptions: [],
     }
   },
 )
 
-export const wg = calculation(
+export const tunnelEfficiencyCalculation = defineCalculation(
   () => ({
     mtu: z.number('an MTU in bytes').check(z.int('a whole number'), z.minimum(576, 'an MTU from 576 bytes')),
-    v6: z._default(truth, false),
-    timestamps: z._default(truth, true),
+    v6: z._default(booleanInput, false),
+    timestamps: z._default(booleanInput, true),
   }),
   ({ mtu, v6, timestamps }) => {
-    const value = tunnelEfficiency(mtu, tunnelOverhead(v6 ? 6 : 4), timestamps)
+    const value = computeTunnelEfficiency(mtu, getTunnelOverhead(v6 ? 6 : 4), timestamps)
     return {
-      answers: { efficiency: value },
+      values: { efficiency: value },
       steps: [
         {
-          what: 'payload',
-          says: `${sayTold({ value, unit: 'share', relation: 'about' })} of what full packets put on the wire`,
+          label: 'payload',
+          text: `${formatEstimate({ value, unit: 'share', relation: 'about' })} of what full packets put on the wire`,
         },
       ],
-      assuming: [],
+      assumptions: [],
     }
   },
 )
 
-export const streaming = calculation(
+export const streamingCalculation = defineCalculation(
   () => ({
-    release,
-    bytes: amount,
-    senders: atLeastOne,
-    receivers: z._default(atLeastOne, 1),
-    interDatacenter: z._default(truth, false),
-    entireFraction: z._default(share, 0),
-    linkBps: z.optional(positive),
-    linkEfficiency: efficiency,
-    nicBps: z.optional(positive),
-    windowS: z.optional(amount),
-    settings: settings(),
+    release: versionInput,
+    bytes: nonNegativeNumber,
+    senders: positiveInteger,
+    receivers: z._default(positiveInteger, 1),
+    interDatacenter: z._default(booleanInput, false),
+    entireFraction: z._default(fractionInput, 0),
+    linkBps: z.optional(positiveNumber),
+    linkEfficiency: efficiencyInput,
+    nicBps: z.optional(positiveNumber),
+    windowS: z.optional(nonNegativeNumber),
+    settings: createSettingsInput(),
   }),
   inputs => {
-    const { settings: typed, linkBps, windowS } = inputs
-    const defaults = new ReleaseDefaults(inputs.release)
-    const { atLeastSeconds, limitedBy } = streamingTime({
-      release: inputs.release,
+    const { settings: overrides, linkBps, windowS } = inputs
+    const defaults = new SettingDefaults(inputs.release)
+    const { minSeconds, limitedBy } = estimateStreamingTime({
+      version: inputs.release,
       bytes: inputs.bytes,
       senders: inputs.senders,
       receivers: inputs.receivers,
@@ -112,78 +112,85 @@ export const streaming = calculation(
       linkRate: linkBps === undefined ? undefined : linkBps * inputs.linkEfficiency,
       interfaceRate: inputs.nicBps,
       limits: {
-        outbound: defaults.number(typed.streamOutBps, 'stream_throughput_outbound'),
-        betweenDatacenters: defaults.number(typed.interDcBps, 'inter_dc_stream_throughput_outbound'),
-        entire: defaults.number(typed.entireBps, 'entire_sstable_stream_throughput_outbound'),
-        entireBetweenDatacenters: defaults.number(
-          typed.entireInterDcBps,
+        outbound: defaults.getNumber(overrides.streamOutBps, 'stream_throughput_outbound'),
+        betweenDatacenters: defaults.getNumber(overrides.interDcBps, 'inter_dc_stream_throughput_outbound'),
+        entireSSTable: defaults.getNumber(overrides.entireBps, 'entire_sstable_stream_throughput_outbound'),
+        entireSSTableBetweenDatacenters: defaults.getNumber(
+          overrides.entireInterDcBps,
           'entire_sstable_inter_dc_stream_throughput_outbound',
         ),
       },
     })
-    const fits = windowS === undefined ? undefined : atLeastSeconds <= windowS
-    const told = sayTold({ value: atLeastSeconds, unit: 's', relation: 'atLeast' })
-    const steps: Step[] = [
+    const fits = windowS === undefined ? undefined : minSeconds <= windowS
+    const duration = formatEstimate({ value: minSeconds, unit: 's', relation: 'atLeast' })
+    const steps: CalculationStep[] = [
       {
-        what: 'takes',
-        says:
+        label: 'takes',
+        text:
           limitedBy === 'nothing known'
             ? 'unknown: nothing declared limits it'
-            : `${told}, limited by the ${limitedBy}`,
+            : `${duration}, limited by the ${limitedBy}`,
       },
     ]
     if (fits !== undefined)
-      steps.push({ what: 'the window', says: fits ? 'nothing known speaks against it' : 'is certainly too short' })
+      steps.push({ label: 'the window', text: fits ? 'nothing known speaks against it' : 'is certainly too short' })
     return {
-      answers: { atLeastS: atLeastSeconds, limitedBy, ...(fits === undefined ? {} : { fits }) },
+      values: { atLeastS: minSeconds, limitedBy, ...(fits === undefined ? {} : { fits }) },
       steps,
-      assuming: defaults.assuming,
+      assumptions: defaults.assumptions,
     }
   },
 )
 
-const form = { racks: atLeastOne, nodesPerRack: atLeastOne, rf: atLeastOne }
+const datacenterInputs = { racks: positiveInteger, nodesPerRack: positiveInteger, rf: positiveInteger }
 
-export const sources = calculation(
+export const streamSourcesCalculation = defineCalculation(
   () => ({
     operation: z.enum(
       ['bootstrap', 'replace', 'rebuild', 'decommission'],
       'bootstrap, replace, rebuild or decommission',
     ),
-    ...form,
-    numTokens: z._default(atLeastOne, 16),
-    sourceNodes: z.optional(wholeNumber),
+    ...datacenterInputs,
+    numTokens: z._default(positiveInteger, 16),
+    sourceNodes: z.optional(nonNegativeInteger),
   }),
   ({ operation, racks, nodesPerRack, rf, numTokens, sourceNodes }) => {
-    const senders = mostSenders(
+    const senders = countMaxSenders(
       operation,
-      { racks, nodesPerRack, factor: rf },
+      { racks, nodesPerRack, rf },
       { tokensPerNode: numTokens, sourceNodes: sourceNodes ?? racks * nodesPerRack },
     )
     return {
-      answers: { senders },
-      steps: [{ what: 'senders', says: `exactly ${senders} at the most: each range comes from one node` }],
-      assuming: [],
+      values: { senders },
+      steps: [{ label: 'senders', text: `exactly ${senders} at the most: each range comes from one node` }],
+      assumptions: [],
     }
   },
 )
 
-export const disk = calculation(
-  () => ({ ...form, dataBytes: amount, removed: z._default(wholeNumber, 1), volumeBytes: z.optional(positive) }),
+export const diskUsageCalculation = defineCalculation(
+  () => ({
+    ...datacenterInputs,
+    dataBytes: nonNegativeNumber,
+    removed: z._default(nonNegativeInteger, 1),
+    volumeBytes: z.optional(positiveNumber),
+  }),
   ({ racks, nodesPerRack, rf, dataBytes, removed, volumeBytes }) => {
-    const after = bytesAfterRemoval({ racks, nodesPerRack, factor: rf }, dataBytes, removed)
-    const says =
-      after === undefined
+    const bytesAfter = computeBytesAfterRemoval({ racks, nodesPerRack, rf }, dataBytes, removed)
+    const text =
+      bytesAfter === undefined
         ? 'nobody is left to take over a copy'
-        : `${sayTold({ value: after, unit: 'B', relation: 'about' })} on each node that takes over`
+        : `${formatEstimate({ value: bytesAfter, unit: 'B', relation: 'about' })} on each node that takes over`
     return {
-      answers: {
-        dataAfterBytes: after ?? null,
-        growth: after === undefined ? null : after / dataBytes - 1,
-        ...(volumeBytes === undefined ? {} : { usedFraction: after === undefined ? null : after / volumeBytes }),
+      values: {
+        dataAfterBytes: bytesAfter ?? null,
+        growth: bytesAfter === undefined ? null : bytesAfter / dataBytes - 1,
+        ...(volumeBytes === undefined
+          ? {}
+          : { usedFraction: bytesAfter === undefined ? null : bytesAfter / volumeBytes }),
       },
-      steps: [{ what: 'afterwards', says }],
-      assuming: [],
+      steps: [{ label: 'afterwards', text }],
+      assumptions: [],
     }
   },
 )

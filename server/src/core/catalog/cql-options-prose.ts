@@ -4,7 +4,7 @@
  */
 
 /** By name as CQL writes it; a strategy by its class. */
-const meanings: Readonly<Record<string, string>> = {
+const descriptions: Readonly<Record<string, string>> = {
   NetworkTopologyStrategy:
     'A number of copies for each datacenter, on nodes of different racks where there are enough racks.',
   SimpleStrategy:
@@ -36,6 +36,6 @@ const meanings: Readonly<Record<string, string>> = {
   speculative_retry: 'When a read is sent to one more replica because the first ones are slow to answer.',
 }
 
-export function meaningInCql(name: string): string | undefined {
-  return Object.hasOwn(meanings, name) ? meanings[name] : undefined
+export function findCqlOptionDescription(name: string): string | undefined {
+  return Object.hasOwn(descriptions, name) ? descriptions[name] : undefined
 }

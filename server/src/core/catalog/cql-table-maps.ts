@@ -3,14 +3,14 @@
  * auto_repair. Which release takes which, and which values, as the validators in its jars have them.
  */
 import { isBefore, isSince } from './release.ts'
-import type { ReleaseLine } from './releases/release-lines.ts'
+import type { VersionSeries } from './releases/release-lines.ts'
 
 /** How a value is read; every value is a text to the validators. */
-export type MapOptionValue =
+export type MapOptionType =
   | {
       readonly kind: 'integer'
-      readonly least: number
-      readonly most?: number
+      readonly min: number
+      readonly max?: number
       /** Takes 64 bits. */
       readonly long?: true
       /** Digits alone, without a sign. */
@@ -18,13 +18,13 @@ export type MapOptionValue =
       /** Words that are taken, too, in any case. */
       readonly words?: readonly string[]
     }
-  | { readonly kind: 'power-of-two'; readonly most: number }
+  | { readonly kind: 'power-of-two'; readonly max: number }
   /** Infinite where no bound is given. */
-  | { readonly kind: 'number'; readonly least?: number; readonly most?: number }
+  | { readonly kind: 'number'; readonly min?: number; readonly max?: number }
   | { readonly kind: 'boolean' }
-  | { readonly kind: 'words'; readonly words: readonly string[]; readonly anyCase?: true }
+  | { readonly kind: 'words'; readonly words: readonly string[]; readonly ignoreCase?: true }
   /** Bytes with a unit: `1GiB`. */
-  | { readonly kind: 'size'; readonly least: number }
+  | { readonly kind: 'size'; readonly min: number }
   /** 0 to 1, or per cent. */
   | { readonly kind: 'share' }
   /** `T4`, `L10`, `N`, numbers, or several with commas. */
@@ -37,132 +37,137 @@ export type MapOptionValue =
   | { readonly kind: 'any' }
 
 interface MapOption {
-  readonly value: MapOptionValue
-  readonly since?: ReleaseLine
+  readonly value: MapOptionType
+  readonly since?: VersionSeries
   /** The first line without it. */
-  readonly until?: ReleaseLine
+  readonly until?: VersionSeries
 }
 
 type MapOptions = Readonly<Record<string, MapOption>>
 
-const any: MapOption = { value: { kind: 'any' } }
+const anyValue: MapOption = { value: { kind: 'any' } }
 const boolean: MapOption = { value: { kind: 'boolean' } }
 const number: MapOption = { value: { kind: 'number' } }
-const notNegative: MapOption = { value: { kind: 'number', least: 0 } }
-const from = (least: number): MapOption => ({ value: { kind: 'integer', least } })
-const longFrom = (least: number): MapOption => ({ value: { kind: 'integer', least, long: true } })
-const words = (...all: readonly string[]): MapOption => ({ value: { kind: 'words', words: all } })
-const wordsInAnyCase = (...all: readonly string[]): MapOption => ({
-  value: { kind: 'words', words: all, anyCase: true },
+const nonNegative: MapOption = { value: { kind: 'number', min: 0 } }
+const intAtLeast = (min: number): MapOption => ({ value: { kind: 'integer', min } })
+const longAtLeast = (min: number): MapOption => ({ value: { kind: 'integer', min, long: true } })
+const oneOf = (...values: readonly string[]): MapOption => ({ value: { kind: 'words', words: values } })
+const oneOfIgnoringCase = (...values: readonly string[]): MapOption => ({
+  value: { kind: 'words', words: values, ignoreCase: true },
 })
-const size = (least: number): MapOption => ({ value: { kind: 'size', least } })
+const sizeAtLeast = (min: number): MapOption => ({ value: { kind: 'size', min } })
 
-const ofEveryStrategy: MapOptions = {
+const commonCompactionOptions: MapOptions = {
   enabled: boolean,
   log_all: boolean,
-  only_purge_repaired_tombstones: any,
-  provide_overlapping_tombstones: wordsInAnyCase('NONE', 'ROW', 'CELL'),
-  tombstone_compaction_interval: longFrom(0),
-  tombstone_threshold: notNegative,
+  only_purge_repaired_tombstones: anyValue,
+  provide_overlapping_tombstones: oneOfIgnoringCase('NONE', 'ROW', 'CELL'),
+  tombstone_compaction_interval: longAtLeast(0),
+  tombstone_threshold: nonNegative,
   unchecked_tombstone_compaction: boolean,
 }
 
-const sizeTiers: MapOptions = { bucket_high: number, bucket_low: number, min_sstable_size: longFrom(0) }
+const sizeTieredOptions: MapOptions = { bucket_high: number, bucket_low: number, min_sstable_size: longAtLeast(0) }
 
-const threshold: MapOption = { value: { kind: 'integer', least: 2, unsigned: true } }
+const threshold: MapOption = { value: { kind: 'integer', min: 2, unsigned: true } }
 const thresholds: MapOptions = { max_threshold: threshold, min_threshold: threshold }
 
-const smallestUnifiedTable = 1_048_576
+const minUnifiedSstableBytes = 1_048_576
 
 const strategies: Readonly<Record<string, MapOptions>> = {
-  SizeTieredCompactionStrategy: { ...sizeTiers, ...thresholds },
+  SizeTieredCompactionStrategy: { ...sizeTieredOptions, ...thresholds },
   LeveledCompactionStrategy: {
-    ...sizeTiers,
-    fanout_size: from(1),
+    ...sizeTieredOptions,
+    fanout_size: intAtLeast(1),
     max_threshold: { ...threshold, since: '4.0' },
     min_threshold: { ...threshold, since: '4.0' },
-    single_sstable_uplevel: { ...any, since: '4.0' },
-    sstable_size_in_mb: from(1),
+    single_sstable_uplevel: { ...anyValue, since: '4.0' },
+    sstable_size_in_mb: intAtLeast(1),
   },
   TimeWindowCompactionStrategy: {
-    ...sizeTiers,
+    ...sizeTieredOptions,
     ...thresholds,
-    compaction_window_size: from(1),
-    compaction_window_unit: words('MINUTES', 'HOURS', 'DAYS'),
-    expired_sstable_check_frequency_seconds: longFrom(0),
-    timestamp_resolution: words('SECONDS', 'MILLISECONDS', 'MICROSECONDS', 'NANOSECONDS'),
+    compaction_window_size: intAtLeast(1),
+    compaction_window_unit: oneOf('MINUTES', 'HOURS', 'DAYS'),
+    expired_sstable_check_frequency_seconds: longAtLeast(0),
+    timestamp_resolution: oneOf('SECONDS', 'MILLISECONDS', 'MICROSECONDS', 'NANOSECONDS'),
     unsafe_aggressive_sstable_expiration: boolean,
   },
   DateTieredCompactionStrategy: {
-    ...sizeTiers,
+    ...sizeTieredOptions,
     ...thresholds,
-    base_time_seconds: longFrom(1),
-    expired_sstable_check_frequency_seconds: longFrom(0),
-    max_sstable_age_days: notNegative,
-    max_window_size_seconds: longFrom(0),
-    timestamp_resolution: words('NANOSECONDS', 'MICROSECONDS', 'MILLISECONDS', 'SECONDS', 'MINUTES', 'HOURS', 'DAYS'),
+    base_time_seconds: longAtLeast(1),
+    expired_sstable_check_frequency_seconds: longAtLeast(0),
+    max_sstable_age_days: nonNegative,
+    max_window_size_seconds: longAtLeast(0),
+    timestamp_resolution: oneOf('NANOSECONDS', 'MICROSECONDS', 'MILLISECONDS', 'SECONDS', 'MINUTES', 'HOURS', 'DAYS'),
   },
   UnifiedCompactionStrategy: {
-    base_shard_count: from(1),
-    expired_sstable_check_frequency_seconds: longFrom(1),
-    flush_size_override: size(smallestUnifiedTable),
-    max_sstables_to_compact: { value: { kind: 'integer', least: -2_147_483_648 } },
-    min_sstable_size: size(0),
-    overlap_inclusion_method: wordsInAnyCase('NONE', 'SINGLE', 'TRANSITIVE'),
+    base_shard_count: intAtLeast(1),
+    expired_sstable_check_frequency_seconds: longAtLeast(1),
+    flush_size_override: sizeAtLeast(minUnifiedSstableBytes),
+    max_sstables_to_compact: { value: { kind: 'integer', min: -2_147_483_648 } },
+    min_sstable_size: sizeAtLeast(0),
+    overlap_inclusion_method: oneOfIgnoringCase('NONE', 'SINGLE', 'TRANSITIVE'),
     parallelize_output_shards: { ...boolean, since: '6.0' },
     scaling_parameters: { value: { kind: 'scaling' } },
     sstable_growth: { value: { kind: 'share' } },
-    target_sstable_size: size(smallestUnifiedTable),
+    target_sstable_size: sizeAtLeast(minUnifiedSstableBytes),
     unsafe_aggressive_sstable_expiration: boolean,
   },
 }
 
-type KnownInLine = (line: ReleaseLine) => ReadonlyMap<string, MapOptionValue>
+type OptionsBySeries = (series: VersionSeries) => ReadonlyMap<string, MapOptionType>
 
 /** What each release has of a table of options. */
-function byLine(options: MapOptions): KnownInLine {
-  const isIn = ({ since, until }: MapOption, line: ReleaseLine) =>
-    (!since || isSince(line, since)) && (!until || isBefore(line, until))
-  const known = new Map<ReleaseLine, ReadonlyMap<string, MapOption['value']>>()
-  const optionsIn = (line: ReleaseLine) =>
-    new Map(Object.entries(options).flatMap(([name, option]) => (isIn(option, line) ? [[name, option.value]] : [])))
-  return line => {
-    if (!known.has(line)) known.set(line, optionsIn(line))
-    return known.get(line)!
+function indexBySeries(options: MapOptions): OptionsBySeries {
+  const isAvailable = ({ since, until }: MapOption, series: VersionSeries) =>
+    (!since || isSince(series, since)) && (!until || isBefore(series, until))
+  const cache = new Map<VersionSeries, ReadonlyMap<string, MapOption['value']>>()
+  const selectOptions = (series: VersionSeries) =>
+    new Map(
+      Object.entries(options).flatMap(([name, option]) => (isAvailable(option, series) ? [[name, option.value]] : [])),
+    )
+  return series => {
+    if (!cache.has(series)) cache.set(series, selectOptions(series))
+    return cache.get(series)!
   }
 }
 
-const ofStrategies = new Map(
-  Object.entries(strategies).map(([name, options]) => [name, byLine({ ...ofEveryStrategy, ...options })]),
+const optionsByStrategy = new Map(
+  Object.entries(strategies).map(([name, options]) => [
+    name,
+    indexBySeries({ ...commonCompactionOptions, ...options }),
+  ]),
 )
 
 /** Options of a strategy of Cassandra's without its package, `class` left out. */
-export function compactionOptions(strategy: string, line: ReleaseLine): ReadonlyMap<string, MapOptionValue> {
-  return ofStrategies.get(strategy)!(line)
+export function getCompactionOptions(strategy: string, series: VersionSeries): ReadonlyMap<string, MapOptionType> {
+  return optionsByStrategy.get(strategy)!(series)
 }
 
 /** What stands where one of the pair is not written. */
-export const tierDefaults = { bucketLow: 0.5, bucketHigh: 1.5, minThreshold: 4, maxThreshold: 32 } as const
+export const sizeTieredDefaults = { bucketLow: 0.5, bucketHigh: 1.5, minThreshold: 4, maxThreshold: 32 } as const
 
 /** A level may hold no more bytes than a long; refused since that line. */
-export const levelsAreBoundSince: ReleaseLine = '5.0'
-export const levelsBelowTheLast = 8
+export const levelSizeCheckSince: VersionSeries = '5.0'
+export const maxCompactionLevel = 8
 /** Of `sstable_size_in_mb` where it is not written, as the bound of levels counts it. */
-export const leveledSizeForBound = (line: ReleaseLine): number => (isSince(line, '6.0') ? 160 : 1)
+export const getLevelCheckSstableSize = (series: VersionSeries): number => (isSince(series, '6.0') ? 160 : 1)
 
 /** Of `target_sstable_size` where it is not written. `min_sstable_size` must be smaller than 70 % of it. */
-export const defaultUnifiedTarget = 1_073_741_824
+export const defaultTargetSstableBytes = 1_073_741_824
 
 export const compressorPackage = 'org.apache.cassandra.io.compress.'
 
-const zstdLevel: MapOption = { value: { kind: 'integer', least: -131_072, most: 22 } }
+const zstdLevel: MapOption = { value: { kind: 'integer', min: -131_072, max: 22 } }
 
-const compressors: Readonly<Record<string, { readonly since: ReleaseLine; readonly options: MapOptions }>> = {
+const compressors: Readonly<Record<string, { readonly since: VersionSeries; readonly options: MapOptions }>> = {
   LZ4Compressor: {
     since: '3.11',
     options: {
-      lz4_compressor_type: words('fast', 'high'),
-      lz4_high_compressor_level: { value: { kind: 'integer', least: 1, most: 17 } },
+      lz4_compressor_type: oneOf('fast', 'high'),
+      lz4_high_compressor_level: { value: { kind: 'integer', min: 1, max: 17 } },
     },
   },
   SnappyCompressor: { since: '3.11', options: {} },
@@ -180,76 +185,83 @@ const compressors: Readonly<Record<string, { readonly since: ReleaseLine; readon
   },
 }
 
-const chunkLength: MapOption = { value: { kind: 'power-of-two', most: 1_048_576 } }
+const chunkLength: MapOption = { value: { kind: 'power-of-two', max: 1_048_576 } }
 
-const ofEveryCompressor: MapOptions = {
+const commonCompressionOptions: MapOptions = {
   chunk_length_in_kb: chunkLength,
   chunk_length_kb: { ...chunkLength, until: '5.0' },
-  crc_check_chance: { value: { kind: 'number', least: 0, most: 1 }, until: '5.0' },
-  enabled: any,
+  crc_check_chance: { value: { kind: 'number', min: 0, max: 1 }, until: '5.0' },
+  enabled: anyValue,
   min_compress_ratio: { value: { kind: 'compress-ratio' }, since: '4.0' },
-  sstable_compression: { ...any, until: '5.0' },
+  sstable_compression: { ...anyValue, until: '5.0' },
 }
 
-export function compressorsOf(line: ReleaseLine): readonly string[] {
-  return Object.keys(compressors).filter(name => isSince(line, compressors[name]!.since))
+export function listCompressors(series: VersionSeries): readonly string[] {
+  return Object.keys(compressors).filter(name => isSince(series, compressors[name]!.since))
 }
 
-const ofCompressors = new Map(
-  Object.entries(compressors).map(([name, { options }]) => [name, byLine({ ...ofEveryCompressor, ...options })]),
+const optionsByCompressor = new Map(
+  Object.entries(compressors).map(([name, { options }]) => [
+    name,
+    indexBySeries({ ...commonCompressionOptions, ...options }),
+  ]),
 )
 
 /** Options of a compressor of Cassandra's without its package, `class` left out. */
-export function compressionOptions(compressor: string, line: ReleaseLine): ReadonlyMap<string, MapOptionValue> {
-  return ofCompressors.get(compressor)!(line)
+export function getCompressionOptions(compressor: string, series: VersionSeries): ReadonlyMap<string, MapOptionType> {
+  return optionsByCompressor.get(compressor)!(series)
 }
 
-export const anyCompressionOptions = byLine(ofEveryCompressor)
+export const getCommonCompressionOptions = indexBySeries(commonCompressionOptions)
 
 /** Old names inside of a compression map, and the newer ones beside which they may not stand. */
-export const oldCompressionNames = [
+export const legacyCompressionNames = [
   ['chunk_length_kb', 'chunk_length_in_kb'],
   ['sstable_compression', 'class'],
 ] as const
 
 /** Chunks are as long where `chunk_length_in_kb` is not written, from 4.0 on. */
-export const defaultChunkLength = 16
+export const defaultChunkLengthKb = 16
 
-export const cachingOptions = byLine({
-  keys: wordsInAnyCase('ALL', 'NONE'),
-  rows_per_partition: { value: { kind: 'integer', least: 0, unsigned: true, words: ['ALL', 'NONE'] } },
+export const getCachingOptions = indexBySeries({
+  keys: oneOfIgnoringCase('ALL', 'NONE'),
+  rows_per_partition: { value: { kind: 'integer', min: 0, unsigned: true, words: ['ALL', 'NONE'] } },
 })
 
-export const autoRepairOptions = byLine({
+export const getAutoRepairOptions = indexBySeries({
   full_enabled: boolean,
   incremental_enabled: boolean,
   preview_repaired_enabled: boolean,
-  priority: { value: { kind: 'integer', least: 0, unsigned: true, long: true } },
+  priority: { value: { kind: 'integer', min: 0, unsigned: true, long: true } },
 })
 
-export const fastPathOptions = byLine({ dcs: { value: { kind: 'datacenters' } }, kind: any, size: from(1) })
+export const getFastPathOptions = indexBySeries({
+  dcs: { value: { kind: 'datacenters' } },
+  kind: anyValue,
+  size: intAtLeast(1),
+})
 
 /** Kinds of fast path that take no other option, and look at none. */
-export const plainFastPaths: ReadonlySet<string> = new Set(['simple', 'inherit_keyspace', 'up'])
+export const optionlessFastPaths: ReadonlySet<string> = new Set(['simple', 'inherit_keyspace', 'up'])
 
 /** Options of a map that a table takes; undefined where they depend on a class that is not Cassandra's own. */
-export function tableMapOptions(
+export function findTableMapOptions(
   option: string,
   className: string | undefined,
-  line: ReleaseLine,
-): ReadonlyMap<string, MapOptionValue> | undefined {
-  const simple = className?.split('.').at(-1) ?? ''
+  series: VersionSeries,
+): ReadonlyMap<string, MapOptionType> | undefined {
+  const simpleName = className?.split('.').at(-1) ?? ''
   switch (option) {
     case 'compaction':
-      return ofStrategies.get(simple)?.(line)
+      return optionsByStrategy.get(simpleName)?.(series)
     case 'compression':
-      return (ofCompressors.get(simple) ?? anyCompressionOptions)(line)
+      return (optionsByCompressor.get(simpleName) ?? getCommonCompressionOptions)(series)
     case 'caching':
-      return cachingOptions(line)
+      return getCachingOptions(series)
     case 'auto_repair':
-      return autoRepairOptions(line)
+      return getAutoRepairOptions(series)
     case 'fast_path':
-      return fastPathOptions(line)
+      return getFastPathOptions(series)
     default:
       return undefined
   }

@@ -4,7 +4,7 @@
  */
 
 import { isSince } from './release.ts'
-import { type ReleaseLine, releaseLines } from './releases/release-lines.ts'
+import { allVersionSeries, type VersionSeries } from './releases/release-lines.ts'
 
 /**
  * What a bare word is to a release's grammar. `identifier`: no keyword, an ordinary name. `unreserved`: a keyword that
@@ -24,7 +24,7 @@ const unreserved =
 const unreservedNoType = 'cast count distinct json ttl writetime'
 
 /** Keywords that came later; before, they are ordinary identifiers. */
-const laterUnreserved: readonly (readonly [ReleaseLine, string])[] = [
+const laterUnreserved: readonly (readonly [VersionSeries, string])[] = [
   [
     '4.0',
     'access aggregates cluster columnfamilies datacenters internals only tables types default mbean mbeans replace unset',
@@ -36,51 +36,52 @@ const laterUnreserved: readonly (readonly [ReleaseLine, string])[] = [
     'between check column comment comments commit end field for generated indexes label labels let security superusers then transaction',
   ],
 ]
-const laterUnreservedNoType: readonly (readonly [ReleaseLine, string])[] = [['5.0', 'maxwritetime']]
+const laterUnreservedNoType: readonly (readonly [VersionSeries, string])[] = [['5.0', 'maxwritetime']]
 
-function build(line: ReleaseLine): ReadonlyMap<string, CqlWordClass> {
+function buildKeywordMap(series: VersionSeries): ReadonlyMap<string, CqlWordClass> {
   const classes = new Map<string, CqlWordClass>()
-  const put = (words: string, wordClass: CqlWordClass) => {
+  const add = (words: string, wordClass: CqlWordClass) => {
     for (const word of words.split(' ')) classes.set(word, wordClass)
   }
-  put(reserved, 'reserved')
-  if (!isSince(line, '4.0')) put(reservedUntil40, 'reserved')
-  put(constants, 'constant')
-  put(nativeTypes, 'native-type')
-  put(unreserved, 'unreserved')
-  put(unreservedNoType, 'unreserved-no-type')
-  for (const [since, words] of laterUnreserved) if (isSince(line, since)) put(words, 'unreserved')
-  for (const [since, words] of laterUnreservedNoType) if (isSince(line, since)) put(words, 'unreserved-no-type')
+  add(reserved, 'reserved')
+  if (!isSince(series, '4.0')) add(reservedUntil40, 'reserved')
+  add(constants, 'constant')
+  add(nativeTypes, 'native-type')
+  add(unreserved, 'unreserved')
+  add(unreservedNoType, 'unreserved-no-type')
+  for (const [since, words] of laterUnreserved) if (isSince(series, since)) add(words, 'unreserved')
+  for (const [since, words] of laterUnreservedNoType) if (isSince(series, since)) add(words, 'unreserved-no-type')
   return classes
 }
 
-const built = new Map<ReleaseLine, ReadonlyMap<string, CqlWordClass>>()
+const keywordCache = new Map<VersionSeries, ReadonlyMap<string, CqlWordClass>>()
 
 /** Every keyword of a release's grammar, lower case. */
-export function cqlWords(line: ReleaseLine): ReadonlyMap<string, CqlWordClass> {
-  let classes = built.get(line)
+export function getCqlKeywords(series: VersionSeries): ReadonlyMap<string, CqlWordClass> {
+  let classes = keywordCache.get(series)
   if (!classes) {
-    classes = build(line)
-    built.set(line, classes)
+    classes = buildKeywordMap(series)
+    keywordCache.set(series, classes)
   }
   return classes
 }
 
 /** What a bare word, in lower case, is to the grammar of a release. */
-export function cqlWordClass(word: string, line: ReleaseLine): CqlWordClass {
-  return cqlWords(line).get(word) ?? 'identifier'
+export function classifyCqlWord(word: string, series: VersionSeries): CqlWordClass {
+  return getCqlKeywords(series).get(word) ?? 'identifier'
 }
 
 /** Whether a bare word can stand where a keyspace, table or column is named. */
-export function canBeName(word: string, line: ReleaseLine): boolean {
-  const wordClass = cqlWordClass(word, line)
+export function canBeCqlIdentifier(word: string, series: VersionSeries): boolean {
+  const wordClass = classifyCqlWord(word, series)
   return wordClass !== 'reserved' && wordClass !== 'constant'
 }
 
 /** A name as every release reads it: in quotes where one would read another name without them, or none. */
-export function nameInCql(name: string): string {
-  const isPlain = /^[a-z][a-z0-9_]*$/.test(name) && releaseLines.every(line => canBeName(name, line))
-  return isPlain ? name : `"${name.replaceAll('"', '""')}"`
+export function formatCqlIdentifier(name: string): string {
+  const canBeUnquoted =
+    /^[a-z][a-z0-9_]*$/.test(name) && allVersionSeries.every(series => canBeCqlIdentifier(name, series))
+  return canBeUnquoted ? name : `"${name.replaceAll('"', '""')}"`
 }
 
 /** Bare words, compared as written, that no release takes as the name of a user type. */

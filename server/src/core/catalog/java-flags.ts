@@ -8,41 +8,41 @@ export interface JavaFlag {
   readonly type: 'boolean' | 'number' | 'decimal' | 'text'
   /** Taken only behind the flag that unlocks it. */
   readonly lock?: 'diagnostic' | 'experimental'
-  readonly least?: number
-  readonly most?: number
+  readonly min?: number
+  readonly max?: number
 }
 
 /**
  * `ignored`: taken with a warning, whatever its value is. `none`: refused. `unknown`: no Java that was asked has it.
  */
-export type FlagAnswer = JavaFlag | 'ignored' | 'none' | 'unknown'
+export type JavaFlagStatus = JavaFlag | 'ignored' | 'none' | 'unknown'
 
-const askedJavas: readonly number[] = Object.keys(data.asked).map(Number)
+const probedJavaVersions: readonly number[] = Object.keys(data.asked).map(Number)
 
-export const javaFlagNames = (): readonly string[] => Object.keys(data.flags)
+export const listJavaFlagNames = (): readonly string[] => Object.keys(data.flags)
 
 /** The Javas that were asked and between which a version lies; itself where it was asked. */
-export function javasLike(java: number): readonly number[] {
-  if (askedJavas.includes(java)) return [java]
-  const older = askedJavas.findLast(one => one < java)
-  const newer = askedJavas.find(one => one > java)
-  return [older, newer].filter(one => one !== undefined)
+export function listNearestProbedJavas(java: number): readonly number[] {
+  if (probedJavaVersions.includes(java)) return [java]
+  const older = probedJavaVersions.findLast(probed => probed < java)
+  const newer = probedJavaVersions.find(probed => probed > java)
+  return [older, newer].filter(probed => probed !== undefined)
 }
 
 /** What `-Xlog` takes; `all` besides. */
-export const logTags: ReadonlySet<string> = new Set([...data.log.tags.split(' '), 'all'])
-export const logDecorators: ReadonlySet<string> = new Set([...data.log.decorators.split(' '), 'none'])
+export const xlogTags: ReadonlySet<string> = new Set([...data.log.tags.split(' '), 'all'])
+export const xlogDecorators: ReadonlySet<string> = new Set([...data.log.decorators.split(' '), 'none'])
 
 /** Flags that not every build of a Java has: other collectors, compilers, processors. */
-export function isOfSomeBuilds(name: string): boolean {
+export function isBuildDependentFlag(name: string): boolean {
   return /Shenandoah|JVMCI|DTrace|Flight|^JFR|^UseAES|^UseSSE|^UseAVX|^UseSHA/.test(name)
 }
 
-const types = { b: 'boolean', n: 'number', u: 'number', d: 'decimal', t: 'text' } as const
-const locks = { g: 'diagnostic', x: 'experimental' } as const
+const typesByCode = { b: 'boolean', n: 'number', u: 'number', d: 'decimal', t: 'text' } as const
+const locksByCode = { g: 'diagnostic', x: 'experimental' } as const
 
 /** What one of the asked Javas answers to a flag's name. */
-export function flagIn(java: number, name: string): FlagAnswer {
+export function getJavaFlagStatus(java: number, name: string): JavaFlagStatus {
   const table: { readonly [name: string]: string } = data.flags
   if (!Object.hasOwn(table, name)) return 'unknown'
   // `8n 11u..100 17-`: from Java 8 on a number, from 11 on from 0 to 100, from 17 on no more.
@@ -50,16 +50,16 @@ export function flagIn(java: number, name: string): FlagAnswer {
   const code = steps.findLast(([, since]) => Number(since) <= java)?.[2]
   if (code === undefined || code === '-') return 'none'
   if (code === '*') return 'ignored'
-  const [, type, lock, least, most] = /^([bnudt])([gx]?)(?:(-?\d*(?:\.\d+)?)\.\.(\d*(?:\.\d+)?))?$/.exec(code)!
+  const [, type, lock, min, max] = /^([bnudt])([gx]?)(?:(-?\d*(?:\.\d+)?)\.\.(\d*(?:\.\d+)?))?$/.exec(code)!
   return {
-    type: types[type as keyof typeof types],
-    ...(lock ? { lock: locks[lock as keyof typeof locks] } : {}),
-    ...(least || type === 'u' ? { least: Number(least || 0) } : {}),
-    ...(most ? { most: Number(most) } : {}),
+    type: typesByCode[type as keyof typeof typesByCode],
+    ...(lock ? { lock: locksByCode[lock as keyof typeof locksByCode] } : {}),
+    ...(min || type === 'u' ? { min: Number(min || 0) } : {}),
+    ...(max ? { max: Number(max) } : {}),
   }
 }
 
 /** The first of the asked Javas that takes a flag. */
-export function firstJavaWith(name: string): number | undefined {
-  return askedJavas.find(java => typeof flagIn(java, name) === 'object')
+export function findFirstJavaWithFlag(name: string): number | undefined {
+  return probedJavaVersions.find(java => typeof getJavaFlagStatus(java, name) === 'object')
 }

@@ -5,7 +5,7 @@
  */
 
 /** `-XX` flags by name. */
-export const javaFlagsProse: { readonly [name: string]: string } = {
+export const javaFlagDescriptions: { readonly [name: string]: string } = {
   UseG1GC: 'Collects garbage with G1.',
   UseConcMarkSweepGC: 'Collects the old generation with CMS, beside the running program.',
   UseZGC: 'Collects garbage with ZGC.',
@@ -26,51 +26,51 @@ export const javaFlagsProse: { readonly [name: string]: string } = {
 }
 
 /** Sizes that are written without `=`. */
-export const javaSizesProse: { readonly [option: string]: string } = {
+export const javaSizeDescriptions: { readonly [option: string]: string } = {
   '-Xms': 'Size of the heap at the start. cassandra-env.sh wants it together with -Xmx.',
   '-Xmx': 'Greatest size of the heap. cassandra-env.sh wants it together with -Xms.',
   '-Xmn': 'Size of the young generation. With G1, cassandra-env.sh from 4.0 on refuses it.',
   '-Xss': 'Size of the stack of a thread.',
 }
 
-export interface ScriptVariable {
+export interface EnvScriptVariable {
   readonly name: string
-  readonly meaning: string
+  readonly description: string
   readonly example: string
 }
 
-export const scriptVariables: readonly ScriptVariable[] = [
+export const envScriptVariables: readonly EnvScriptVariable[] = [
   {
     name: 'MAX_HEAP_SIZE',
-    meaning:
+    description:
       'Heap of the server, as -Xms and -Xmx, where no option file sets them. Unset, the script works it out from the memory of the machine.',
     example: '8G',
   },
   {
     name: 'HEAP_NEWSIZE',
-    meaning:
+    description:
       'Size of the young generation, as -Xmn; only with CMS. Then it must be set together with MAX_HEAP_SIZE, or the script stops.',
     example: '800M',
   },
-  { name: 'JMX_PORT', meaning: 'Port on which nodetool and monitoring reach the node.', example: '7199' },
+  { name: 'JMX_PORT', description: 'Port on which nodetool and monitoring reach the node.', example: '7199' },
   {
     name: 'LOCAL_JMX',
-    meaning: 'yes: JMX answers on this machine only. Anything else opens it to the network.',
+    description: 'yes: JMX answers on this machine only. Anything else opens it to the network.',
     example: 'yes',
   },
   {
     name: 'CASSANDRA_HEAPDUMP_DIR',
-    meaning: 'Folder for the heap that is written when memory runs out.',
+    description: 'Folder for the heap that is written when memory runs out.',
     example: '/var/lib/cassandra/dumps',
   },
   {
     name: 'JVM_OPTS',
-    meaning: 'Options that Java is started with; each line of the script adds some.',
+    description: 'Options that Java is started with; each line of the script adds some.',
     example: '$JVM_OPTS -XX:+AlwaysPreTouch',
   },
   {
     name: 'JVM_EXTRA_OPTS',
-    meaning: 'Options that are added behind all others, so that they win.',
+    description: 'Options that are added behind all others, so that they win.',
     example: '-Dcassandra.ring_delay_ms=60000',
   },
 ]

@@ -2,9 +2,9 @@
  * Settings that a running node can be given, and how. Made from the sources of each release by
  * `UPDATE=1 npm run conformance:live-settings`. Do not edit: corrections go into taking-effect-table.ts.
  */
-import type { TakenUpTable } from './taking-effect-table.ts'
+import type { ActivationTable } from './taking-effect-table.ts'
 
-export const liveSettings: TakenUpTable = {
+export const liveSettings: ActivationTable = {
   allow_filtering_enabled: { '4.1': 'GuardrailsMBean.setAllowFilteringEnabled' },
   alter_table_enabled: { '5.0': 'GuardrailsMBean.setAlterTableEnabled' },
   auto_optimise_full_repair_streams: { '4.0': 'StorageServiceMBean.setAutoOptimiseFullRepairStreams' },

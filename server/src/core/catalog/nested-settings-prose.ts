@@ -3,10 +3,10 @@
  * and by path. Written by hand; source: the class itself, as named in the key, in Apache Cassandra's code.
  */
 
-type Prose = { readonly [key: string]: string }
+type Descriptions = { readonly [key: string]: string }
 
 /** By class of options; a nested class takes its outer class's words too. */
-const ofClass: { readonly [className: string]: Prose } = {
+const optionDescriptions: { readonly [className: string]: Descriptions } = {
   ParameterizedClass: {
     class_name: 'The class, by its name; bundled ones mostly without their package.',
     parameters: 'What the class reads: a block of `name: value`, in the list form a list with one such block.',
@@ -153,14 +153,14 @@ const ofClass: { readonly [className: string]: Prose } = {
   SubnetGroups: { subnets: 'Networks, as 10.0.0.0/8.' },
 }
 
-const families: { readonly [className: string]: readonly string[] } = {
+const baseClasses: { readonly [className: string]: readonly string[] } = {
   AuditLogOptions: ['BinLogOptions'],
   FullQueryLoggerOptions: ['BinLogOptions'],
   RepairRetrySpec: ['RetrySpec'],
 }
 
 /** By the class that reads the parameters. */
-const ofParameters: { readonly [className: string]: Prose } = {
+const parameterDescriptions: { readonly [className: string]: Descriptions } = {
   SimpleSeedProvider: {
     seeds:
       'Addresses of the seeds, separated by commas, in one text. The same on every node: two of each datacenter, in different racks, by the addresses at which all others reach them.',
@@ -221,7 +221,7 @@ const ofParameters: { readonly [className: string]: Prose } = {
 }
 
 /** Free keys, by path from the top; `*` is any key. */
-const ofPath: Prose = {
+const pathDescriptions: Descriptions = {
   'startup_checks.check_filesystem_ownership':
     'A file with a token in each data folder must show that the volume is the right one.',
   'startup_checks.check_dc': 'The datacenter must be the one that the node had.',
@@ -242,45 +242,45 @@ const ofPath: Prose = {
   'minimum_client_driver_versions_disallowed.*': 'The oldest version of this driver that may connect.',
 }
 
-function own<T>(table: { readonly [name: string]: T }, name: string): T | undefined {
+function getOwn<T>(table: { readonly [name: string]: T }, name: string): T | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined
 }
 
 /** What is written of an option of a class of options. */
-export function proseOfOption(className: string, key: string): string | undefined {
-  const outer = className.split('.')[0]!
-  for (const name of [className, outer, ...(own(families, className) ?? [])]) {
-    const prose = own(own(ofClass, name) ?? {}, key)
-    if (prose !== undefined) return prose
+export function findOptionDescription(className: string, key: string): string | undefined {
+  const outerClass = className.split('.')[0]!
+  for (const name of [className, outerClass, ...(getOwn(baseClasses, className) ?? [])]) {
+    const description = getOwn(getOwn(optionDescriptions, name) ?? {}, key)
+    if (description !== undefined) return description
   }
   return undefined
 }
 
 /** What is written of a parameter that a class reads, by the class's simple name. */
-export function proseOfParameter(className: string, key: string): string | undefined {
-  return own(own(ofParameters, className) ?? {}, key)
+export function findParameterDescription(className: string, key: string): string | undefined {
+  return getOwn(getOwn(parameterDescriptions, className) ?? {}, key)
 }
 
 /** Parameters that a class reads, as far as they are written of. */
-export function parametersOf(className: string): readonly string[] {
-  return Object.keys(own(ofParameters, className) ?? {})
+export function listClassParameters(className: string): readonly string[] {
+  return Object.keys(getOwn(parameterDescriptions, className) ?? {})
 }
 
 /** What is written of a free key. */
-export function proseOfPath(path: readonly string[]): string | undefined {
-  const any = (from: number) => path.map((key, i) => (i === from ? '*' : key)).join('.')
-  for (const tried of [path.join('.'), ...path.map((_, i) => any(i)).slice(1)]) {
-    const prose = own(ofPath, tried)
-    if (prose !== undefined) return prose
+export function findPathDescription(path: readonly string[]): string | undefined {
+  const withWildcard = (index: number) => path.map((key, i) => (i === index ? '*' : key)).join('.')
+  for (const pattern of [path.join('.'), ...path.map((_, i) => withWildcard(i)).slice(1)]) {
+    const description = getOwn(pathDescriptions, pattern)
+    if (description !== undefined) return description
   }
   return undefined
 }
 
 /** Keys that may stand below a path of free keys, as far as they are written of. */
-export function freeKeysBelow(path: readonly string[]): readonly string[] {
-  return Object.keys(ofPath).flatMap(tried => {
-    const parts = tried.split('.')
-    const fits = parts.length === path.length + 1 && path.every((key, i) => parts[i] === key || parts[i] === '*')
-    return fits && parts.at(-1) !== '*' ? [parts.at(-1)!] : []
+export function listFreeFormKeys(path: readonly string[]): readonly string[] {
+  return Object.keys(pathDescriptions).flatMap(pattern => {
+    const parts = pattern.split('.')
+    const matches = parts.length === path.length + 1 && path.every((key, i) => parts[i] === key || parts[i] === '*')
+    return matches && parts.at(-1) !== '*' ? [parts.at(-1)!] : []
   })
 }

@@ -9,7 +9,7 @@ export type QuantityKind = 'duration' | 'storage' | 'rate'
 export interface QuantityType {
   readonly kind: QuantityKind
   /** The least unit that is taken; the bound counts in it. */
-  readonly least: string
+  readonly minUnit: string
   /** First value that is too large, in the least unit. */
   readonly bound: bigint
 }
@@ -22,25 +22,25 @@ export interface Quantity {
   readonly amount: number
 }
 
-const longMaximum = 9223372036854775807n
-const intMaximum = 2147483647n
+const maxLong = 9223372036854775807n
+const maxInt = 2147483647n
 
 /** Classes of Cassandra's configuration → what they take. */
 const quantityTypes: { readonly [type: string]: QuantityType } = {
   // The abstract class itself stands as a type in some releases; nothing can be made of it.
-  'DurationSpec.LongNanosecondsBound': { kind: 'duration', least: 'ns', bound: longMaximum },
-  'DurationSpec.LongMicrosecondsBound': { kind: 'duration', least: 'us', bound: longMaximum },
-  'DurationSpec.LongMillisecondsBound': { kind: 'duration', least: 'ms', bound: longMaximum },
-  'DurationSpec.LongSecondsBound': { kind: 'duration', least: 's', bound: longMaximum },
-  'DurationSpec.IntMillisecondsBound': { kind: 'duration', least: 'ms', bound: intMaximum },
-  'DurationSpec.IntSecondsBound': { kind: 'duration', least: 's', bound: intMaximum },
-  'DurationSpec.IntMinutesBound': { kind: 'duration', least: 'm', bound: intMaximum },
-  'DataStorageSpec.LongBytesBound': { kind: 'storage', least: 'B', bound: longMaximum },
-  'DataStorageSpec.IntBytesBound': { kind: 'storage', least: 'B', bound: intMaximum },
-  'DataStorageSpec.IntKibibytesBound': { kind: 'storage', least: 'KiB', bound: intMaximum },
-  'DataStorageSpec.LongMebibytesBound': { kind: 'storage', least: 'MiB', bound: longMaximum },
-  'DataStorageSpec.IntMebibytesBound': { kind: 'storage', least: 'MiB', bound: intMaximum },
-  'DataRateSpec.LongBytesPerSecondBound': { kind: 'rate', least: 'B/s', bound: longMaximum },
+  'DurationSpec.LongNanosecondsBound': { kind: 'duration', minUnit: 'ns', bound: maxLong },
+  'DurationSpec.LongMicrosecondsBound': { kind: 'duration', minUnit: 'us', bound: maxLong },
+  'DurationSpec.LongMillisecondsBound': { kind: 'duration', minUnit: 'ms', bound: maxLong },
+  'DurationSpec.LongSecondsBound': { kind: 'duration', minUnit: 's', bound: maxLong },
+  'DurationSpec.IntMillisecondsBound': { kind: 'duration', minUnit: 'ms', bound: maxInt },
+  'DurationSpec.IntSecondsBound': { kind: 'duration', minUnit: 's', bound: maxInt },
+  'DurationSpec.IntMinutesBound': { kind: 'duration', minUnit: 'm', bound: maxInt },
+  'DataStorageSpec.LongBytesBound': { kind: 'storage', minUnit: 'B', bound: maxLong },
+  'DataStorageSpec.IntBytesBound': { kind: 'storage', minUnit: 'B', bound: maxInt },
+  'DataStorageSpec.IntKibibytesBound': { kind: 'storage', minUnit: 'KiB', bound: maxInt },
+  'DataStorageSpec.LongMebibytesBound': { kind: 'storage', minUnit: 'MiB', bound: maxLong },
+  'DataStorageSpec.IntMebibytesBound': { kind: 'storage', minUnit: 'MiB', bound: maxInt },
+  'DataRateSpec.LongBytesPerSecondBound': { kind: 'rate', minUnit: 'B/s', bound: maxLong },
 }
 
 /** Nanoseconds, bytes or bytes a second of one unit, from the least to the greatest. */
@@ -50,51 +50,51 @@ const unitSizes: { readonly [K in QuantityKind]: { readonly [unit: string]: bigi
   rate: { 'B/s': 1n, 'KiB/s': 1024n, 'MiB/s': 1048576n },
 }
 // `$` of Java also stands before one line break at the end.
-const grammars: { readonly [K in QuantityKind]: RegExp } = {
+const quantityPatterns: { readonly [K in QuantityKind]: RegExp } = {
   duration: /^(\d+)(d|h|s|ms|us|µs|ns|m)(?:\r\n|[\n\r\x85\u2028\u2029])?$/,
   storage: /^(\d+)(GiB|MiB|KiB|B)(?:\r\n|[\n\r\x85\u2028\u2029])?$/,
   rate: /^(\d+)(MiB\/s|KiB\/s|B\/s)(?:\r\n|[\n\r\x85\u2028\u2029])?$/,
 }
 
-export function quantityType(type: string): QuantityType | undefined {
+export function findQuantityType(type: string): QuantityType | undefined {
   return Object.hasOwn(quantityTypes, type) ? quantityTypes[type] : undefined
 }
 
 /** Every unit of a kind, from the least to the greatest. */
-export function unitsIn(kind: QuantityKind): readonly string[] {
+export function listUnits(kind: QuantityKind): readonly string[] {
   return Object.keys(unitSizes[kind])
 }
 
 /** Units that a type takes, from the least to the greatest. */
-export function unitsOf(type: QuantityType): readonly string[] {
-  const units = unitsIn(type.kind)
-  return units.slice(units.indexOf(type.least))
+export function listAcceptedUnits(type: QuantityType): readonly string[] {
+  const units = listUnits(type.kind)
+  return units.slice(units.indexOf(type.minUnit))
 }
 
-export type QuantityProblem = 'grammar' | 'unit-too-small' | 'too-large' | 'negative'
+export type QuantityError = 'grammar' | 'unit-too-small' | 'too-large' | 'negative'
 
 /** Parses a quantity such as `10s`. */
-export function parseQuantity(text: string, type: QuantityType): Result<Quantity, QuantityProblem> {
-  const match = grammars[type.kind].exec(text)
+export function parseQuantity(text: string, type: QuantityType): Result<Quantity, QuantityError> {
+  const match = quantityPatterns[type.kind].exec(text)
   if (!match) return err('grammar')
   const quantity = BigInt(match[1]!)
-  if (quantity > longMaximum) return err('too-large')
-  return makeQuantity(quantity, match[2] === 'µs' ? 'us' : match[2]!, type)
+  if (quantity > maxLong) return err('too-large')
+  return createQuantity(quantity, match[2] === 'µs' ? 'us' : match[2]!, type)
 }
 
 /** Checks an amount in a known unit against the limits of its type. */
-export function makeQuantity(quantity: bigint, unit: string, type: QuantityType): Result<Quantity, QuantityProblem> {
+export function createQuantity(quantity: bigint, unit: string, type: QuantityType): Result<Quantity, QuantityError> {
   const sizes = unitSizes[type.kind]
   const size = sizes[unit]!
-  const least = sizes[type.least]!
-  if (size < least && type.kind !== 'rate') return err('unit-too-small')
+  const minUnitSize = sizes[type.minUnit]!
+  if (size < minUnitSize && type.kind !== 'rate') return err('unit-too-small')
   if (quantity < 0n) return err('negative')
-  if ((quantity * size) / least >= type.bound) return err('too-large')
-  return ok({ kind: type.kind, quantity, unit, amount: amountOf(quantity, unit, type.kind) })
+  if ((quantity * size) / minUnitSize >= type.bound) return err('too-large')
+  return ok({ kind: type.kind, quantity, unit, amount: toBaseAmount(quantity, unit, type.kind) })
 }
 
 /** Milliseconds, bytes or bytes a second. */
-export function amountOf(quantity: bigint, unit: string, kind: QuantityKind): number {
+export function toBaseAmount(quantity: bigint, unit: string, kind: QuantityKind): number {
   const size = unitSizes[kind][unit]!
   return kind === 'duration' ? Number(quantity * size) / 1e6 : Number(quantity * size)
 }
@@ -102,12 +102,12 @@ export function amountOf(quantity: bigint, unit: string, kind: QuantityKind): nu
 /**
  * Shortest text of an amount (milliseconds, bytes, bytes a second) in whole units not smaller than the type's least.
  */
-export function textOfAmount(amount: number, type: QuantityType): string {
+export function formatQuantity(amount: number, type: QuantityType): string {
   const base = type.kind === 'duration' ? BigInt(Math.round(amount * 1e6)) : BigInt(Math.round(amount))
   const sizes = unitSizes[type.kind]
-  for (const unit of [...unitsOf(type)].reverse()) {
+  for (const unit of [...listAcceptedUnits(type)].reverse()) {
     const size = sizes[unit]!
     if (base !== 0n && base % size === 0n) return `${base / size}${unit}`
   }
-  return `${base / sizes[type.least]!}${type.least}`
+  return `${base / sizes[type.minUnit]!}${type.minUnit}`
 }

@@ -4,7 +4,7 @@
  */
 export interface RackdcKey {
   readonly key: string
-  readonly meaning: string
+  readonly description: string
   /** The class that reads it. */
   readonly source: string
 }
@@ -12,27 +12,27 @@ export interface RackdcKey {
 export const rackdcKeys: readonly RackdcKey[] = [
   {
     key: 'dc',
-    meaning: 'The datacenter of this node, as replication maps name it. Capitals count.',
+    description: 'The datacenter of this node, as replication maps name it. Capitals count.',
     source: 'GossipingPropertyFileSnitch',
   },
   {
     key: 'rack',
-    meaning: 'The rack of this node: replicas of a key go to different racks where there are enough.',
+    description: 'The rack of this node: replicas of a key go to different racks where there are enough.',
     source: 'GossipingPropertyFileSnitch, NetworkTopologyStrategy',
   },
   {
     key: 'prefer_local',
-    meaning: 'true: nodes of the same datacenter are dialled at their listen_address. Only the word true counts.',
+    description: 'true: nodes of the same datacenter are dialled at their listen_address. Only the word true counts.',
     source: 'GossipingPropertyFileSnitch',
   },
   {
     key: 'dc_suffix',
-    meaning: 'Is put behind the datacenter that a snitch takes from its cloud. Others ignore it.',
+    description: 'Is put behind the datacenter that a snitch takes from its cloud. Others ignore it.',
     source: 'SnitchProperties, Ec2Snitch',
   },
   {
     key: 'ec2_naming_scheme',
-    meaning: 'standard or legacy: how Ec2Snitch names datacenters and racks. All nodes need the same.',
+    description: 'standard or legacy: how Ec2Snitch names datacenters and racks. All nodes need the same.',
     source: 'Ec2Snitch',
   },
 ]

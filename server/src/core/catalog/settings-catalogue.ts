@@ -4,23 +4,23 @@
  */
 import { isSince } from './release.ts'
 import { catalogueData } from './releases/all-catalogues.ts'
-import { type ReleaseLine, releaseLines } from './releases/release-lines.ts'
+import { allVersionSeries, type VersionSeries } from './releases/release-lines.ts'
 
-export type PlainValue =
+export type CatalogValue =
   | string
   | number
   | boolean
   | null
-  | readonly PlainValue[]
-  | { readonly [key: string]: PlainValue }
+  | readonly CatalogValue[]
+  | { readonly [key: string]: CatalogValue }
 
-export interface PropertyShape {
+export interface PropertySchema {
   /** Java type by its simple name; nested option classes and enums by the catalogue's names. */
   readonly type: string
   /** Type arguments of a list, set or map; the element type of an array. */
   readonly of?: readonly (string | null)[]
   /** Missing when it is null: often computed at the start. */
-  readonly default?: PlainValue
+  readonly default?: CatalogValue
   /** Takes an empty value although its default is not null. */
   readonly nullable?: true
   /** The release in which it was deprecated, or `true`. */
@@ -32,7 +32,7 @@ export interface PropertyShape {
   readonly setter?: true
 }
 
-export interface RenamedShape {
+export interface PropertyRename {
   /** The name that it has now. */
   readonly by: string
   /** Missing: that of the new name. */
@@ -41,24 +41,24 @@ export interface RenamedShape {
   readonly deprecated?: true
 }
 
-export interface ClassShape {
+export interface ClassSchema {
   /** Parameter types of each constructor: they decide which YAML shapes are taken. */
   readonly constructors: readonly (readonly string[])[]
   readonly abstract?: true
   /** A map by inheritance: takes any keys. */
   readonly map?: true
-  readonly properties: { readonly [name: string]: PropertyShape }
-  readonly replaced?: { readonly [oldName: string]: RenamedShape }
+  readonly properties: { readonly [name: string]: PropertySchema }
+  readonly replaced?: { readonly [oldName: string]: PropertyRename }
 }
 
-export interface ReleaseCatalogue {
-  readonly line: ReleaseLine
+export interface SettingsCatalog {
+  readonly line: VersionSeries
   /** The release that was read: `5.0.9`. */
   readonly version: string
   /** Fingerprint of the program that read it. */
   readonly madeBy: string
   readonly snakeYaml: string
-  readonly classes: { readonly [name: string]: ClassShape }
+  readonly classes: { readonly [name: string]: ClassSchema }
   readonly enums: { readonly [name: string]: readonly string[] }
   /** Role (`IEndpointSnitch`) → classes that may be named without a package. */
   readonly bundled: { readonly [role: string]: readonly string[] }
@@ -76,67 +76,71 @@ export interface ReleaseCatalogue {
   }
 }
 
-const catalogues = catalogueData as unknown as { readonly [L in ReleaseLine]: ReleaseCatalogue }
+const catalogs = catalogueData as unknown as { readonly [L in VersionSeries]: SettingsCatalog }
 
-export function catalogueOf(line: ReleaseLine): ReleaseCatalogue {
-  return catalogues[line]
+export function getSettingsCatalog(series: VersionSeries): SettingsCatalog {
+  return catalogs[series]
 }
 
 /** The class that the top of cassandra.yaml fills. */
-export const topClass = 'Config'
+export const rootConfigClass = 'Config'
 
 /** Own property, safe for names such as `constructor` and `toString`. */
-function own<T>(table: { readonly [name: string]: T } | undefined, name: string): T | undefined {
+function getOwn<T>(table: { readonly [name: string]: T } | undefined, name: string): T | undefined {
   return table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined
 }
 
-export function classShape(line: ReleaseLine, name: string): ClassShape | undefined {
-  return own(catalogues[line].classes, name)
+export function findClassSchema(series: VersionSeries, name: string): ClassSchema | undefined {
+  return getOwn(catalogs[series].classes, name)
 }
 
-export function enumOf(line: ReleaseLine, name: string): readonly string[] | undefined {
-  return own(catalogues[line].enums, name)
+export function findEnumConstants(series: VersionSeries, name: string): readonly string[] | undefined {
+  return getOwn(catalogs[series].enums, name)
 }
 
 /** From 4.1 on `a.b: value` at the top sets `b` inside `a`. */
-export function takesDottedKeys(line: ReleaseLine): boolean {
-  return isSince(line, '4.1')
+export function acceptsDottedKeys(series: VersionSeries): boolean {
+  return isSince(series, '4.1')
 }
 
-export interface FoundProperty {
+export interface ResolvedProperty {
   /** The name that the release keeps the value under; equals the name asked for unless that is an old one. */
   readonly name: string
-  readonly property: PropertyShape
+  readonly property: PropertySchema
   /** How an old name's value becomes the new one's; missing for a present name. */
-  readonly renamed?: RenamedShape
+  readonly renamed?: PropertyRename
   /** Type that the value must have as written. */
   readonly type: string
   readonly of?: readonly (string | null)[]
 }
 
-const found = new Map<ReleaseLine, Map<string, Map<string, FoundProperty>>>()
+const propertyCache = new Map<VersionSeries, Map<string, Map<string, ResolvedProperty>>>()
 
 /** A key of a class as the release's loader finds it; undefined when it refuses the key. */
-export function findProperty(line: ReleaseLine, className: string, key: string): FoundProperty | undefined {
-  let classes = found.get(line)
+export function findConfigProperty(
+  series: VersionSeries,
+  className: string,
+  key: string,
+): ResolvedProperty | undefined {
+  let classes = propertyCache.get(series)
   if (!classes) {
     classes = new Map()
-    found.set(line, classes)
+    propertyCache.set(series, classes)
   }
-  const known = classes.get(className)?.get(key)
-  if (known) return known
-  const shape = classShape(line, className)
-  const property = shape && makeProperty(shape, key)
+  const cached = classes.get(className)?.get(key)
+  if (cached) return cached
+  const schema = findClassSchema(series, className)
+  const property = schema && resolveProperty(schema, key)
   if (property) classes.set(className, (classes.get(className) ?? new Map()).set(key, property))
   return property
 }
 
-function makeProperty(shape: ClassShape, key: string): FoundProperty | undefined {
-  const renamed = own(shape.replaced, key)
+function resolveProperty(schema: ClassSchema, key: string): ResolvedProperty | undefined {
+  const renamed = getOwn(schema.replaced, key)
   const name = renamed?.by ?? key
-  const property = own(shape.properties, name)
+  const property = getOwn(schema.properties, name)
   if (!property) return undefined
-  const result: FoundProperty = { name, property, type: renamed?.type ?? property.type }
+  const result: ResolvedProperty = { name, property, type: renamed?.type ?? property.type }
   if (property.of && !renamed) return { ...result, of: property.of }
   return renamed ? { ...result, renamed } : result
 }
@@ -144,15 +148,15 @@ function makeProperty(shape: ClassShape, key: string): FoundProperty | undefined
 /**
  * Path of property classes for a top-level key, dotted where the line allows it; undefined when some step is unknown.
  */
-export function findPath(line: ReleaseLine, key: string): readonly FoundProperty[] | undefined {
-  const direct = findProperty(line, topClass, key)
+export function findPropertyPath(series: VersionSeries, key: string): readonly ResolvedProperty[] | undefined {
+  const direct = findConfigProperty(series, rootConfigClass, key)
   if (direct) return [direct]
-  if (!key.includes('.') || !takesDottedKeys(line)) return undefined
-  const steps: FoundProperty[] = []
-  let className = topClass
-  for (const segment of javaSplit(key)) {
+  if (!key.includes('.') || !acceptsDottedKeys(series)) return undefined
+  const steps: ResolvedProperty[] = []
+  let className = rootConfigClass
+  for (const segment of splitLikeJava(key)) {
     // Inside a dotted key the loader does not look at old names.
-    const property = own(classShape(line, className)?.properties, segment)
+    const property = getOwn(findClassSchema(series, className)?.properties, segment)
     if (!property) return undefined
     steps.push({ name: segment, property, type: property.type, ...(property.of ? { of: property.of } : {}) })
     className = property.type
@@ -161,106 +165,106 @@ export function findPath(line: ReleaseLine, key: string): readonly FoundProperty
 }
 
 /** As Java's `split("\\.")`: empty parts at the end do not count. */
-function javaSplit(key: string): string[] {
+function splitLikeJava(key: string): string[] {
   const parts = key.split('.')
   while (parts.length > 0 && parts.at(-1) === '') parts.pop()
   return parts
 }
 
 /** Whether a line takes the key at the top. */
-export function acceptsKey(line: ReleaseLine, key: string): boolean {
-  return findPath(line, key) !== undefined
+export function acceptsSetting(series: VersionSeries, key: string): boolean {
+  return findPropertyPath(series, key) !== undefined
 }
 
 /** The lines that take a key at the top, in order. */
-export function linesAccepting(key: string): readonly ReleaseLine[] {
-  return releaseLines.filter(line => acceptsKey(line, key))
+export function listSeriesWithSetting(key: string): readonly VersionSeries[] {
+  return allVersionSeries.filter(series => acceptsSetting(series, key))
 }
 
-export interface OldName {
+export interface LegacySettingName {
   readonly name: string
-  readonly renamed: RenamedShape
+  readonly renamed: PropertyRename
   /** The first line in which it is an old name. */
-  readonly since: ReleaseLine
+  readonly since: VersionSeries
 }
 
-const successors: ReadonlyMap<string, OldName> = collectSuccessors()
+const renamesByLegacyName: ReadonlyMap<string, LegacySettingName> = collectRenames()
 
-function collectSuccessors(): Map<string, OldName> {
-  const result = new Map<string, OldName>()
-  for (const line of releaseLines)
-    for (const [name, renamed] of Object.entries(catalogues[line].classes[topClass]?.replaced ?? {}))
-      if (renamed.by !== name && !result.has(name)) result.set(name, { name, renamed, since: line })
+function collectRenames(): Map<string, LegacySettingName> {
+  const result = new Map<string, LegacySettingName>()
+  for (const series of allVersionSeries)
+    for (const [name, renamed] of Object.entries(catalogs[series].classes[rootConfigClass]?.replaced ?? {}))
+      if (renamed.by !== name && !result.has(name)) result.set(name, { name, renamed, since: series })
   return result
 }
 
 /** What became of an old top-level name; undefined for a name that was never replaced. */
-export function successorOf(name: string): OldName | undefined {
-  return successors.get(name)
+export function findSettingRename(name: string): LegacySettingName | undefined {
+  return renamesByLegacyName.get(name)
 }
 
 /** The newest name of a top-level setting, through every rename. */
-export function newestName(name: string): string {
+export function getLatestSettingName(name: string): string {
   let current = name
   for (let step = 0; step < 10; step++) {
-    const next = successors.get(current)
+    const next = renamesByLegacyName.get(current)
     if (!next) return current
     current = next.renamed.by
   }
   return current
 }
 
-const families: ReadonlyMap<string, readonly string[]> = collectFamilies()
+const aliasesByLatestName: ReadonlyMap<string, readonly string[]> = collectAliases()
 
-function collectFamilies(): Map<string, string[]> {
+function collectAliases(): Map<string, string[]> {
   const result = new Map<string, string[]>()
-  for (const name of successors.keys()) {
-    const newest = newestName(name)
-    const family = result.get(newest) ?? [newest]
-    family.push(name)
-    result.set(newest, family)
+  for (const name of renamesByLegacyName.keys()) {
+    const latest = getLatestSettingName(name)
+    const aliases = result.get(latest) ?? [latest]
+    aliases.push(name)
+    result.set(latest, aliases)
   }
   return result
 }
 
 /** All names that a setting has had, the newest first. */
-export function namesOf(name: string): readonly string[] {
-  const newest = newestName(name)
-  return families.get(newest) ?? [newest]
+export function listSettingAliases(name: string): readonly string[] {
+  const latest = getLatestSettingName(name)
+  return aliasesByLatestName.get(latest) ?? [latest]
 }
 
-const namesInLine = new Map<ReleaseLine, Map<string, string | undefined>>()
+const settingNameCache = new Map<VersionSeries, Map<string, string | undefined>>()
 
 /** The name under which a line knows a setting, its present name if it has several; undefined when it has none. */
-export function nameInLine(line: ReleaseLine, name: string): string | undefined {
-  let known = namesInLine.get(line)
-  if (!known) {
-    known = new Map()
-    namesInLine.set(line, known)
+export function findSettingNameInSeries(series: VersionSeries, name: string): string | undefined {
+  let cache = settingNameCache.get(series)
+  if (!cache) {
+    cache = new Map()
+    settingNameCache.set(series, cache)
   }
   // Names come from files too: what no release has is not remembered.
-  if (!known.has(name)) {
-    const found = findNameInLine(line, name)
-    if (found === undefined && known.size > 5000) return undefined
-    known.set(name, found)
+  if (!cache.has(name)) {
+    const resolvedName = resolveSettingName(series, name)
+    if (resolvedName === undefined && cache.size > 5000) return undefined
+    cache.set(name, resolvedName)
   }
-  return known.get(name)
+  return cache.get(name)
 }
 
-function findNameInLine(line: ReleaseLine, name: string): string | undefined {
-  const names = namesOf(name)
-  const properties = catalogues[line].classes[topClass]?.properties
+function resolveSettingName(series: VersionSeries, name: string): string | undefined {
+  const names = listSettingAliases(name)
+  const properties = catalogs[series].classes[rootConfigClass]?.properties
   return (
-    names.find(one => own(properties, one) !== undefined) ??
-    names.find(one => findProperty(line, topClass, one) !== undefined)
+    names.find(alias => getOwn(properties, alias) !== undefined) ??
+    names.find(alias => findConfigProperty(series, rootConfigClass, alias) !== undefined)
   )
 }
 
 /** Every key that a line takes at the top: present names, then old ones. */
-export function topKeys(line: ReleaseLine): readonly string[] {
-  const shape = catalogues[line].classes[topClass]!
+export function listTopLevelSettings(series: VersionSeries): readonly string[] {
+  const schema = catalogs[series].classes[rootConfigClass]!
   return [
-    ...Object.keys(shape.properties),
-    ...Object.keys(shape.replaced ?? {}).filter(name => !Object.hasOwn(shape.properties, name)),
+    ...Object.keys(schema.properties),
+    ...Object.keys(schema.replaced ?? {}).filter(name => !Object.hasOwn(schema.properties, name)),
   ]
 }

@@ -4,8 +4,8 @@
  * so. Written by hand; the generator of the catalogue never touches it.
  */
 
-export interface SettingProse {
-  readonly what: string
+export interface SettingDoc {
+  readonly description: string
   readonly advice?: string
   readonly source: string
 }
@@ -70,9 +70,9 @@ const sources: readonly (readonly [RegExp, string])[] = [
   ],
   [/^paxos/, 'Apache Cassandra: Paxos, Config.PaxosVariant; NEWS of 4.1'],
 ]
-const documentation = 'Apache Cassandra documentation: cassandra.yaml; class DatabaseDescriptor'
+const defaultSource = 'Apache Cassandra documentation: cassandra.yaml; class DatabaseDescriptor'
 
-const prose: { readonly [name: string]: readonly [what: string, advice?: string] } = {
+const settingDocs: { readonly [name: string]: readonly [what: string, advice?: string] } = {
   cluster_name: [
     'The name that keeps clusters apart: a node drops gossip of nodes with another name.',
     'Cannot be changed once the node has data. Give each cluster its own; two clusters with the stock name that meet would merge.',
@@ -656,7 +656,7 @@ const prose: { readonly [name: string]: readonly [what: string, advice?: string]
 }
 
 /** Things that guardrails limit: `NAME_warn_threshold` warns of them, `NAME_fail_threshold` refuses them. */
-const limited: { readonly [name: string]: string } = {
+const guardrailSubjects: { readonly [name: string]: string } = {
   collection_size: 'collections that are larger, all elements together',
   collection_list_size: 'lists that are larger',
   collection_map_size: 'maps that are larger',
@@ -697,7 +697,7 @@ const limited: { readonly [name: string]: string } = {
   minimum_client_driver_versions: 'drivers older than this',
   zero_ttl_on_twcs: 'tables with TimeWindowCompactionStrategy that never expire',
 }
-const deeds: { readonly [ending: string]: string } = {
+const guardrailActions: { readonly [ending: string]: string } = {
   warn_threshold: 'Warns of',
   fail_threshold: 'Refuses',
   warned: 'Warns of',
@@ -705,18 +705,20 @@ const deeds: { readonly [ending: string]: string } = {
   ignored: 'Leaves out, with a warning,',
 }
 
-function guardrail(name: string): string | undefined {
+function describeGuardrail(name: string): string | undefined {
   const match = /^(.+)_(warn_threshold|fail_threshold|warned|disallowed|ignored)$/.exec(name)
-  if (!match || !Object.hasOwn(limited, match[1]!)) return undefined
-  return `${deeds[match[2]!]} ${limited[match[1]!]}.`
+  if (!match || !Object.hasOwn(guardrailSubjects, match[1]!)) return undefined
+  return `${guardrailActions[match[2]!]} ${guardrailSubjects[match[1]!]}.`
 }
 
 /** What is written of a setting, by its newest name. */
-export function proseOf(newestName: string): SettingProse | undefined {
-  const [what, advice] = (Object.hasOwn(prose, newestName) ? prose[newestName] : undefined) ?? [guardrail(newestName)]
-  if (what === undefined) return undefined
-  const source = sources.find(([names]) => names.test(newestName))?.[1] ?? documentation
-  return { what, ...(advice === undefined ? {} : { advice }), source }
+export function findSettingDoc(latestName: string): SettingDoc | undefined {
+  const [description, advice] = (Object.hasOwn(settingDocs, latestName) ? settingDocs[latestName] : undefined) ?? [
+    describeGuardrail(latestName),
+  ]
+  if (description === undefined) return undefined
+  const source = sources.find(([pattern]) => pattern.test(latestName))?.[1] ?? defaultSource
+  return { description, ...(advice === undefined ? {} : { advice }), source }
 }
 
-export const settingsWithProse: readonly string[] = Object.keys(prose)
+export const documentedSettings: readonly string[] = Object.keys(settingDocs)

@@ -2,9 +2,9 @@
  * Settings that came within a line: the first patch release that has each. Read off the release tags of Apache
  * Cassandra up to February 2025; the jars of one release cannot tell.
  */
-import type { ReleaseLine } from './releases/release-lines.ts'
+import type { VersionSeries } from './releases/release-lines.ts'
 
-const firstPatch: { readonly [setting: string]: { readonly [L in ReleaseLine]?: number } } = {
+const firstPatchBySetting: { readonly [setting: string]: { readonly [L in VersionSeries]?: number } } = {
   allow_extra_insecure_udfs: { '3.11': 12, '4.0': 2 },
   allow_insecure_udfs: { '3.11': 12, '4.0': 2 },
   batchlog_endpoint_strategy: { '4.0': 15, '4.1': 8, '5.0': 2 },
@@ -46,6 +46,6 @@ const firstPatch: { readonly [setting: string]: { readonly [L in ReleaseLine]?: 
 }
 
 /** The patch level from which a line has the setting; undefined when it always had it. */
-export function firstPatchOf(line: ReleaseLine, setting: string): number | undefined {
-  return Object.hasOwn(firstPatch, setting) ? firstPatch[setting]![line] : undefined
+export function findFirstPatchWithSetting(series: VersionSeries, setting: string): number | undefined {
+  return Object.hasOwn(firstPatchBySetting, setting) ? firstPatchBySetting[setting]![series] : undefined
 }

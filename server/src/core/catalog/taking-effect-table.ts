@@ -4,9 +4,9 @@
  * of JMX changes it at once, until the next start. `saved`: compared with the node's data. `npm run
  * conformance:sources` looks the commands up in the sources of each release; `npm run lab:changes` restarts nodes.
  */
-import type { ReleaseLine } from './releases/release-lines.ts'
+import type { VersionSeries } from './releases/release-lines.ts'
 
-type TakenUp =
+type ActivationMethod =
   | 'restart'
   | 'saved'
   | 'ordered'
@@ -16,9 +16,9 @@ type TakenUp =
   | `${string}MBean${string}`
 
 /** By newest name, nested ones dotted, and the release from which it holds. */
-export type TakenUpTable = Readonly<Record<string, { readonly [L in ReleaseLine]?: TakenUp }>>
+export type ActivationTable = Readonly<Record<string, { readonly [L in VersionSeries]?: ActivationMethod }>>
 
-export const takenUp: TakenUpTable = {
+export const activationOverrides: ActivationTable = {
   // More than one node's start is concerned: its data, its neighbours, its clients.
   allocate_tokens_for_keyspace: { '3.11': 'ignored' },
   allocate_tokens_for_local_replication_factor: { '4.0': 'ignored' },

@@ -1,9 +1,9 @@
 /** Above an edited line, while a revision is compared with: what running nodes make of it, and the way back. */
 
-import { say } from '../format/say.ts'
+import { msg } from '../format/say.ts'
 import type { Fix } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
-import { type ChangeGroup, nodesAt } from './change-rows.ts'
+import { type ChangeGroup, listAffectedNodes } from './change-rows.ts'
 
 export interface ChangeLens {
   readonly span: Span
@@ -14,17 +14,17 @@ export interface ChangeLens {
 }
 
 /** One for each place of what rules about changes say; findings of the files as they are have their own marks. */
-export function changeLenses(groups: readonly ChangeGroup[]): readonly ChangeLens[] {
+export function buildChangeLenses(groups: readonly ChangeGroup[]): readonly ChangeLens[] {
   return groups.flatMap(({ kind, title, rows }) =>
     rows
-      .flatMap(({ finding }) => (finding?.rule.startsWith('change/') ? finding.places : []))
-      .map(place => {
-        const nodes = kind === 'refused' ? nodesAt([place]) : []
+      .flatMap(({ finding }) => (finding?.rule.startsWith('change/') ? finding.occurrences : []))
+      .map(occurrence => {
+        const nodes = kind === 'refused' ? listAffectedNodes([occurrence]) : []
         return {
-          span: place.span,
-          title: nodes.length > 0 ? say`${title} of ${nodes}` : title,
-          rule: place.rule,
-          fixes: place.fixes(),
+          span: occurrence.span,
+          title: nodes.length > 0 ? msg`${title} of ${nodes}` : title,
+          rule: occurrence.rule,
+          fixes: occurrence.fixes(),
         }
       }),
   )

@@ -3,108 +3,117 @@
  * rest folded away. The same edit gives the same text, and never more than a comment may have.
  */
 
-import { markdownCode, markdownWords } from '../format/names-as-data.ts'
-import { count, list } from '../format/words.ts'
-import { docsOf } from '../help/documentation-address.ts'
-import { toleranceLines } from '../reports/resilience-change-table.ts'
-import { rangeOf } from '../source/range-from-one.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
+import { formatList, pluralize } from '../format/words.ts'
+import { getRuleDocsUrl } from '../help/documentation-address.ts'
+import { summarizeToleranceChanges } from '../reports/resilience-change-table.ts'
+import { toOneBasedRange } from '../source/range-from-one.ts'
 import type { ChangeReport } from './change-report.ts'
-import { type ChangeRow, changeGroups, streamingText, verdictOf } from './change-rows.ts'
+import { type ChangeRow, describeStreamedAmount, groupChanges, summarizeChangeReport } from './change-rows.ts'
 
 /** GitHub refuses comments of more than 65,536 characters. */
-const mostCharacters = 60_000
+const maxCommentLength = 60_000
 
-export function changeMarkdown(report: ChangeReport, shownPath: (path: string) => string): string {
-  const head = `### Foretell: ${cell(verdictOf(report))}\n`
-  const rest = [
-    ...report.procedures.map(foldedProcedure),
-    foldedTolerance(report),
-    foldedData(report),
-    foldedFixed(report, shownPath),
+export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: string) => string): string {
+  const heading = `### Foretell: ${escapeCell(summarizeChangeReport(report))}\n`
+  const sections = [
+    ...report.procedures.map(renderProcedure),
+    renderToleranceChanges(report),
+    renderMovedData(report),
+    renderFixedFindings(report, formatPath),
   ].filter(text => text !== '')
-  const groups = changeGroups(report).map(({ title, rows }) => ({
+  const groups = groupChanges(report).map(({ title, rows }) => ({
     title,
-    rows: rows.map(row => rowText(row, shownPath)),
+    rows: rows.map(row => renderRow(row, formatPath)),
   }))
-  let room = mostCharacters - head.length - 200
+  let remaining = maxCommentLength - heading.length - 200
   const parts: string[] = []
-  let left = 0
+  let omitted = 0
   for (const { title, rows } of groups) {
     const shown: string[] = []
     for (const row of rows) {
-      if (row.length + title.length > room) left++
+      if (row.length + title.length > remaining) omitted++
       else {
         shown.push(row)
-        room -= row.length + 1
+        remaining -= row.length + 1
       }
     }
     if (shown.length > 0) parts.push(`**${title}**\n\n| | where | what |\n|---|---|---|\n${shown.join('\n')}\n`)
-    room -= title.length + 60
+    remaining -= title.length + 60
   }
-  if (left > 0) parts.push(`… and ${count(left, 'more row')}: \`foretell diff\` shows all.\n`)
-  for (const text of rest) {
-    if (text.length > room) continue
+  if (omitted > 0) parts.push(`… and ${pluralize(omitted, 'more row')}: \`foretell diff\` shows all.\n`)
+  for (const text of sections) {
+    if (text.length > remaining) continue
     parts.push(text)
-    room -= text.length + 1
+    remaining -= text.length + 1
   }
-  return [head, ...parts].join('\n')
+  return [heading, ...parts].join('\n')
 }
 
-const cell = (text: string) => markdownWords(text)
+const escapeCell = (text: string) => escapeMarkdownText(text)
 
-function rowText({ finding, text, at }: ChangeRow, shownPath: (path: string) => string): string {
-  const places = finding ? finding.places.length : 1
-  const first = markdownCode(`${shownPath(at.file.path)}:${rangeOf(at).start.line}`)
-  const where = places > 1 ? `${first} and ${places - 1} more` : first
-  const rule = finding ? ` ([${finding.rule}](${docsOf(finding.rule)}))` : ''
-  return `| ${finding?.severity ?? ''} | ${where} | ${cell(text)}${rule} |`
+function renderRow({ finding, text, span }: ChangeRow, formatPath: (path: string) => string): string {
+  const occurrenceCount = finding ? finding.occurrences.length : 1
+  const first = formatCodeSpan(`${formatPath(span.file.path)}:${toOneBasedRange(span).start.line}`)
+  const location = occurrenceCount > 1 ? `${first} and ${occurrenceCount - 1} more` : first
+  const rule = finding ? ` ([${finding.rule}](${getRuleDocsUrl(finding.rule)}))` : ''
+  return `| ${finding?.severity ?? ''} | ${location} | ${escapeCell(text)}${rule} |`
 }
 
-const folded = (summary: string, body: string) => `<details><summary>${summary}</summary>\n\n${body}\n</details>\n`
+const renderDetails = (summary: string, body: string) =>
+  `<details><summary>${summary}</summary>\n\n${body}\n</details>\n`
 
-const stepSigns = { before: 'x', done: 'x', missing: ' ', later: ' ' } as const
+const checkboxMarks = { before: 'x', done: 'x', missing: ' ', later: ' ' } as const
 
-function foldedProcedure({ title, why, steps }: ChangeReport['procedures'][number]): string {
+function renderProcedure({ title, explanation, steps }: ChangeReport['procedures'][number]): string {
   const rows = steps.map(
-    step => `- [${stepSigns[step.state]}] ${cell(step.do)}${step.state === 'missing' ? ' **(missing)**' : ''}`,
+    step =>
+      `- [${checkboxMarks[step.state]}] ${escapeCell(step.title)}${step.state === 'missing' ? ' **(missing)**' : ''}`,
   )
-  return folded(`${cell(title)}: ${cell(why)}`, `${rows.join('\n')}\n`)
+  return renderDetails(`${escapeCell(title)}: ${escapeCell(explanation)}`, `${rows.join('\n')}\n`)
 }
 
-function foldedTolerance({ resilience }: ChangeReport): string {
-  const lines = toleranceLines(resilience)
+function renderToleranceChanges({ resilience }: ChangeReport): string {
+  const lines = summarizeToleranceChanges(resilience)
   if (lines.length === 0) return ''
-  const losses = lines.filter(({ isLoss }) => isLoss).length
-  const served = (isServed: boolean) => (isServed ? 'served' : 'not served')
-  const rows = lines.map(({ keyspaces, levels, clients, isLoss, isAll, unit, before, after }) => {
-    const change = isAll ? ['nothing', served(isLoss), served(!isLoss)] : [unit, before, after]
-    return `| ${[cell(list(keyspaces)), levels.join(' '), cell(list(clients)), ...change].join(' | ')} |`
+  const regressionCount = lines.filter(({ isRegression }) => isRegression).length
+  const formatAvailability = (isAvailable: boolean) => (isAvailable ? 'served' : 'not served')
+  const rows = lines.map(({ keyspaces, levels, clients, isRegression, changesAvailability, unit, before, after }) => {
+    const change = changesAvailability
+      ? ['nothing', formatAvailability(isRegression), formatAvailability(!isRegression)]
+      : [unit, before, after]
+    return `| ${[escapeCell(formatList(keyspaces)), levels.join(' '), escapeCell(formatList(clients)), ...change].join(' | ')} |`
   })
-  const summary = `What may be lost: less in ${losses} of ${count(lines.length, 'row')}`
-  return folded(
+  const summary = `What may be lost: less in ${regressionCount} of ${pluralize(lines.length, 'row')}`
+  return renderDetails(
     summary,
     `| keyspace | level | clients in | lost | before | after |\n|---|---|---|---|---|---|\n${rows.join('\n')}\n`,
   )
 }
 
-function foldedData({ moved }: ChangeReport): string {
-  const rows = moved.flatMap(one => {
-    const amount = streamingText(one)
-    return amount === undefined ? [] : [`| ${cell(one.keyspace)} | ${amount} | ${percent(one.ringShare!)} |`]
+function renderMovedData({ moved }: ChangeReport): string {
+  const rows = moved.flatMap(movement => {
+    const amount = describeStreamedAmount(movement)
+    return amount === undefined
+      ? []
+      : [`| ${escapeCell(movement.keyspace)} | ${amount} | ${formatPercent(movement.ringShare!)} |`]
   })
   if (rows.length === 0) return ''
-  return folded(
-    `Data that has to stream: ${count(rows.length, 'keyspace')}`,
+  return renderDetails(
+    `Data that has to stream: ${pluralize(rows.length, 'keyspace')}`,
     `| keyspace | to stream | of the ring |\n|---|---|---|\n${rows.join('\n')}\n`,
   )
 }
 
-const percent = (share: number) => `${Math.round(share * 100)} %`
+const formatPercent = (share: number) => `${Math.round(share * 100)} %`
 
-function foldedFixed({ fixed }: ChangeReport, shownPath: (path: string) => string): string {
+function renderFixedFindings({ fixed }: ChangeReport, formatPath: (path: string) => string): string {
   if (fixed.length === 0) return ''
   const rows = fixed
     .slice(0, 50)
-    .map(finding => rowText({ finding, text: finding.message, at: finding.span }, shownPath))
-  return folded(`Mended: ${count(fixed.length, 'finding')}`, `| | where | what |\n|---|---|---|\n${rows.join('\n')}\n`)
+    .map(finding => renderRow({ finding, text: finding.message, span: finding.span }, formatPath))
+  return renderDetails(
+    `Mended: ${pluralize(fixed.length, 'finding')}`,
+    `| | where | what |\n|---|---|---|\n${rows.join('\n')}\n`,
+  )
 }

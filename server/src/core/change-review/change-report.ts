@@ -5,14 +5,14 @@
  */
 
 import type { Change } from '../changes/change.ts'
-import { changesOf } from '../changes/list-changes.ts'
-import { type MovedData, movedData } from '../changes/moved-data.ts'
-import { type ResilienceChange, resilienceChanges } from '../changes/resilience-changes.ts'
+import { listChanges } from '../changes/list-changes.ts'
+import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
+import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
 import type { Finding } from '../findings/finding.ts'
-import { type RecognisedProcedure, recogniseProcedures } from '../plans/recognise-procedures.ts'
-import { effectOnRunningNode } from '../rules/effect-on-running-node.ts'
+import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognise-procedures.ts'
+import { getEffectOnRunningNode } from '../rules/effect-on-running-node.ts'
 import { type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'
-import { writtenAt } from '../source/rendered-file.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
 import { compareRevisions } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
@@ -23,24 +23,24 @@ export interface ChangeReport {
   readonly resilience: readonly ResilienceChange[]
   readonly moved: readonly MovedData[]
   /** What the edit is a step of. */
-  readonly procedures: readonly RecognisedProcedure[]
+  readonly procedures: readonly RecognizedProcedure[]
   readonly unknown: readonly MissingFact[]
 }
 
 /** `today` is `YYYY-MM-DD`: suppressions expire by it. */
-export function changeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
+export function buildChangeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
   const { comparison, added, fixed } = compareRevisions(before, after, today)
   const { clusters } = comparison
   return {
-    changes: changesOf(comparison).map(change => ({ ...change, at: writtenAt(change.at) })),
+    changes: listChanges(comparison).map(change => ({ ...change, span: resolveOrigin(change.span) })),
     added: added.map(finding => {
-      const effect = effectOnRunningNode(finding)
+      const effect = getEffectOnRunningNode(finding)
       return effect === finding.effect ? finding : { ...finding, effect }
     }),
     fixed,
-    resilience: clusters.flatMap(resilienceChanges),
-    moved: clusters.flatMap(movedData),
-    procedures: recogniseProcedures(before, after, comparison),
+    resilience: clusters.flatMap(listResilienceChanges),
+    moved: clusters.flatMap(computeMovedData),
+    procedures: recognizeProcedures(before, after, comparison),
     unknown: clusters.flatMap(({ after: cluster }) => projectCluster(cluster).unknown),
   }
 }

@@ -1,8 +1,8 @@
 /** The lines that a release may be, for what only a running cluster shows: nobody runs a preview without saying so. */
-import type { Release } from '../catalog/release.ts'
-import { previewLines, type ReleaseLine } from '../catalog/releases/release-lines.ts'
+import type { CassandraVersion } from '../catalog/release.ts'
+import { previewSeries, type VersionSeries } from '../catalog/releases/release-lines.ts'
 
-export function linesInUse({ candidates }: Release): readonly ReleaseLine[] {
-  const stable = candidates.filter(line => !previewLines.includes(line))
+export function listRunningSeries({ candidates }: CassandraVersion): readonly VersionSeries[] {
+  const stable = candidates.filter(series => !previewSeries.includes(series))
   return stable.length > 0 ? stable : candidates
 }

@@ -9,8 +9,8 @@ import type { Span } from '../source/span.ts'
  * The worst first: the next start is refused; the node starts without its data; nodes, clients or datacenters have to
  * follow in an order; data has to stream; at the next start; at once by a command; never by a node that has joined.
  */
-export const takingEffect = ['refused', 'loses-data', 'ordered', 'moves-data', 'restart', 'live', 'ignored'] as const
-export type TakesEffect = (typeof takingEffect)[number]
+export const changeEffects = ['refused', 'loses-data', 'ordered', 'moves-data', 'restart', 'live', 'ignored'] as const
+export type ChangeEffect = (typeof changeEffects)[number]
 
 export type ChangeKind =
   /** Of cassandra.yaml; `key` is its newest name, dotted where it is nested. */
@@ -40,12 +40,12 @@ export interface Change {
   /** As a person would write it; undefined where there is none, or where it is a secret or unknown. */
   readonly before: string | undefined
   readonly after: string | undefined
-  readonly takesEffect: TakesEffect
+  readonly takesEffect: ChangeEffect
   /** What makes it take effect without a restart: `nodetool setmaxhintwindow`. */
   readonly command?: string
   /** What would make a node start all the same. */
   readonly override?: string
-  readonly at: Span
+  readonly span: Span
   /** Which of the two models has the place. */
   readonly side: 'before' | 'after'
 }

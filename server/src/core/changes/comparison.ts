@@ -3,13 +3,13 @@
  * other. What differs between them is worked out from this, file by file beside it.
  */
 
-import { memo } from '../cache/memo.ts'
+import { memoize } from '../cache/memo.ts'
 import { groupBy } from '../collections/groups.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { matchNodes } from './match-nodes.ts'
-import { type Pair, type Pairs, pairUp } from './pair-up.ts'
+import { type Matching, matchByKeys, type Pair } from './pair-up.ts'
 
 /** What a comparison looks at of a model. */
 export type Revision = Pick<Model, 'clusters' | 'nodes' | 'templates'>
@@ -25,7 +25,7 @@ export interface ChangedCluster {
   readonly added: readonly Node[]
   /** Of `before`; they run on, whatever the files say. */
   readonly removed: readonly Node[]
-  readonly keyspaces: Pairs<Keyspace>
+  readonly keyspaces: Matching<Keyspace>
 }
 
 export interface Comparison {
@@ -41,56 +41,56 @@ export interface Comparison {
 
 export function compareModels(before: Revision, after: Revision): Comparison {
   const { pairs, added, removed } = matchNodes(before.nodes, after.nodes)
-  const clusterBefore = clusterOfNodes(before.clusters)
-  const clusterAfter = clusterOfNodes(after.clusters)
-  const byCluster = groupBy(pairs, ({ after: node }) => clusterAfter.get(node))
-  const taken = new Set<Cluster>()
+  const oldClusterByNode = indexClustersByNode(before.clusters)
+  const newClusterByNode = indexClustersByNode(after.clusters)
+  const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
+  const matchedBefore = new Set<Cluster>()
   const clusters = after.clusters.flatMap(cluster => {
     const nodes = byCluster.get(cluster) ?? []
-    const origin = mostCommon(
-      nodes.flatMap(pair => clusterBefore.get(pair.before) ?? []).filter(one => !taken.has(one)),
+    const origin = findMostCommon(
+      nodes.flatMap(pair => oldClusterByNode.get(pair.before) ?? []).filter(candidate => !matchedBefore.has(candidate)),
     )
     if (!origin) return []
-    taken.add(origin)
+    matchedBefore.add(origin)
     return [
       {
         kind: 'changed-cluster' as const,
         before: origin,
         after: cluster,
         nodes,
-        added: added.filter(node => clusterAfter.get(node) === cluster),
-        removed: removed.filter(node => clusterBefore.get(node) === origin),
-        keyspaces: pairUp(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
+        added: added.filter(node => newClusterByNode.get(node) === cluster),
+        removed: removed.filter(node => oldClusterByNode.get(node) === origin),
+        keyspaces: matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
       },
     ]
   })
-  const kept = new Set(clusters.map(one => one.after))
+  const matchedAfter = new Set(clusters.map(change => change.after))
   return {
     before,
     after,
     clusters,
-    addedClusters: after.clusters.filter(cluster => !kept.has(cluster)),
-    removedClusters: before.clusters.filter(cluster => !taken.has(cluster)),
+    addedClusters: after.clusters.filter(cluster => !matchedAfter.has(cluster)),
+    removedClusters: before.clusters.filter(cluster => !matchedBefore.has(cluster)),
     templates: matchNodes(before.templates, after.templates).pairs,
   }
 }
 
 /** The node as it was; undefined for one that is new. */
-export function nodeBefore(change: ChangedCluster, node: Node): Node | undefined {
-  return partners(change).get(node)
+export function findPreviousNode(change: ChangedCluster, node: Node): Node | undefined {
+  return getPreviousNodes(change).get(node)
 }
 
-const partners = memo(
+const getPreviousNodes = memoize(
   ({ nodes }: ChangedCluster): ReadonlyMap<Node, Node> => new Map(nodes.map(pair => [pair.after, pair.before])),
 )
 
-function clusterOfNodes(clusters: readonly Cluster[]): ReadonlyMap<Node, Cluster> {
+function indexClustersByNode(clusters: readonly Cluster[]): ReadonlyMap<Node, Cluster> {
   return new Map(clusters.flatMap(cluster => cluster.nodes.map(node => [node, cluster] as const)))
 }
 
-function mostCommon<T>(things: readonly T[]): T | undefined {
-  return [...groupBy(things, thing => thing).values()].reduce<readonly T[]>(
-    (most, one) => (one.length > most.length ? one : most),
+function findMostCommon<T>(items: readonly T[]): T | undefined {
+  return [...groupBy(items, item => item).values()].reduce<readonly T[]>(
+    (largest, group) => (group.length > largest.length ? group : largest),
     [],
   )[0]
 }

@@ -1,38 +1,38 @@
 /** Everything that differs between two models, one entry for each cause, in the order in which a reviewer needs it. */
 
-import { memo } from '../cache/memo.ts'
-import { type TakingUp, takingUpOf } from '../catalog/taking-effect.ts'
+import { memoize } from '../cache/memo.ts'
+import { getSettingActivation, type SettingActivation } from '../catalog/taking-effect.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { factorsOf } from '../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../model/keyspace/factors.ts'
 import type { Node } from '../model/node/node.ts'
-import type { Change, TakesEffect } from './change.ts'
-import { takingEffect } from './change.ts'
-import { changedEnds } from './changed-ends.ts'
+import type { Change, ChangeEffect } from './change.ts'
+import { changeEffects } from './change.ts'
+import { listChangedInterfaces } from './changed-ends.ts'
 import type { ChangedCluster, Comparison } from './comparison.ts'
-import { javaChanges, tableChanges, wireGuardChanges } from './other-changes.ts'
+import { listJvmOptionChanges, listTableOptionChanges, listWireGuardChanges } from './other-changes.ts'
 import type { Pair } from './pair-up.ts'
-import { type SavedStateConflict, savedStateConflicts } from './saved-state.ts'
-import { type SettingChange, settingChanges } from './setting-changes.ts'
+import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
+import { listSettingChanges, type SettingChange } from './setting-changes.ts'
 
 /** The worst first; within one class in the order of the files. */
-export const changesOf: (comparison: Comparison) => readonly Change[] = memo(comparison => {
-  const all = [
-    ...comparison.clusters.flatMap(changesOfCluster),
-    ...oncePerCause(comparison.templates.flatMap(changesOfNode)),
+export const listChanges: (comparison: Comparison) => readonly Change[] = memoize(comparison => {
+  const changes = [
+    ...comparison.clusters.flatMap(listClusterChanges),
+    ...mergeIdenticalChanges(comparison.templates.flatMap(listNodeChanges)),
   ]
-  return takingEffect.flatMap(when => all.filter(change => change.takesEffect === when))
+  return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
 })
 
 /** Changes of one cluster, each once for all nodes that have it. */
-export const changesOfCluster: (cluster: ChangedCluster) => readonly Change[] = memo(cluster => [
-  ...oncePerCause(cluster.nodes.flatMap(changesOfNode)),
-  ...cluster.added.map(node => ofNode('node-added', node)),
-  ...cluster.removed.map(node => ofNode('node-removed', node)),
-  ...changesOfKeyspaces(cluster),
-  ...oncePerCause(changedEnds(cluster).flatMap(wireGuardChanges)),
+export const listClusterChanges: (cluster: ChangedCluster) => readonly Change[] = memoize(cluster => [
+  ...mergeIdenticalChanges(cluster.nodes.flatMap(listNodeChanges)),
+  ...cluster.added.map(node => createMembershipChange('node-added', node)),
+  ...cluster.removed.map(node => createMembershipChange('node-removed', node)),
+  ...listKeyspaceChanges(cluster),
+  ...mergeIdenticalChanges(listChangedInterfaces(cluster).flatMap(listWireGuardChanges)),
 ])
 
-function ofNode(kind: 'node-added' | 'node-removed', node: Node): Change {
+function createMembershipChange(kind: 'node-added' | 'node-removed', node: Node): Change {
   const isAdded = kind === 'node-added'
   return {
     kind,
@@ -41,44 +41,45 @@ function ofNode(kind: 'node-added' | 'node-removed', node: Node): Change {
     before: isAdded ? undefined : node.name,
     after: isAdded ? node.name : undefined,
     takesEffect: 'moves-data',
-    at: node.span,
+    span: node.span,
     side: isAdded ? 'after' : 'before',
   }
 }
 
-function changesOfNode(pair: Pair<Node>): readonly Change[] {
+function listNodeChanges(pair: Pair<Node>): readonly Change[] {
   if (pair.before === pair.after) return []
-  const conflicts = savedStateConflicts(pair)
-  const ofSettings = settingChanges(pair).map(change => {
+  const conflicts = findSavedStateConflicts(pair)
+  const settings = listSettingChanges(pair).map(change => {
     const conflict = conflicts.find(({ fact }) => fact === change.name)
-    return settingChange(pair.after, change, conflict)
+    return toSettingChange(pair.after, change, conflict)
   })
-  const ofPlace = conflicts.flatMap(conflict =>
-    conflict.fact === 'datacenter' || conflict.fact === 'rack' ? [placeChange(pair.after, conflict)] : [],
+  const locations = conflicts.flatMap(conflict =>
+    conflict.fact === 'datacenter' || conflict.fact === 'rack' ? [toLocationChange(pair.after, conflict)] : [],
   )
-  return [...releaseChange(pair), ...ofPlace, ...ofSettings, ...javaChanges(pair)]
+  return [...diffVersion(pair), ...locations, ...settings, ...listJvmOptionChanges(pair)]
 }
 
-function settingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): Change {
-  const taking = takingUpOf(node.release.line, change.name)
+function toSettingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): Change {
+  const activation = getSettingActivation(node.version.series, change.name)
   return {
     kind: 'setting',
     nodes: [node],
     key: change.name,
     before: change.before,
     after: change.after,
-    takesEffect: conflict ? effectOf(conflict) : whenTaken(taking),
-    ...(taking.command === undefined ? {} : { command: taking.command }),
-    at: change.at,
+    takesEffect: conflict ? getConflictEffect(conflict) : getSettingEffect(activation),
+    ...(activation.command === undefined ? {} : { command: activation.command }),
+    span: change.span,
     side: change.side,
   }
 }
 
 /** What is compared with the data and does not differ from them changes nothing. */
-const whenTaken = ({ when }: TakingUp): TakesEffect => (when === 'saved' ? 'ignored' : when)
+const getSettingEffect = ({ when: effect }: SettingActivation): ChangeEffect =>
+  effect === 'saved' ? 'ignored' : effect
 
-function effectOf({ answer }: SavedStateConflict): TakesEffect {
-  switch (answer) {
+function getConflictEffect({ reaction }: SavedStateConflict): ChangeEffect {
+  switch (reaction) {
     case 'refuses':
       return 'refused'
     case 'starts-empty':
@@ -90,40 +91,40 @@ function effectOf({ answer }: SavedStateConflict): TakesEffect {
   }
 }
 
-function placeChange(node: Node, conflict: SavedStateConflict): Change {
+function toLocationChange(node: Node, conflict: SavedStateConflict): Change {
   return {
     kind: 'place',
     nodes: [node],
     key: conflict.fact,
     before: conflict.saved,
-    after: conflict.written,
-    takesEffect: effectOf(conflict),
+    after: conflict.configured,
+    takesEffect: getConflictEffect(conflict),
     ...(conflict.override === undefined ? {} : { override: conflict.override }),
-    at: conflict.at ?? node.span,
+    span: conflict.span ?? node.span,
     side: 'after',
   }
 }
 
-function releaseChange({ before, after }: Pair<Node>): readonly Change[] {
-  if (!before.release.stated || !after.release.stated || before.release.line === after.release.line) return []
+function diffVersion({ before, after }: Pair<Node>): readonly Change[] {
+  if (!before.version.stated || !after.version.stated || before.version.series === after.version.series) return []
   return [
     {
       kind: 'release',
       nodes: [after],
       key: 'release',
-      before: before.release.line,
-      after: after.release.line,
+      before: before.version.series,
+      after: after.version.series,
       takesEffect: 'ordered',
-      at: after.span,
+      span: after.span,
       side: 'after',
     },
   ]
 }
 
-function changesOfKeyspaces({ keyspaces }: ChangedCluster): readonly Change[] {
-  const whole = (kind: 'keyspace-added' | 'keyspace-removed', keyspace: Keyspace): Change => {
+function listKeyspaceChanges({ keyspaces }: ChangedCluster): readonly Change[] {
+  const createChange = (kind: 'keyspace-added' | 'keyspace-removed', keyspace: Keyspace): Change => {
     const isAdded = kind === 'keyspace-added'
-    const text = replicationText(keyspace)
+    const text = formatKeyspaceReplication(keyspace)
     return {
       kind,
       nodes: [],
@@ -131,51 +132,51 @@ function changesOfKeyspaces({ keyspaces }: ChangedCluster): readonly Change[] {
       before: isAdded ? undefined : text,
       after: isAdded ? text : undefined,
       takesEffect: isAdded ? 'live' : 'ignored',
-      at: keyspace.nameSpan,
+      span: keyspace.nameSpan,
       side: isAdded ? 'after' : 'before',
     }
   }
   return [
-    ...keyspaces.pairs.flatMap(replicationChange),
-    ...keyspaces.pairs.flatMap(tableChanges),
-    ...keyspaces.added.map(keyspace => whole('keyspace-added', keyspace)),
-    ...keyspaces.removed.map(keyspace => whole('keyspace-removed', keyspace)),
+    ...keyspaces.pairs.flatMap(diffReplication),
+    ...keyspaces.pairs.flatMap(listTableOptionChanges),
+    ...keyspaces.added.map(keyspace => createChange('keyspace-added', keyspace)),
+    ...keyspaces.removed.map(keyspace => createChange('keyspace-removed', keyspace)),
   ]
 }
 
-function replicationChange({ before, after }: Pair<Keyspace>): readonly Change[] {
-  const was = replicationText(before)
-  const is = replicationText(after)
-  if (was === undefined || is === undefined || was === is) return []
+function diffReplication({ before, after }: Pair<Keyspace>): readonly Change[] {
+  const oldText = formatKeyspaceReplication(before)
+  const newText = formatKeyspaceReplication(after)
+  if (oldText === undefined || newText === undefined || oldText === newText) return []
   return [
     {
       kind: 'replication',
       nodes: [],
       key: after.name,
-      before: was,
-      after: is,
+      before: oldText,
+      after: newText,
       takesEffect: 'moves-data',
-      at: after.replication.span,
+      span: after.replication.span,
       side: 'after',
     },
   ]
 }
 
 /** `ams: 3, fra: 3`, `3 anywhere`; undefined where it is not known. */
-export function replicationText(keyspace: Keyspace): string | undefined {
+export function formatKeyspaceReplication(keyspace: Keyspace): string | undefined {
   const { replication } = keyspace
-  const shown = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
+  const formatRf = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
     transient === 0 ? String(total) : `${total}/${transient}`
   switch (replication.kind) {
     case 'simple':
-      return replication.factor.kind === 'known' ? `${shown(replication.factor.value)} anywhere` : undefined
+      return replication.rf.kind === 'known' ? `${formatRf(replication.rf.value)} anywhere` : undefined
     case 'network-topology': {
-      const factors = factorsOf(keyspace)
+      const factors = getReplicationFactors(keyspace)
       return (
         factors &&
         [...factors]
           .sort(([a], [b]) => (a < b ? -1 : 1))
-          .map(([name, factor]) => `${name}: ${shown(factor)}`)
+          .map(([name, factor]) => `${name}: ${formatRf(factor)}`)
           .join(', ')
       )
     }
@@ -187,14 +188,14 @@ export function replicationText(keyspace: Keyspace): string | undefined {
 }
 
 /** What several nodes have alike is one change of all of them, at its first place. */
-function oncePerCause(changes: readonly Change[]): readonly Change[] {
-  const causes = new Map<string, Change & { readonly nodes: Node[] }>()
+function mergeIdenticalChanges(changes: readonly Change[]): readonly Change[] {
+  const byCause = new Map<string, Change & { readonly nodes: Node[] }>()
   for (const change of changes) {
     const { kind, key, before, after, takesEffect, side } = change
     const cause = JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side])
-    const there = causes.get(cause)
-    if (there) there.nodes.push(...change.nodes)
-    else causes.set(cause, { ...change, nodes: [...change.nodes] })
+    const existing = byCause.get(cause)
+    if (existing) existing.nodes.push(...change.nodes)
+    else byCause.set(cause, { ...change, nodes: [...change.nodes] })
   }
-  return [...causes.values()]
+  return [...byCause.values()]
 }

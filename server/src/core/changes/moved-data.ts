@@ -1,13 +1,13 @@
 /** How much data has to move after an edit: ranges that get replicas which do not hold them yet. */
-import { type Placement, placeReplicas } from '../analysis/replicas/replica-placement.ts'
-import { type PlacedReplication, replicationKey } from '../analysis/ring/cluster-shape.ts'
+import { placeReplicas, type ReplicaPlacement } from '../analysis/replicas/replica-placement.ts'
+import { getReplicationKey, type RingReplication } from '../analysis/ring/cluster-shape.ts'
 import { ringWidth, type TokenRing } from '../analysis/ring/token-ring.ts'
-import { memo } from '../cache/memo.ts'
+import { memoize } from '../cache/memo.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { replicationView } from '../simulation/cluster-projection.ts'
+import { projectReplication } from '../simulation/cluster-projection.ts'
 import type { ChangedCluster } from './comparison.ts'
 import type { Pair } from './pair-up.ts'
-import { type RingsOfData, ringsOfData } from './saved-tokens.ts'
+import { buildRingChange, type RingChange } from './saved-tokens.ts'
 
 export interface MovedData {
   readonly keyspace: string
@@ -18,56 +18,73 @@ export interface MovedData {
 }
 
 /** Of every keyspace that is there before and after and is placed on the ring. */
-export const movedData: (change: ChangedCluster) => readonly MovedData[] = memo(change => {
-  const rings = ringsOfData(change)
-  const known = new Map<string, Omit<MovedData, 'keyspace'>>()
+export const computeMovedData: (change: ChangedCluster) => readonly MovedData[] = memoize(change => {
+  const rings = buildRingChange(change)
+  const cache = new Map<string, Omit<MovedData, 'keyspace'>>()
   return change.keyspaces.pairs.flatMap(pair => {
-    const replications = placedReplications(pair)
+    const replications = getRingReplications(pair)
     if (!replications) return []
-    const [was, is] = replications
-    const key = `${replicationKey(was)}\n${replicationKey(is)}`
-    const moved = known.get(key) ?? (rings ? movedOn(rings, was, is) : { ringShare: null, copies: null })
-    known.set(key, moved)
+    const [oldReplication, newReplication] = replications
+    const key = `${getReplicationKey(oldReplication)}\n${getReplicationKey(newReplication)}`
+    const moved =
+      cache.get(key) ??
+      (rings ? compareRings(rings, oldReplication, newReplication) : { ringShare: null, copies: null })
+    cache.set(key, moved)
     return [{ keyspace: pair.after.name as string, ...moved }]
   })
 })
 
-function placedReplications(pair: Pair<Keyspace>): readonly [PlacedReplication, PlacedReplication] | undefined {
-  const [before, after] = [pair.before, pair.after].map(replicationView)
+function getRingReplications(pair: Pair<Keyspace>): readonly [RingReplication, RingReplication] | undefined {
+  const [before, after] = [pair.before, pair.after].map(projectReplication)
   if (!before?.ok || !after?.ok) return undefined
-  const [was, is] = [before.value, after.value]
-  if (was.kind !== 'simple' && was.kind !== 'networkTopology') return undefined
-  return is.kind === 'simple' || is.kind === 'networkTopology' ? [was, is] : undefined
+  const [oldReplication, newReplication] = [before.value, after.value]
+  if (oldReplication.kind !== 'simple' && oldReplication.kind !== 'networkTopology') return undefined
+  return newReplication.kind === 'simple' || newReplication.kind === 'networkTopology'
+    ? [oldReplication, newReplication]
+    : undefined
 }
 
 /** Both rings are walked together, from one token of either to the next. */
-function movedOn({ before, after, placeBefore }: RingsOfData, was: PlacedReplication, is: PlacedReplication) {
-  const old = placeReplicas(before, was)
-  const fresh = placeReplicas(after, is)
+function compareRings(
+  { before, after, previousIndexes }: RingChange,
+  oldReplication: RingReplication,
+  newReplication: RingReplication,
+) {
+  const oldPlacement = placeReplicas(before, oldReplication)
+  const newPlacement = placeReplicas(after, newReplication)
   let ringShare = 0
   let copies = 0
-  for (const { share, inBefore, inAfter } of commonRanges(before, after)) {
-    const missing = missingReplicas({ old, fresh, placeBefore }, inBefore, inAfter)
+  for (const { share, oldPosition, newPosition } of listCommonRanges(before, after)) {
+    const missing = countNewReplicas({ oldPlacement, newPlacement, previousIndexes }, oldPosition, newPosition)
     if (missing > 0) ringShare += share
     copies += missing * share
   }
   // Sums of many shares: what differs in the twelfth digit is nothing.
-  const rounded = (number: number) => Math.round(number * 1e12) / 1e12
-  return { ringShare: rounded(ringShare), copies: rounded(copies) }
+  const round = (value: number) => Math.round(value * 1e12) / 1e12
+  return { ringShare: round(ringShare), copies: round(copies) }
 }
 
 /** Replicas of a range that did not hold it. */
-function missingReplicas(
-  { old, fresh, placeBefore }: { readonly old: Placement; readonly fresh: Placement; readonly placeBefore: Int32Array },
-  inBefore: number,
-  inAfter: number,
+function countNewReplicas(
+  {
+    oldPlacement,
+    newPlacement,
+    previousIndexes,
+  }: {
+    readonly oldPlacement: ReplicaPlacement
+    readonly newPlacement: ReplicaPlacement
+    readonly previousIndexes: Int32Array
+  },
+  oldPosition: number,
+  newPosition: number,
 ): number {
   let missing = 0
-  for (let c = 0; c < fresh.copies; c++) {
-    const place = placeBefore[fresh.replicas[inAfter * fresh.copies + c]!]!
-    let isThere = false
-    for (let o = 0; o < old.copies && !isThere; o++) isThere = old.replicas[inBefore * old.copies + o] === place
-    if (!isThere) missing++
+  for (let i = 0; i < newPlacement.replicaCount; i++) {
+    const previousIndex = previousIndexes[newPlacement.replicas[newPosition * newPlacement.replicaCount + i]!]!
+    let wasReplica = false
+    for (let j = 0; j < oldPlacement.replicaCount && !wasReplica; j++)
+      wasReplica = oldPlacement.replicas[oldPosition * oldPlacement.replicaCount + j] === previousIndex
+    if (!wasReplica) missing++
   }
   return missing
 }
@@ -75,11 +92,11 @@ function missingReplicas(
 interface CommonRange {
   readonly share: number
   /** Position whose range holds it, in each of the rings. */
-  readonly inBefore: number
-  readonly inAfter: number
+  readonly oldPosition: number
+  readonly newPosition: number
 }
 
-function* commonRanges(before: TokenRing, after: TokenRing): Generator<CommonRange> {
+function* listCommonRanges(before: TokenRing, after: TokenRing): Generator<CommonRange> {
   if (before.partitioner === 'other' || before.tokens.length === 0 || after.tokens.length === 0) return
   const width = Number(ringWidth[before.partitioner])
   let b = 0
@@ -90,13 +107,17 @@ function* commonRanges(before: TokenRing, after: TokenRing): Generator<CommonRan
   const last = lastBefore > lastAfter ? lastBefore : lastAfter
   // Behind the last token of either and before the first lies one range, which wraps.
   let from = first
-  yield { share: 1 - Number(last - first) / width, inBefore: 0, inAfter: 0 }
+  yield { share: 1 - Number(last - first) / width, oldPosition: 0, newPosition: 0 }
   while (from < last) {
     while (b < before.tokens.length && before.tokens[b]! <= from) b++
     while (a < after.tokens.length && after.tokens[a]! <= from) a++
     const ends = [before.tokens[b], after.tokens[a]].filter(token => token !== undefined)
-    const to = ends.reduce((least, token) => (token < least ? token : least))
-    yield { share: Number(to - from) / width, inBefore: b % before.tokens.length, inAfter: a % after.tokens.length }
+    const to = ends.reduce((min, token) => (token < min ? token : min))
+    yield {
+      share: Number(to - from) / width,
+      oldPosition: b % before.tokens.length,
+      newPosition: a % after.tokens.length,
+    }
     from = to
   }
 }

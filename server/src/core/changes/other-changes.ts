@@ -3,84 +3,95 @@
  * spelling and units are no change, and secrets have no value.
  */
 
-import { addTo } from '../collections/groups.ts'
-import { sayBytes } from '../format/words.ts'
-import { readPrefix, showPrefix } from '../ip/ip-network.ts'
+import { addToGroup } from '../collections/groups.ts'
+import { formatBytes } from '../format/words.ts'
+import { formatIpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
 import type { Keyspace, Table } from '../model/cluster/cluster.ts'
-import type { MeshEnd, MeshPeer } from '../model/mesh/mesh.ts'
-import { jvmFacts, jvmSize, shownFlag } from '../model/node/jvm-facts.ts'
+import type { MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
+import { getJvmFacts, parseJvmSize, redactJvmFlag } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
-import { holdsSecret, withoutSecrets } from '../source/hidden-secret.ts'
+import { containsSecret, redactLine } from '../source/hidden-secret.ts'
 import type { Span } from '../source/span.ts'
 import type { WireGuardKey, WireGuardSetting } from '../syntax/wireguard/file.ts'
-import type { Change, TakesEffect } from './change.ts'
-import { type Pair, pairUp } from './pair-up.ts'
+import type { Change, ChangeEffect } from './change.ts'
+import { matchByKeys, type Pair } from './pair-up.ts'
 
-interface Written {
+interface OptionValue {
   /** Equal for what means the same. */
-  readonly meaning: string
-  readonly shown: string | undefined
-  readonly at: Span
+  readonly normalized: string
+  readonly display: string | undefined
+  readonly span: Span
 }
 
-type Difference = Pick<Change, 'key' | 'before' | 'after' | 'at' | 'side'>
+type Difference = Pick<Change, 'key' | 'before' | 'after' | 'span' | 'side'>
 
-function differences<T>({ before, after }: Pair<T>, read: (thing: T) => ReadonlyMap<string, Written>): Difference[] {
-  const [was, is] = [read(before), read(after)]
-  return [...new Set([...is.keys(), ...was.keys()])].flatMap(key => {
-    const [old, now] = [was.get(key), is.get(key)]
-    if (old?.meaning === now?.meaning) return []
+function diffOptions<T>({ before, after }: Pair<T>, read: (item: T) => ReadonlyMap<string, OptionValue>): Difference[] {
+  const [oldOptions, newOptions] = [read(before), read(after)]
+  return [...new Set([...newOptions.keys(), ...oldOptions.keys()])].flatMap(key => {
+    const [oldValue, newValue] = [oldOptions.get(key), newOptions.get(key)]
+    if (oldValue?.normalized === newValue?.normalized) return []
     // Beside a value, one that is not shown would read as not set.
-    const isShown = [old, now].every(
-      one => !one || (one.shown !== undefined && one.shown.length <= 80 && !holdsSecret(`${key}=${one.shown}`)),
+    const isShown = [oldValue, newValue].every(
+      option =>
+        !option ||
+        (option.display !== undefined && option.display.length <= 80 && !containsSecret(`${key}=${option.display}`)),
     )
-    const values = isShown ? { before: old?.shown, after: now?.shown } : { before: undefined, after: undefined }
-    return [{ key: withoutSecrets(key), ...values, at: (now ?? old)!.at, side: now ? 'after' : 'before' } as const]
+    const values = isShown
+      ? { before: oldValue?.display, after: newValue?.display }
+      : { before: undefined, after: undefined }
+    return [
+      {
+        key: redactLine(key),
+        ...values,
+        span: (newValue ?? oldValue)!.span,
+        side: newValue ? 'after' : 'before',
+      } as const,
+    ]
   })
 }
 
-export function javaChanges(pair: Pair<Node>): readonly Change[] {
-  return differences(pair, javaOptions).map(one => ({
-    ...one,
+export function listJvmOptionChanges(pair: Pair<Node>): readonly Change[] {
+  return diffOptions(pair, collectJvmOptions).map(difference => ({
+    ...difference,
     kind: 'java-option',
     nodes: [pair.after],
     takesEffect: 'restart',
   }))
 }
 
-function javaOptions(node: Node): ReadonlyMap<string, Written> {
-  const { flags, maxHeapBytes } = jvmFacts(node)
-  const options = new Map<string, Written>()
+function collectJvmOptions(node: Node): ReadonlyMap<string, OptionValue> {
+  const { flags, maxHeapBytes } = getJvmFacts(node)
+  const options = new Map<string, OptionValue>()
   for (const { text, span, java } of flags) {
-    const [name, value] = nameAndValue(text)
-    const meaning = String((name.startsWith('-X') && jvmSize(value)) || value)
-    const key = java === undefined ? shownFlag(name) : `${shownFlag(name)} (Java ${java})`
-    options.set(key, { meaning, shown: shownFlag(text) === text ? value : undefined, at: span })
+    const [name, value] = splitJvmFlag(text)
+    const normalized = String((name.startsWith('-X') && parseJvmSize(value)) || value)
+    const key = java === undefined ? redactJvmFlag(name) : `${redactJvmFlag(name)} (Java ${java})`
+    options.set(key, { normalized, display: redactJvmFlag(text) === text ? value : undefined, span })
   }
   // MAX_HEAP_SIZE comes to the same flag.
   if (maxHeapBytes.kind === 'known' && maxHeapBytes.span)
     options.set('-Xmx', {
-      meaning: String(maxHeapBytes.value),
-      shown: sayBytes(maxHeapBytes.value),
-      at: maxHeapBytes.span,
+      normalized: String(maxHeapBytes.value),
+      display: formatBytes(maxHeapBytes.value),
+      span: maxHeapBytes.span,
     })
   return options
 }
 
-function nameAndValue(flag: string): readonly [string, string] {
+function splitJvmFlag(flag: string): readonly [string, string] {
   if (/^-XX:[+-]/.test(flag)) return [`-XX:${flag.slice(5)}`, flag[4] === '+' ? 'on' : 'off']
   if (/^-X(?:m[xsn]|ss)\d/.test(flag)) return [flag.slice(0, 4), flag.slice(4)]
-  const sign = flag.indexOf('=')
-  return sign < 0 ? [flag, 'set'] : [flag.slice(0, sign), flag.slice(sign + 1)]
+  const equals = flag.indexOf('=')
+  return equals < 0 ? [flag, 'set'] : [flag.slice(0, equals), flag.slice(equals + 1)]
 }
 
-export function tableChanges({ before, after }: Pair<Keyspace>): readonly Change[] {
-  return pairUp(before.tables, after.tables, [({ name }) => name.value]).pairs.flatMap(pair =>
-    differences(pair, tableOptions).map(one => ({
-      ...one,
+export function listTableOptionChanges({ before, after }: Pair<Keyspace>): readonly Change[] {
+  return matchByKeys(before.tables, after.tables, [({ name }) => name.value]).pairs.flatMap(pair =>
+    diffOptions(pair, collectTableOptions).map(difference => ({
+      ...difference,
       kind: 'table-option',
-      key: `${after.name}.${pair.after.name.value} ${one.key}`,
+      key: `${after.name}.${pair.after.name.value} ${difference.key}`,
       nodes: [],
       takesEffect: 'live',
       command: 'ALTER TABLE',
@@ -88,24 +99,28 @@ export function tableChanges({ before, after }: Pair<Keyspace>): readonly Change
   )
 }
 
-function tableOptions({ options, gcGraceSeconds, name }: Table): ReadonlyMap<string, Written> {
-  const found = new Map<string, Written>()
+function collectTableOptions({ options, gcGraceSeconds, name }: Table): ReadonlyMap<string, OptionValue> {
+  const values = new Map<string, OptionValue>()
   for (const [key, { value, span }] of options) {
     const parts = value
       .replace(/[\s'{}]/g, '')
       .replace(/org\.apache\.cassandra\.(?:db\.compaction|io\.compress)\./g, '')
       .toLowerCase()
       .split(',')
-    found.set(key, { meaning: parts.sort().join(), shown: value.replace(/\s+/g, ' '), at: span })
+    values.set(key, { normalized: parts.sort().join(), display: value.replace(/\s+/g, ' '), span })
   }
   const grace = knownValue(gcGraceSeconds)?.toString()
   if (grace)
-    found.set('gc_grace_seconds', { meaning: grace, shown: grace, at: found.get('gc_grace_seconds')?.at ?? name.span })
-  return found
+    values.set('gc_grace_seconds', {
+      normalized: grace,
+      display: grace,
+      span: values.get('gc_grace_seconds')?.span ?? name.span,
+    })
+  return values
 }
 
 /** `ordered`: the other end has to follow. Keys of wg-quick, the rest, are read when the interface comes up. */
-const takenUp: { readonly [K in WireGuardKey]?: TakesEffect } = {
+const effectByWireGuardKey: { readonly [K in WireGuardKey]?: ChangeEffect } = {
   PrivateKey: 'ordered',
   PublicKey: 'ordered',
   PresharedKey: 'ordered',
@@ -117,69 +132,76 @@ const takenUp: { readonly [K in WireGuardKey]?: TakesEffect } = {
   PersistentKeepalive: 'live',
 }
 
-export function wireGuardChanges(ends: Pair<MeshEnd>): readonly Change[] {
-  const { node, host, interfaceName } = ends.after
-  const change = (one: Difference, of = ''): Change => ({
-    ...one,
+export function listWireGuardChanges(interfaces: Pair<MeshInterface>): readonly Change[] {
+  const { node, host, interfaceName } = interfaces.after
+  const toChange = (difference: Difference, suffix = ''): Change => ({
+    ...difference,
     kind: 'wireguard',
-    key: `${node ? '' : `${host.name} `}${interfaceName} ${one.key}${of}`,
+    key: `${node ? '' : `${host.name} `}${interfaceName} ${difference.key}${suffix}`,
     nodes: node ? [node] : [],
-    takesEffect: one.key === 'peer' ? 'ordered' : (takenUp[one.key as WireGuardKey] ?? 'restart'),
+    takesEffect:
+      difference.key === 'peer' ? 'ordered' : (effectByWireGuardKey[difference.key as WireGuardKey] ?? 'restart'),
   })
-  const { pairs, added, removed } = pairUp(ends.before.peers, ends.after.peers, [
-    ({ peer }) => knownValue(peer.publicKey),
-    ({ peer }) => peer.allowedIps.map(showPrefix).sort().join(),
+  const { pairs, added, removed } = matchByKeys(interfaces.before.peers, interfaces.after.peers, [
+    ({ section }) => knownValue(section.publicKey),
+    ({ section }) => section.allowedIps.map(formatIpPrefix).sort().join(),
   ])
-  const whole = (one: MeshPeer, side: Change['side']) =>
-    change(
-      { key: 'peer', before: undefined, after: undefined, [side]: 'set', at: one.peer.header, side },
-      ` ${nameOfPeer(one)}`,
+  const toPeerChange = (peer: MeshPeer, side: Change['side']) =>
+    toChange(
+      { key: 'peer', before: undefined, after: undefined, [side]: 'set', span: peer.section.header, side },
+      ` ${getPeerName(peer)}`,
     )
   // Peers that templates fill in cannot be told apart.
-  const isKnown = ({ peer }: MeshPeer) => peer.publicKey.kind === 'known'
+  const isKnown = ({ section }: MeshPeer) => section.publicKey.kind === 'known'
   return [
-    ...differences(ends, end => wireGuardKeys(end.file.interface.settings, end.publicKey)).map(one => change(one)),
+    ...diffOptions(interfaces, iface => collectWireGuardValues(iface.file.interface.settings, iface.publicKey)).map(
+      difference => toChange(difference),
+    ),
     ...pairs.flatMap(pair =>
-      differences(pair, ({ peer }) => wireGuardKeys(peer.settings)).map(one =>
-        change(one, ` of ${nameOfPeer(pair.after)}`),
+      diffOptions(pair, ({ section }) => collectWireGuardValues(section.settings)).map(difference =>
+        toChange(difference, ` of ${getPeerName(pair.after)}`),
       ),
     ),
-    ...added.filter(isKnown).map(one => whole(one, 'after')),
-    ...removed.filter(isKnown).map(one => whole(one, 'before')),
+    ...added.filter(isKnown).map(peer => toPeerChange(peer, 'after')),
+    ...removed.filter(isKnown).map(peer => toPeerChange(peer, 'before')),
   ]
 }
 
-const nameOfPeer = ({ to, peer }: MeshPeer) => to?.host.name ?? peer.allowedIps[0]?.text ?? 'without addresses'
+const getPeerName = ({ remote, section }: MeshPeer) =>
+  remote?.host.name ?? section.allowedIps[0]?.text ?? 'without addresses'
 
 /** Secrets never leave the parser: a private key is told by its public half, a preshared one only by being there. */
-function wireGuardKeys(settings: readonly WireGuardSetting[], publicKey = ''): ReadonlyMap<string, Written> {
+function collectWireGuardValues(
+  settings: readonly WireGuardSetting[],
+  publicKey = '',
+): ReadonlyMap<string, OptionValue> {
   const lines = new Map<string, WireGuardSetting[]>()
-  for (const one of settings) addTo(lines, one.key, one)
+  for (const setting of settings) addToGroup(lines, setting.key, setting)
   return new Map(
-    [...lines].map(([key, all]) => {
-      const text = all.map(({ value }) => value).join(',')
-      const meaning =
+    [...lines].map(([key, entries]) => {
+      const text = entries.map(({ value }) => value).join(',')
+      const normalized =
         key === 'AllowedIPs' || key === 'Address'
           ? text
               .split(',')
-              .map(each => spelled(key, each.trim()))
+              .map(item => normalizeAddress(key, item.trim()))
               .sort()
               .join(', ')
           : text
-      const isHidden = /(?:Key|Up|Down)$/.test(key)
+      const isRedacted = /(?:Key|Up|Down)$/.test(key)
       return [
         key,
         {
-          meaning: key === 'PrivateKey' ? publicKey : meaning,
-          shown: isHidden ? undefined : meaning,
-          at: all[0]!.valueSpan,
+          normalized: key === 'PrivateKey' ? publicKey : normalized,
+          display: isRedacted ? undefined : normalized,
+          span: entries[0]!.valueSpan,
         },
       ]
     }),
   )
 }
 
-function spelled(key: string, text: string): string {
-  const prefix = key === 'AllowedIPs' ? readPrefix(text) : undefined
-  return prefix ? showPrefix(prefix) : text
+function normalizeAddress(key: string, text: string): string {
+  const prefix = key === 'AllowedIPs' ? parseIpPrefix(text) : undefined
+  return prefix ? formatIpPrefix(prefix) : text
 }

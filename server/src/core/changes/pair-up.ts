@@ -5,7 +5,7 @@ export interface Pair<T> {
   readonly after: T
 }
 
-export interface Pairs<T> {
+export interface Matching<T> {
   /** In the order of the second list. */
   readonly pairs: readonly Pair<T>[]
   readonly added: readonly T[]
@@ -13,44 +13,44 @@ export interface Pairs<T> {
 }
 
 /** `keys`: the surest first; a thing without such a key answers undefined. The very same object is the same thing. */
-export function pairUp<T>(
+export function matchByKeys<T>(
   before: readonly T[],
   after: readonly T[],
-  keys: readonly ((thing: T) => string | undefined)[],
-): Pairs<T> {
-  const there = new Set(before)
-  const partner = new Map<T, T>(after.flatMap(thing => (there.has(thing) ? [[thing, thing] as const] : [])))
-  const taken = new Set<T>(partner.values())
-  for (const key of keys) {
-    if (taken.size === before.length || partner.size === after.length) break
-    const left = uniqueBy(
-      before.filter(thing => !taken.has(thing)),
-      key,
+  keys: readonly ((item: T) => string | undefined)[],
+): Matching<T> {
+  const oldItems = new Set(before)
+  const oldByNew = new Map<T, T>(after.flatMap(item => (oldItems.has(item) ? [[item, item] as const] : [])))
+  const matched = new Set<T>(oldByNew.values())
+  for (const getKey of keys) {
+    if (matched.size === before.length || oldByNew.size === after.length) break
+    const left = indexUnique(
+      before.filter(item => !matched.has(item)),
+      getKey,
     )
-    const right = uniqueBy(
-      after.filter(thing => !partner.has(thing)),
-      key,
+    const right = indexUnique(
+      after.filter(item => !oldByNew.has(item)),
+      getKey,
     )
-    for (const [name, thing] of right) {
-      const other = left.get(name)
-      if (other === undefined) continue
-      partner.set(thing, other)
-      taken.add(other)
+    for (const [key, item] of right) {
+      const oldItem = left.get(key)
+      if (oldItem === undefined) continue
+      oldByNew.set(item, oldItem)
+      matched.add(oldItem)
     }
   }
   return {
-    pairs: after.flatMap(thing => (partner.has(thing) ? [{ before: partner.get(thing)!, after: thing }] : [])),
-    added: after.filter(thing => !partner.has(thing)),
-    removed: before.filter(thing => !taken.has(thing)),
+    pairs: after.flatMap(item => (oldByNew.has(item) ? [{ before: oldByNew.get(item)!, after: item }] : [])),
+    added: after.filter(item => !oldByNew.has(item)),
+    removed: before.filter(item => !matched.has(item)),
   }
 }
 
 /** Things by their key, without those that share one. */
-function uniqueBy<T>(things: readonly T[], key: (thing: T) => string | undefined): ReadonlyMap<string, T> {
-  const found = new Map<string, T | undefined>()
-  for (const thing of things) {
-    const name = key(thing)
-    if (name !== undefined) found.set(name, found.has(name) ? undefined : thing)
+function indexUnique<T>(items: readonly T[], getKey: (item: T) => string | undefined): ReadonlyMap<string, T> {
+  const byKey = new Map<string, T | undefined>()
+  for (const item of items) {
+    const key = getKey(item)
+    if (key !== undefined) byKey.set(key, byKey.has(key) ? undefined : item)
   }
-  return new Map([...found].flatMap(([name, thing]) => (thing === undefined ? [] : [[name, thing] as const])))
+  return new Map([...byKey].flatMap(([key, item]) => (item === undefined ? [] : [[key, item] as const])))
 }

@@ -3,79 +3,85 @@
  * it joins, and compared at each start. Unknown facts are no conflict.
  */
 
-import { memo } from '../cache/memo.ts'
-import { type AnswerToEdit, answerToEdit, placeChecks, type SavedFact } from '../catalog/saved-state.ts'
-import { jvmFacts } from '../model/node/jvm-facts.ts'
+import { memoize } from '../cache/memo.ts'
+import {
+  getMismatchBehavior,
+  locationStartupChecks,
+  type MismatchBehavior,
+  type SavedProperty,
+} from '../catalog/saved-state.ts'
+import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
-import { booleanSetting, numberSetting } from '../model/node/setting.ts'
+import { getBooleanSetting, getNumberSetting } from '../model/node/setting.ts'
 import { type Fact, known, knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
-import { linesInUse } from './candidate-lines.ts'
+import { listRunningSeries } from './candidate-lines.ts'
 import type { Pair } from './pair-up.ts'
 
 export interface SavedStateConflict {
-  readonly fact: SavedFact
+  readonly fact: SavedProperty
   /** What the data say, and what the files say now. */
   readonly saved: string
-  readonly written: string
+  readonly configured: string
   /** `accepted`: an option lets the node start all the same. */
-  readonly answer: AnswerToEdit | 'accepted'
+  readonly reaction: MismatchBehavior | 'accepted'
   /** Where the new value stands, and where the old one stood; undefined for a default. */
-  readonly at: Span | undefined
-  readonly wasAt: Span | undefined
+  readonly span: Span | undefined
+  readonly previousSpan: Span | undefined
   /** The option that lets it start, written or not. */
   readonly override: string | undefined
 }
 
-export const savedStateConflicts: (pair: Pair<Node>) => readonly SavedStateConflict[] = memo(({ before, after }) =>
-  before === after
-    ? []
-    : [
-        ...conflict('cluster_name', after, before.clusterName, after.clusterName),
-        ...conflict('partitioner', after, before.partitioner, after.partitioner),
-        ...conflict('num_tokens', after, savedTokenCount(before, after), tokensAtStart(after)),
-        ...conflict('datacenter', after, before.location.datacenter, after.location.datacenter),
-        ...conflict('rack', after, before.location.rack, after.location.rack),
-      ],
+export const findSavedStateConflicts: (pair: Pair<Node>) => readonly SavedStateConflict[] = memoize(
+  ({ before, after }) =>
+    before === after
+      ? []
+      : [
+          ...checkSavedFact('cluster_name', after, before.clusterName, after.clusterName),
+          ...checkSavedFact('partitioner', after, before.partitioner, after.partitioner),
+          ...checkSavedFact('num_tokens', after, getSavedTokenCount(before, after), getNumTokens(after)),
+          ...checkSavedFact('datacenter', after, before.location.datacenter, after.location.datacenter),
+          ...checkSavedFact('rack', after, before.location.rack, after.location.rack),
+        ],
 )
 
-function conflict(
-  fact: SavedFact,
+function checkSavedFact(
+  fact: SavedProperty,
   node: Node,
   saved: Fact<string | number>,
-  written: Fact<string | number>,
+  configured: Fact<string | number>,
 ): readonly SavedStateConflict[] {
-  if (saved.kind !== 'known' || written.kind !== 'known' || saved.value === written.value) return []
-  const answers = new Set(linesInUse(node.release).map(line => answerToEdit(line, fact)))
+  if (saved.kind !== 'known' || configured.kind !== 'known' || saved.value === configured.value) return []
+  const reactions = new Set(listRunningSeries(node.version).map(series => getMismatchBehavior(series, fact)))
   // Where releases differ, what the shown one does.
-  const answer = answers.size === 1 ? [...answers][0]! : answerToEdit(node.release.line, fact)
-  const lifted = (fact === 'datacenter' || fact === 'rack') && isCheckedNoMore(node, fact)
+  const reaction = reactions.size === 1 ? [...reactions][0]! : getMismatchBehavior(node.version.series, fact)
+  const isOverridden = (fact === 'datacenter' || fact === 'rack') && isStartupCheckDisabled(node, fact)
   return [
     {
       fact,
       saved: String(saved.value),
-      written: String(written.value),
-      answer: lifted && answer === 'refuses' ? 'accepted' : answer,
-      at: written.span,
-      wasAt: saved.span,
-      override: fact === 'datacenter' || fact === 'rack' ? `-D${placeChecks[fact].property}=true` : undefined,
+      configured: String(configured.value),
+      reaction: isOverridden && reaction === 'refuses' ? 'accepted' : reaction,
+      span: configured.span,
+      previousSpan: saved.span,
+      override: fact === 'datacenter' || fact === 'rack' ? `-D${locationStartupChecks[fact].property}=true` : undefined,
     },
   ]
 }
 
-function isCheckedNoMore(node: Node, fact: 'datacenter' | 'rack'): boolean {
-  const { property, startupCheck } = placeChecks[fact]
-  const flag = jvmFacts(node).properties.get(property)
+function isStartupCheckDisabled(node: Node, fact: 'datacenter' | 'rack'): boolean {
+  const { property, startupCheck } = locationStartupChecks[fact]
+  const flag = getJvmFacts(node).properties.get(property)
   if (flag && (flag.placeholder || flag.value.toLowerCase() === 'true')) return true
-  return knownValue(booleanSetting(node, `startup_checks.${startupCheck}.enabled`)) === false
+  return knownValue(getBooleanSetting(node, `startup_checks.${startupCheck}.enabled`)) === false
 }
 
-const tokensAtStart = (node: Node): Fact<number> =>
-  node.yaml?.root ? numberSetting(node, 'num_tokens') : { kind: 'unknown', why: 'no cassandra.yaml' }
+const getNumTokens = (node: Node): Fact<number> =>
+  node.yaml?.root ? getNumberSetting(node, 'num_tokens') : { kind: 'unknown', reason: 'no cassandra.yaml' }
 
 /** As many as the ring shows, else as the node was told to take; unknown where the files say the same as before. */
-function savedTokenCount(before: Node, after: Node): Fact<number> {
-  const told = tokensAtStart(before)
-  if (knownValue(told) === knownValue(tokensAtStart(after))) return tokensAtStart(after)
-  return before.tokens.kind === 'known' ? known(before.tokens.value.length) : told
+function getSavedTokenCount(before: Node, after: Node): Fact<number> {
+  const oldNumTokens = getNumTokens(before)
+  if (knownValue(oldNumTokens) === knownValue(getNumTokens(after))) return getNumTokens(after)
+  return before.tokens.kind === 'known' ? known(before.tokens.value.length) : oldNumTokens
 }

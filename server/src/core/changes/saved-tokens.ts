@@ -2,89 +2,93 @@
  * The ring after an edit: a node that has joined keeps the tokens that it has, whatever its files ask for, and those
  * that come own theirs once they have joined.
  */
-import type { ClusterView } from '../analysis/failure/cluster-view.ts'
-import { clusterShape, type RingNode } from '../analysis/ring/cluster-shape.ts'
-import { type TokenRing, tokenRing } from '../analysis/ring/token-ring.ts'
-import { memo } from '../cache/memo.ts'
+import type { SimulatedCluster } from '../analysis/failure/cluster-view.ts'
+import { createTopology, type RingNode } from '../analysis/ring/cluster-shape.ts'
+import { resolveTokenRing, type TokenRing } from '../analysis/ring/token-ring.ts'
+import { memoize } from '../cache/memo.ts'
 import type { Node } from '../model/node/node.ts'
 import { type ClusterProjection, projectCluster } from '../simulation/cluster-projection.ts'
-import { type ChangedCluster, nodeBefore } from './comparison.ts'
+import { type ChangedCluster, findPreviousNode } from './comparison.ts'
 
 /** The cluster after the edit as the analysis sees it. */
-export const viewAfter: (change: ChangedCluster) => ClusterView = memo(change => {
+export const projectChangedCluster: (change: ChangedCluster) => SimulatedCluster = memoize(change => {
   const projection = projectCluster(change.after)
-  const nodes = projection.shape.nodes.map((ringNode, at) => {
-    const before = nodeBefore(change, projection.nodes[at]!)
-    const saved = before === projection.nodes[at] ? undefined : before && ownTokens(before)
+  const nodes = projection.topology.nodes.map((ringNode, index) => {
+    const before = findPreviousNode(change, projection.nodes[index]!)
+    const saved = before === projection.nodes[index] ? undefined : before && findOwnTokens(before)
     return saved && ringNode.tokenCount > 0 ? { ...ringNode, tokens: saved, tokenCount: saved.length } : ringNode
   })
-  if (nodes.every((node, at) => node === projection.shape.nodes[at])) return projection.view
-  const { ring: _, ...view } = projection.view
-  const shape = clusterShape(nodes)
-  const ring = tokenRing(shape, view.partitioner)
-  return { ...view, shape, ...(ring.kind === 'ring' ? { ring: ring.ring } : {}) }
+  if (nodes.every((node, index) => node === projection.topology.nodes[index])) return projection.simulated
+  const { ring: _, ...simulated } = projection.simulated
+  const topology = createTopology(nodes)
+  const ring = resolveTokenRing(topology, simulated.partitioner)
+  return { ...simulated, topology, ...(ring.kind === 'ring' ? { ring: ring.ring } : {}) }
 })
 
 /** An initial_token in a file of several nodes can be that of one of them at most. */
-function ownTokens({ tokens, yamlIsShared, yaml }: Node): readonly bigint[] | undefined {
+function findOwnTokens({ tokens, yamlIsShared, yaml }: Node): readonly bigint[] | undefined {
   if (tokens.kind !== 'known' || (yamlIsShared && tokens.span?.file === yaml?.file)) return undefined
   return tokens.value
 }
 
 /** Whose data is where: rings of all nodes before and after, those that join counted as if they had. */
-export interface RingsOfData {
+export interface RingChange {
   readonly before: TokenRing
   readonly after: TokenRing
   /** Of a node of `after`, by its place in the shape, that in `before`; -1 for a new one. */
-  readonly placeBefore: Int32Array
+  readonly previousIndexes: Int32Array
 }
 
 /** Undefined where the tokens or places of some node are not known. */
-export const ringsOfData: (change: ChangedCluster) => RingsOfData | undefined = memo(change => {
-  const was = projectCluster(change.before)
-  const is = projectCluster(change.after)
-  const isWhole = ({ nodes }: ClusterProjection, all: readonly Node[]) => nodes.length === all.length
-  if (!isWhole(was, change.before.nodes) || !isWhole(is, change.after.nodes)) return undefined
-  const before = ringOfNodes(was, node => ownTokens(node))
-  const after = ringOfNodes(is, node => {
-    const old = nodeBefore(change, node)
-    return (old && ownTokens(old)) ?? ownTokens(node)
+export const buildRingChange: (change: ChangedCluster) => RingChange | undefined = memoize(change => {
+  const oldProjection = projectCluster(change.before)
+  const newProjection = projectCluster(change.after)
+  const hasAllNodes = ({ nodes }: ClusterProjection, allNodes: readonly Node[]) => nodes.length === allNodes.length
+  if (!hasAllNodes(oldProjection, change.before.nodes) || !hasAllNodes(newProjection, change.after.nodes))
+    return undefined
+  const before = buildRing(oldProjection, node => findOwnTokens(node))
+  const after = buildRing(newProjection, node => {
+    const previous = findPreviousNode(change, node)
+    return (previous && findOwnTokens(previous)) ?? findOwnTokens(node)
   })
   if (!before?.shares || !after?.shares || before.partitioner !== after.partitioner) return undefined
-  const places = new Map(was.nodes.map((node, at) => [node, at]))
-  const placeBefore = Int32Array.from(is.nodes, node => places.get(nodeBefore(change, node)!) ?? -1)
-  return { before, after, placeBefore }
+  const oldIndexes = new Map(oldProjection.nodes.map((node, index) => [node, index]))
+  const previousIndexes = Int32Array.from(
+    newProjection.nodes,
+    node => oldIndexes.get(findPreviousNode(change, node)!) ?? -1,
+  )
+  return { before, after, previousIndexes }
 })
 
-function ringOfNodes(
-  { nodes, shape, view }: ClusterProjection,
-  tokensOf: (node: Node) => readonly bigint[] | undefined,
+function buildRing(
+  { nodes, topology, simulated }: ClusterProjection,
+  getTokens: (node: Node) => readonly bigint[] | undefined,
 ): TokenRing | undefined {
   const owners: RingNode[] = []
-  for (const [at, ringNode] of shape.nodes.entries()) {
-    const tokens = tokensOf(nodes[at]!)
+  for (const [index, ringNode] of topology.nodes.entries()) {
+    const tokens = getTokens(nodes[index]!)
     if (!tokens) return undefined
     owners.push({ ...ringNode, tokens, tokenCount: tokens.length })
   }
-  const ring = tokenRing(owners, view.partitioner)
+  const ring = resolveTokenRing(owners, simulated.partitioner)
   return ring.kind === 'ring' ? ring.ring : undefined
 }
 
 /** Whether nothing that decides where data lie, or who reaches whom, differs. */
-export function isPlacedAlike(a: ClusterView, b: ClusterView): boolean {
+export function hasSameLayout(a: SimulatedCluster, b: SimulatedCluster): boolean {
   if (a === b) return true
-  const alike = (one: RingNode, other: RingNode | undefined) =>
-    one.datacenter === other?.datacenter &&
-    one.rack === other.rack &&
-    one.tokenCount === other.tokenCount &&
-    one.coordinates === other.coordinates &&
-    (one.tokens === other.tokens || String(one.tokens) === String(other.tokens))
+  const isSameNode = (left: RingNode, right: RingNode | undefined) =>
+    left.datacenter === right?.datacenter &&
+    left.rack === right.rack &&
+    left.tokenCount === right.tokenCount &&
+    left.coordinates === right.coordinates &&
+    (left.tokens === right.tokens || String(left.tokens) === String(right.tokens))
   return (
-    a.shape.nodes.length === b.shape.nodes.length &&
-    a.shape.nodes.every((node, at) => alike(node, b.shape.nodes[at])) &&
+    a.topology.nodes.length === b.topology.nodes.length &&
+    a.topology.nodes.every((node, index) => isSameNode(node, b.topology.nodes[index])) &&
     a.partitioner === b.partitioner &&
     a.paxos === b.paxos &&
-    a.release === b.release &&
-    [...(a.joining ?? [])].join() === [...(b.joining ?? [])].join()
+    a.version === b.version &&
+    [...(a.joiningDatacenters ?? [])].join() === [...(b.joiningDatacenters ?? [])].join()
   )
 }

@@ -3,18 +3,18 @@
  * classes, written defaults, comments and order are no change.
  */
 
-import { memo } from '../cache/memo.ts'
-import { releaseLines } from '../catalog/releases/release-lines.ts'
-import { newestName } from '../catalog/settings-catalogue.ts'
+import { memoize } from '../cache/memo.ts'
+import { allVersionSeries } from '../catalog/releases/release-lines.ts'
+import { getLatestSettingName } from '../catalog/settings-catalogue.ts'
 import type { Node } from '../model/node/node.ts'
-import { setting, writtenSetting } from '../model/node/setting.ts'
+import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { isSecretValue } from '../source/hidden-secret.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
-import { type SettingValue, settingAsStarted } from '../validation/cassandra-yaml/setting/as-started.ts'
-import { simpleClassName } from '../validation/cassandra-yaml/setting/as-written.ts'
+import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-yaml/setting/as-started.ts'
+import { toSimpleClassName } from '../validation/cassandra-yaml/setting/as-written.ts'
 import type { Pair } from './pair-up.ts'
 
 export interface SettingChange {
@@ -24,110 +24,113 @@ export interface SettingChange {
   readonly before: string | undefined
   readonly after: string | undefined
   /** The line that says it now, else the one that said it before. */
-  readonly at: Span
+  readonly span: Span
   readonly side: 'before' | 'after'
 }
 
 /** In the order of the file as it is after the edit, then what was taken away. */
-export const settingChanges: (pair: Pair<Node>) => readonly SettingChange[] = memo(pair => {
+export const listSettingChanges: (pair: Pair<Node>) => readonly SettingChange[] = memoize(pair => {
   const { before, after } = pair
   if (!before.yaml?.root || !after.yaml?.root) return []
-  if (before.yaml === after.yaml && before.release === after.release) return []
-  const was = writtenIn(before.yaml)
-  const is = writtenIn(after.yaml)
-  return [...new Set([...is.keys(), ...was.keys()])].flatMap(name => {
-    const places = { was: was.get(name), is: is.get(name) }
-    if (isSame(pair, name, places)) return []
-    const at = (places.is ?? places.was)!
+  if (before.yaml === after.yaml && before.version === after.version) return []
+  const oldEntries = collectEntries(before.yaml)
+  const newEntries = collectEntries(after.yaml)
+  return [...new Set([...newEntries.keys(), ...oldEntries.keys()])].flatMap(name => {
+    const entries = { oldEntry: oldEntries.get(name), newEntry: newEntries.get(name) }
+    if (isUnchanged(pair, name, entries)) return []
+    const entry = (entries.newEntry ?? entries.oldEntry)!
     return [
       {
         name,
-        before: shownValue(before, name),
-        after: shownValue(after, name),
-        at: at.span,
-        side: places.is ? ('after' as const) : ('before' as const),
+        before: formatValue(before, name),
+        after: formatValue(after, name),
+        span: entry.span,
+        side: entries.newEntry ? ('after' as const) : ('before' as const),
       },
     ]
   })
 })
 
-interface Places {
-  readonly was: YamlEntry | undefined
-  readonly is: YamlEntry | undefined
+interface EntryPair {
+  readonly oldEntry: YamlEntry | undefined
+  readonly newEntry: YamlEntry | undefined
 }
 
-function isSame({ before, after }: Pair<Node>, name: string, { was, is }: Places): boolean {
-  const [a, b] = [setting(before, name), setting(after, name)]
+function isUnchanged({ before, after }: Pair<Node>, name: string, { oldEntry, newEntry }: EntryPair): boolean {
+  const [a, b] = [getSetting(before, name), getSetting(after, name)]
   if (a.kind !== 'unknown' && b.kind !== 'unknown') return isEqual(a, b, name)
   // What a template fills in is the same where the template is.
-  if (was && is && textOf(was.value) === textOf(is.value)) return true
+  if (oldEntry && newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)) return true
   // Releases that a node may be read it differently, or its own refuses the name: one that reads both tells.
-  return releaseLines.some(line => {
-    const facts = [settingAsStarted(before.yaml, line, name), settingAsStarted(after.yaml, line, name)] as const
+  return allVersionSeries.some(series => {
+    const facts = [
+      getEffectiveSetting(before.yaml, series, name),
+      getEffectiveSetting(after.yaml, series, name),
+    ] as const
     return facts.every(({ kind }) => kind === 'known') && isEqual(...facts, name)
   })
 }
 
 function isEqual(a: Fact<SettingValue>, b: Fact<SettingValue>, name: string): boolean {
   if (a.kind !== 'known' || b.kind !== 'known') return a.kind === b.kind
-  return spelled(a.value, name) === spelled(b.value, name)
+  return normalizeValue(a.value, name) === normalizeValue(b.value, name)
 }
 
 /** Every setting that a file writes, blocks by what they hold. The last of several counts. */
-const writtenIn = memo((yaml: ParsedCassandraYaml): ReadonlyMap<string, YamlEntry> => {
-  const found = new Map<string, YamlEntry>()
-  const add = (entry: YamlEntry, around: string) => {
+const collectEntries = memoize((yaml: ParsedCassandraYaml): ReadonlyMap<string, YamlEntry> => {
+  const entries = new Map<string, YamlEntry>()
+  const add = (entry: YamlEntry, parent: string) => {
     const { key, value } = entry
-    const own = around === '' ? newestName(key.text) : `${around}.${key.text}`
+    const name = parent === '' ? getLatestSettingName(key.text) : `${parent}.${key.text}`
     // A class with its parameters is one value.
     const isBlock = value?.kind === 'mapping' && !value.entries.some(inner => inner.key.text === 'class_name')
-    if (isBlock) for (const inner of value.entries) add(inner, own)
-    else found.set(own, entry)
+    if (isBlock) for (const inner of value.entries) add(inner, name)
+    else entries.set(name, entry)
   }
   for (const entry of yaml.root?.entries ?? []) if (!entry.key.placeholder) add(entry, '')
-  return found
+  return entries
 })
 
 /** Texts that are lists. */
 const listSettings: ReadonlySet<string> = new Set(['initial_token', 'seeds'])
 
 /** One spelling for what means the same: order says nothing in lists of places, levels or names. */
-function spelled(value: SettingValue, name?: string): string {
+function normalizeValue(value: SettingValue, name?: string): string {
   if (typeof value === 'string' && listSettings.has(name ?? ''))
     return value
       .split(',')
       .map(item => item.trim())
       .sort()
       .join(',')
-  if (typeof value === 'string') return simpleClassName(value)
+  if (typeof value === 'string') return toSimpleClassName(value)
   if (typeof value !== 'object') return String(value)
-  if (Array.isArray(value)) return JSON.stringify(value.map(item => spelled(item)).sort())
-  const entries = Object.entries(value).map(([key, inner]) => [key, spelled(inner, key)] as const)
-  const telling = entries.filter(([, inner]) => inner !== '' && inner !== '[]' && inner !== '{}')
-  const [only] = telling
-  if (telling.length === 1 && only![0] === 'class_name') return only![1]
-  return JSON.stringify(Object.fromEntries(telling.sort(([a], [b]) => (a < b ? -1 : 1))))
+  if (Array.isArray(value)) return JSON.stringify(value.map(item => normalizeValue(item)).sort())
+  const entries = Object.entries(value).map(([key, inner]) => [key, normalizeValue(inner, key)] as const)
+  const nonEmpty = entries.filter(([, inner]) => inner !== '' && inner !== '[]' && inner !== '{}')
+  const [only] = nonEmpty
+  if (nonEmpty.length === 1 && only![0] === 'class_name') return only![1]
+  return JSON.stringify(Object.fromEntries(nonEmpty.sort(([a], [b]) => (a < b ? -1 : 1))))
 }
 
-function textOf(node: YamlNode | undefined): string {
+function serializeYaml(node: YamlNode | undefined): string {
   switch (node?.kind) {
     case undefined:
       return ''
     case 'scalar':
       return node.text
     case 'sequence':
-      return JSON.stringify(node.items.map(textOf))
+      return JSON.stringify(node.items.map(serializeYaml))
     case 'mapping':
-      return JSON.stringify(node.entries.map(({ key, value }) => [key.text, textOf(value)]))
+      return JSON.stringify(node.entries.map(({ key, value }) => [key.text, serializeYaml(value)]))
   }
 }
 
-const longest = 80
+const maxDisplayLength = 80
 
-function shownValue(node: Node, name: string): string | undefined {
-  const value = knownValue(setting(node, name))
-  const text = knownValue(writtenSetting(node, name)) ?? (value === undefined ? undefined : spelled(value))
+function formatValue(node: Node, name: string): string | undefined {
+  const value = knownValue(getSetting(node, name))
+  const text = knownValue(getRawNodeSetting(node, name)) ?? (value === undefined ? undefined : normalizeValue(value))
   if (text === undefined || isSecretValue(name.slice(name.lastIndexOf('.') + 1), text)) return undefined
-  const simple = simpleClassName(text)
-  return simple.length > longest ? `${simple.slice(0, longest - 1)}…` : simple
+  const simple = toSimpleClassName(text)
+  return simple.length > maxDisplayLength ? `${simple.slice(0, maxDisplayLength - 1)}…` : simple
 }

@@ -8,10 +8,10 @@ export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) || ArrayBuffer.isView(a)) return haveSameItems(a as readonly unknown[], b as readonly unknown[])
   if (a instanceof Map || a instanceof Set)
     return a.size === (b as typeof a).size && isDeepEqual([...a], [...(b as typeof a)])
-  const [names, others] = [Object.keys(a), Object.keys(b)]
+  const [keys, otherKeys] = [Object.keys(a), Object.keys(b)]
   return (
-    names.length === others.length &&
-    names.every(name => Object.hasOwn(b, name) && isDeepEqual(a[name as keyof typeof a], b[name as keyof typeof b]))
+    keys.length === otherKeys.length &&
+    keys.every(key => Object.hasOwn(b, key) && isDeepEqual(a[key as keyof typeof a], b[key as keyof typeof b]))
   )
 }
 

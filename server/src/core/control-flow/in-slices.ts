@@ -3,12 +3,12 @@
  */
 
 /** Gives what comes next, in an operator's words, before each slice. */
-export type Slices<A> = Generator<string, A>
+export type Task<A> = Generator<string, A>
 
 /** For whoever has nothing else to do meanwhile. */
-export function withoutPause<A>(work: Slices<A>): A {
+export function runToCompletion<A>(task: Task<A>): A {
   for (;;) {
-    const slice = work.next()
-    if (slice.done) return slice.value
+    const step = task.next()
+    if (step.done) return step.value
   }
 }

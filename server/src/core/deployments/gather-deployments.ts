@@ -2,38 +2,38 @@
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import { isInFolder, type SourceFile } from '../source/source-file.ts'
-import { spanOf } from '../source/span.ts'
-import { ansibleDeployments } from './ansible/ansible-deployments.ts'
-import { composeDeployments } from './compose/compose-deployments.ts'
+import { createSpan } from '../source/span.ts'
+import { readAnsibleDeployments } from './ansible/ansible-deployments.ts'
+import { readComposeDeployments } from './compose/compose-deployments.ts'
 import { findEmbeddedSchemas } from './cql-inside/embedded-schemas.ts'
-import { scriptDeployments } from './cql-inside/schemas-in-scripts.ts'
+import { readScriptDeployments } from './cql-inside/schemas-in-scripts.ts'
 import type { Deployment, DeploymentSources } from './deployment.ts'
-import { kubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
-import { TooManyNodes } from './node-limit.ts'
+import { readKubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
+import { TooManyNodesError } from './node-limit.ts'
 
 const readers = [
-  { form: 'compose', scope: 'compose files', read: composeDeployments },
-  { form: 'kubernetes', scope: 'manifests', read: kubernetesDeployments },
-  { form: 'ansible', scope: 'inventories', read: ansibleDeployments },
-  { form: 'shell', scope: 'scripts', read: scriptDeployments },
-  { form: 'source', scope: 'source files', read: findEmbeddedSchemas },
+  { kind: 'compose', scope: 'compose files', read: readComposeDeployments },
+  { kind: 'kubernetes', scope: 'manifests', read: readKubernetesDeployments },
+  { kind: 'ansible', scope: 'inventories', read: readAnsibleDeployments },
+  { kind: 'shell', scope: 'scripts', read: readScriptDeployments },
+  { kind: 'source', scope: 'source files', read: findEmbeddedSchemas },
 ] as const
 
 /** A reader that throws costs its own deployments, and leaves one with its `failure`. */
-export function gatherDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
-  const sources = deploymentSources(files, cache)
-  return readers.flatMap(({ form, scope, read }): readonly Deployment[] => {
+export function collectDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
+  const sources = createSources(files, cache)
+  return readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {
     try {
       return read(sources)
     } catch (error) {
-      const at = error instanceof TooManyNodes ? error.at : spanOf(files[0]!, 0, 0)
-      return [{ form, scope, nodes: [], noNodes: [], schemas: [], uses: new Set(), failure: { error, at } }]
+      const span = error instanceof TooManyNodesError ? error.span : createSpan(files[0]!, 0, 0)
+      return [{ kind, scope, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), readError: { error, span } }]
     }
   })
 }
 
-function deploymentSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {
+function createSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {
   const byPath = new Map(files.map(file => [file.path, file]))
   const paths = [...byPath.keys()].sort()
-  return { byPath, cache, below: folder => paths.filter(path => isInFolder(path, folder)) }
+  return { byPath, cache, listPaths: folder => paths.filter(path => isInFolder(path, folder)) }
 }

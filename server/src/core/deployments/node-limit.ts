@@ -5,38 +5,38 @@
 import type { Span } from '../source/span.ts'
 import type { DeployedNode } from './deployment.ts'
 
-export const mostDeclaredNodes = 10_000
+export const maxDeclaredNodes = 10_000
 
 /** Caught by `gatherDeployments`. */
-export class TooManyNodes extends Error {
+export class TooManyNodesError extends Error {
   /** The declaration that went over the limit. */
-  readonly at: Span
-  constructor(at: Span) {
+  readonly span: Span
+  constructor(span: Span) {
     super('too many nodes')
-    this.at = at
+    this.span = span
   }
 }
 
 /** As `map`, of declarations that make nodes. Throws TooManyNodes as soon as they are too many together. */
-export function mapWithinLimit<T, R>(
+export function mapWithinNodeLimit<T, R>(
   declarations: readonly T[],
   read: (declaration: T) => R,
-  nodesOf: (made: R) => readonly DeployedNode[],
+  getNodes: (result: R) => readonly DeployedNode[],
 ): R[] {
   let count = 0
   return declarations.map(declaration => {
-    const made = read(declaration)
-    const nodes = nodesOf(made)
+    const result = read(declaration)
+    const nodes = getNodes(result)
     count += nodes.length
-    if (count > mostDeclaredNodes) throw new TooManyNodes(nodes[0]!.span)
-    return made
+    if (count > maxDeclaredNodes) throw new TooManyNodesError(nodes[0]!.span)
+    return result
   })
 }
 
 /** As `mapWithinLimit`, for what has nodes or is nothing. */
-export function readWithinLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
+export function readWithinNodeLimit<T, R extends { readonly nodes: readonly DeployedNode[] }>(
   declarations: readonly T[],
   read: (declaration: T) => R | undefined,
 ): R[] {
-  return mapWithinLimit(declarations, read, made => made?.nodes ?? []).filter(made => made !== undefined)
+  return mapWithinNodeLimit(declarations, read, result => result?.nodes ?? []).filter(result => result !== undefined)
 }

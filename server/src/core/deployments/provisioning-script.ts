@@ -1,6 +1,6 @@
 /** What a shell script does to a cassandra.yaml before it reaches the nodes: substitutions, copies and mounts. */
-import { memo } from '../cache/memo.ts'
-import { wholeFile } from '../source/placed-text.ts'
+import { memoize } from '../cache/memo.ts'
+import { wholeFileText } from '../source/placed-text.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from '../syntax/shell/shell-commands.ts'
 
@@ -23,10 +23,10 @@ export interface ProvisioningScript {
 const maxScriptLength = 200_000
 
 /** Undefined for a file that is not a shell script or does not name a cassandra.yaml. */
-export const parseProvisioningScript = memo((file: SourceFile): ProvisioningScript | undefined => {
+export const parseProvisioningScript = memoize((file: SourceFile): ProvisioningScript | undefined => {
   if (!/\.(?:sh|bash)$/i.test(file.path) || file.text.length > maxScriptLength) return undefined
   if (!/cassandra/i.test(file.text) || !/\.ya?ml/.test(file.text)) return undefined
-  const commands = parseShellCommands(wholeFile(file)).map(({ words, inputFile }) => [
+  const commands = parseShellCommands(wholeFileText(file)).map(({ words, inputFile }) => [
     ...words.map(word => word.text),
     ...(inputFile ? [inputFile.text] : []),
   ])
@@ -35,8 +35,8 @@ export const parseProvisioningScript = memo((file: SourceFile): ProvisioningScri
   const hasLoop = /^[ \t]*(?:for|while|until)[ (]/m.test(file.text)
   const distributed = commands.filter(isDistribution).flatMap(words => {
     const isRepeated = words.includes('service') || hasVariableName(words) || (hasLoop && words.some(isVariable))
-    const own = [...new Set(findYamlPaths(words))]
-    return isRepeated ? [...own, ...own] : own
+    const commandPaths = [...new Set(findYamlPaths(words))]
+    return isRepeated ? [...commandPaths, ...commandPaths] : commandPaths
   })
   const seen = new Set<string>()
   const sharedPaths = distributed.filter(path => seen.has(path) || !seen.add(path))
@@ -70,15 +70,15 @@ function findSubstitutions(words: readonly string[]): readonly Substitution[] {
   const text = words.join(' ')
   if (!/\b(?:sed|perl)\b/.test(text)) return []
   const substitutions: Substitution[] = []
-  const start = /(?<![\w./-])s([/|#@,!~%:])/g
-  for (let match = start.exec(text); match; match = start.exec(text)) {
-    const patternEnd = findDelimiter(text, match[1]!, start.lastIndex)
+  const startPattern = /(?<![\w./-])s([/|#@,!~%:])/g
+  for (let match = startPattern.exec(text); match; match = startPattern.exec(text)) {
+    const patternEnd = findDelimiter(text, match[1]!, startPattern.lastIndex)
     const replacementEnd = findDelimiter(text, match[1]!, patternEnd + 1)
-    const literal = findLongestLiteral(text.slice(start.lastIndex, patternEnd))
+    const literal = findLongestLiteral(text.slice(startPattern.lastIndex, patternEnd))
     const replacement = text.slice(patternEnd, replacementEnd)
     if (literal.length >= 2 && patternEnd < text.length)
       substitutions.push({ literal, isVariable: isVariable(replacement) })
-    start.lastIndex = replacementEnd
+    startPattern.lastIndex = replacementEnd
   }
   return substitutions
 }

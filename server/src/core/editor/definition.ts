@@ -3,51 +3,54 @@
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { samePlacesAt } from './cql/table-places.ts'
+import { findTableOccurrences } from './cql/table-places.ts'
 import type { Definition } from './editor-types.ts'
-import { mentionAt, mentionsOf } from './names/mentions.ts'
-import { filesWith } from './rename/files-of-clusters.ts'
-import { literalAddresses } from './rename/literal-addresses.ts'
-import { isSamePlace, placesOfThing } from './rename/named-thing.ts'
-import { wireguardDefinitionAt, wireguardReferencesAt } from './wireguard/definition.ts'
+import { findOccurrenceAtOffset, getOccurrences } from './names/mentions.ts'
+import { listFilesInSameClusters } from './rename/files-of-clusters.ts'
+import { findAddressLiterals } from './rename/literal-addresses.ts'
+import { findEntityReferences, isSameSpan } from './rename/named-thing.ts'
+import { findWireGuardDefinition, findWireGuardReferences } from './wireguard/definition.ts'
 
-export function definitionAt(snapshot: Snapshot, path: string, offset: number): Definition | undefined {
-  const tunnel = wireguardDefinitionAt(snapshot, path, offset)
+export function findDefinition(snapshot: Snapshot, path: string, offset: number): Definition | undefined {
+  const tunnel = findWireGuardDefinition(snapshot, path, offset)
   if (tunnel) return tunnel
-  const tables = samePlacesAt(snapshot, path, offset)
-  if (tables) return definitionAmong(tables.here.span, tables.all)
-  const here = mentionAt(snapshot, path, offset)
-  if (!here) return undefined
-  return definitionAmong(
-    here.span,
-    mentionsOf(snapshot).filter(mention => mention.thing === here.thing),
+  const tables = findTableOccurrences(snapshot, path, offset)
+  if (tables) return createDefinition(tables.current.span, tables.all)
+  const current = findOccurrenceAtOffset(snapshot, path, offset)
+  if (!current) return undefined
+  return createDefinition(
+    current.span,
+    getOccurrences(snapshot).filter(occurrence => occurrence.entity === current.entity),
   )
 }
 
 /** Where something is said to be; where nothing says so, every place. */
-function definitionAmong(from: Span, same: readonly { readonly span: Span; readonly defines: boolean }[]): Definition {
-  const defining = same.filter(({ defines }) => defines)
-  return { from, targets: (defining.length > 0 ? defining : same).map(({ span }) => span) }
+function createDefinition(
+  originSpan: Span,
+  occurrences: readonly { readonly span: Span; readonly isDefinition: boolean }[],
+): Definition {
+  const definitions = occurrences.filter(({ isDefinition }) => isDefinition)
+  return { originSpan, targets: (definitions.length > 0 ? definitions : occurrences).map(({ span }) => span) }
 }
 
 /** Every place of the thing at the cursor, this one included. Addresses are looked for in the text of `files`. */
-export function referencesAt(
+export function findReferences(
   snapshot: Snapshot,
   path: string,
   offset: number,
-  files: readonly ParsedFile[] = filesWith(snapshot, path),
+  files: readonly ParsedFile[] = listFilesInSameClusters(snapshot, path),
 ): readonly Span[] {
-  const tunnels = wireguardReferencesAt(snapshot, path, offset)
+  const tunnels = findWireGuardReferences(snapshot, path, offset)
   if (tunnels.length > 0) return tunnels
-  const tables = samePlacesAt(snapshot, path, offset)
+  const tables = findTableOccurrences(snapshot, path, offset)
   if (tables) return tables.all.map(({ span }) => span)
-  const here = mentionAt(snapshot, path, offset)
-  if (!here) return []
-  const places = placesOfThing(snapshot, here.thing, here.name)
-  if (here.thing.kind !== 'address') return places
-  const literals = files.flatMap(file => literalAddresses(file, here.name.includes(':') ? 6 : 4))
-  const further = literals.flatMap(({ address, span }) =>
-    address === here.name && !places.some(place => isSamePlace(place, span)) ? span : [],
+  const current = findOccurrenceAtOffset(snapshot, path, offset)
+  if (!current) return []
+  const references = findEntityReferences(snapshot, current.entity, current.name)
+  if (current.entity.kind !== 'address') return references
+  const literals = files.flatMap(file => findAddressLiterals(file, current.name.includes(':') ? 6 : 4))
+  const extraReferences = literals.flatMap(({ address, span }) =>
+    address === current.name && !references.some(reference => isSameSpan(reference, span)) ? span : [],
   )
-  return [...places, ...further]
+  return [...references, ...extraReferences]
 }

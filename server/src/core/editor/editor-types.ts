@@ -46,12 +46,12 @@ export interface CodeLens {
   /** Missing: the title only informs. */
   readonly command?: EditorCommand
   /** What the title counts: an editor that can lists these places. */
-  readonly places?: readonly Span[]
+  readonly locations?: readonly Span[]
 }
 
 export interface InlayHint {
   /** The hint stands before or after this place. */
-  readonly at: Span
+  readonly span: Span
   readonly side: 'before' | 'after'
   readonly text: string
   /** Markdown. */
@@ -84,7 +84,7 @@ export interface DocumentSymbol {
 /** Where a thing stands that is named at the cursor. */
 export interface Definition {
   /** The word at the cursor. */
-  readonly from: Span
+  readonly originSpan: Span
   readonly targets: readonly Span[]
 }
 

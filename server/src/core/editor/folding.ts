@@ -1,89 +1,89 @@
 /** What can be folded in each format. An editor that is answered folds nothing else, so comments are here as well. */
 
-import { lineStarts, lineText } from '../source/line-index.ts'
+import { getLineStarts, getLineText } from '../source/line-index.ts'
 import type { SourceFile } from '../source/source-file.ts'
-import { type Span, spanOf, textAt, withoutEndingBlanks } from '../source/span.ts'
+import { createSpan, getSpanText, type Span, trimSpanEnd } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { YamlNode } from '../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { cqlFoldingRanges } from './cql/symbols.ts'
+import { getCqlFoldingRanges } from './cql/symbols.ts'
 import type { FoldingRange } from './editor-types.ts'
 
 /** In no order; undefined for files of other tools, which are folded as their editor does it. */
-export function foldingRangesOf(snapshot: Snapshot, path: string): readonly FoldingRange[] | undefined {
+export function getFoldingRanges(snapshot: Snapshot, path: string): readonly FoldingRange[] | undefined {
   const parsed = snapshot.parsed.get(path)
   if (!parsed || parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return undefined
-  const regions = regionsOf(parsed)
-    .map(withoutEndingBlanks)
-    .filter(span => textAt(span).includes('\n'))
+  const regions = listRegions(parsed)
+    .map(trimSpanEnd)
+    .filter(span => getSpanText(span).includes('\n'))
     .map((span): FoldingRange => ({ span, kind: 'region' }))
-  const ofCql = parsed.kind === 'cql' ? cqlFoldingRanges(parsed) : []
-  return [...ofCql, ...regions, ...commentBlocks(parsed.file, parsed.kind === 'cql' ? /^(?:--|\/\/)/ : /^#/)]
+  const cqlRanges = parsed.kind === 'cql' ? getCqlFoldingRanges(parsed) : []
+  return [...cqlRanges, ...regions, ...findCommentBlocks(parsed.file, parsed.kind === 'cql' ? /^(?:--|\/\/)/ : /^#/)]
 }
 
-function regionsOf(parsed: ParsedFile): readonly Span[] {
+function listRegions(parsed: ParsedFile): readonly Span[] {
   switch (parsed.kind) {
     case 'cassandra-yaml':
     case 'foretell-yaml':
-      return parsed.root ? [...yamlRegions(parsed.root)] : []
+      return parsed.root ? [...listYamlRegions(parsed.root)] : []
     case 'wireguard': {
       const { headers, insertAt } = parsed.interface
       const first = headers[0]
-      const own = first ? [spanOf(parsed.file, first.start, Math.max(first.end, insertAt.end))] : []
-      return [...own, ...parsed.peers.map(({ block }) => block)]
+      const interfaceSection = first ? [createSpan(parsed.file, first.start, Math.max(first.end, insertAt.end))] : []
+      return [...interfaceSection, ...parsed.peers.map(({ block }) => block)]
     }
     case 'cassandra-env':
-      return indentedBlocks(parsed.file)
+      return findIndentedBlocks(parsed.file)
     default:
       return []
   }
 }
 
-function* yamlRegions(node: YamlNode): Generator<Span> {
+function* listYamlRegions(node: YamlNode): Generator<Span> {
   if (node.kind === 'mapping')
     for (const { span, value } of node.entries) {
       yield span
-      if (value) yield* yamlRegions(value)
+      if (value) yield* listYamlRegions(value)
     }
   if (node.kind !== 'sequence') return
   for (const item of node.items)
     if (item) {
       if (item.kind !== 'scalar') yield item.span
-      yield* yamlRegions(item)
+      yield* listYamlRegions(item)
     }
 }
 
 /** A line with the deeper ones below it: functions and conditions of a script. */
-function indentedBlocks(file: SourceFile): readonly Span[] {
+function findIndentedBlocks(file: SourceFile): readonly Span[] {
   const open: { readonly start: number; readonly depth: number }[] = []
-  const found: Span[] = []
+  const blocks: Span[] = []
   let end = 0
-  for (const [line, start] of lineStarts(file).entries()) {
-    const text = lineText(file, line)
+  for (const [line, start] of getLineStarts(file).entries()) {
+    const text = getLineText(file, line)
     if (text.trim() === '') continue
     const depth = text.length - text.trimStart().length
-    while (open.length > 0 && open.at(-1)!.depth >= depth) found.push(spanOf(file, open.pop()!.start, end))
+    while (open.length > 0 && open.at(-1)!.depth >= depth) blocks.push(createSpan(file, open.pop()!.start, end))
     open.push({ start, depth })
     end = start + text.length
   }
-  return [...found, ...open.map(({ start }) => spanOf(file, start, end))]
+  return [...blocks, ...open.map(({ start }) => createSpan(file, start, end))]
 }
 
 /** Lines of comment that follow each other. */
-function commentBlocks(file: SourceFile, sign: RegExp): readonly FoldingRange[] {
-  const found: FoldingRange[] = []
-  let first: number | undefined
+function findCommentBlocks(file: SourceFile, commentPattern: RegExp): readonly FoldingRange[] {
+  const ranges: FoldingRange[] = []
+  let blockStart: number | undefined
   let end = 0
-  for (const [line, start] of [...lineStarts(file), file.text.length].entries()) {
-    const text = lineText(file, line)
-    if (sign.test(text.trimStart())) {
-      first ??= start
+  for (const [line, start] of [...getLineStarts(file), file.text.length].entries()) {
+    const text = getLineText(file, line)
+    if (commentPattern.test(text.trimStart())) {
+      blockStart ??= start
       end = start + text.length
     } else {
-      if (first !== undefined && file.text.slice(first, end).includes('\n'))
-        found.push({ span: spanOf(file, first, end), kind: 'comment' })
-      first = undefined
+      if (blockStart !== undefined && file.text.slice(blockStart, end).includes('\n'))
+        ranges.push({ span: createSpan(file, blockStart, end), kind: 'comment' })
+      blockStart = undefined
     }
   }
-  return found
+  return ranges
 }

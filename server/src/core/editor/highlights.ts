@@ -1,10 +1,10 @@
 /** Where else in this file the name at the cursor stands. */
 import type { Span } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { referencesAt } from './definition.ts'
+import { findReferences } from './definition.ts'
 
-export function highlightsAt(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
+export function getDocumentHighlights(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
   const parsed = snapshot.parsed.get(path)
-  const places = parsed ? referencesAt(snapshot, path, offset, [parsed]) : []
-  return places.filter(({ file }) => file.path === path)
+  const references = parsed ? findReferences(snapshot, path, offset, [parsed]) : []
+  return references.filter(({ file }) => file.path === path)
 }

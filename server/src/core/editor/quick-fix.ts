@@ -1,21 +1,21 @@
 /** What the editor offers to do about a finding: its fixes, and a comment that suppresses it. */
 
-import type { Finding, FindingHere } from '../findings/finding.ts'
-import { count } from '../format/words.ts'
+import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
+import { pluralize } from '../format/words.ts'
 import type { Fix } from '../rules/rule.ts'
-import { lineStarts, lineText, positionAt } from '../source/line-index.ts'
-import { spanOf } from '../source/span.ts'
+import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
+import { createSpan } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { QuickFix } from './editor-types.ts'
 
 /** Fixes of these findings, safe ones first; the only safe one of a finding is preferred. */
-export function quickFixesOf(findings: readonly FindingHere[]): readonly QuickFix[] {
+export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonly QuickFix[] {
   const fixes = findings.flatMap(finding => {
-    const { rule, span, places, whole } = finding
-    const offered = finding.fixes()
-    const safe = offered.filter(fix => fix.safe)
-    const offer = (fix: Fix, title: string, preferred: boolean): QuickFix & { readonly safe: boolean } => ({
+    const { rule, span, occurrences, parent } = finding
+    const localFixes = finding.fixes()
+    const safe = localFixes.filter(fix => fix.safe)
+    const toQuickFix = (fix: Fix, title: string, preferred: boolean): QuickFix & { readonly safe: boolean } => ({
       title,
       edits: fix.edits,
       rule,
@@ -24,10 +24,12 @@ export function quickFixesOf(findings: readonly FindingHere[]): readonly QuickFi
       purpose: 'fix',
       safe: fix.safe,
     })
-    const everywhere = places.length > 1 ? whole.fixes() : []
+    const globalFixes = occurrences.length > 1 ? parent.fixes() : []
     return [
-      ...offered.map(fix => offer(fix, fix.title, fix.safe && safe.length === 1)),
-      ...everywhere.map(fix => offer(fix, `Everywhere (${count(places.length, 'place')}): ${fix.title}`, false)),
+      ...localFixes.map(fix => toQuickFix(fix, fix.title, fix.safe && safe.length === 1)),
+      ...globalFixes.map(fix =>
+        toQuickFix(fix, `Everywhere (${pluralize(occurrences.length, 'place')}): ${fix.title}`, false),
+      ),
     ]
   })
   return [...fixes.filter(fix => fix.safe), ...fixes.filter(fix => !fix.safe)].map(({ safe: _, ...fix }) => fix)
@@ -37,50 +39,55 @@ export function quickFixesOf(findings: readonly FindingHere[]): readonly QuickFi
  * Every safe fix of these findings as one list of edits that do not overlap; of several for one finding the first
  * counts.
  */
-export function safeFixesOf(findings: readonly Finding[]): readonly TextEdit[] {
-  const taken: TextEdit[] = []
-  const takenIn = new Map<string, TextEdit[]>()
+export function collectSafeFixEdits(findings: readonly Finding[]): readonly TextEdit[] {
+  const accepted: TextEdit[] = []
+  const acceptedByPath = new Map<string, TextEdit[]>()
   for (const finding of findings) {
-    const fix = finding.fixes().find(offered => offered.safe)
+    const fix = finding.fixes().find(candidate => candidate.safe)
     if (!fix) continue
-    if (fix.edits.some(edit => clashes(edit, takenIn.get(edit.at.file.path) ?? []))) continue
+    if (fix.edits.some(edit => hasConflict(edit, acceptedByPath.get(edit.span.file.path) ?? []))) continue
     for (const edit of fix.edits) {
-      taken.push(edit)
-      const there = takenIn.get(edit.at.file.path) ?? []
-      takenIn.set(edit.at.file.path, there)
-      there.splice(firstFrom(there, edit.at.start), 0, edit)
+      accepted.push(edit)
+      const fileEdits = acceptedByPath.get(edit.span.file.path) ?? []
+      acceptedByPath.set(edit.span.file.path, fileEdits)
+      fileEdits.splice(findLowerBound(fileEdits, edit.span.start), 0, edit)
     }
   }
-  return taken
+  return accepted
 }
 
 /** The reason that a new suppression is written with; the operator is meant to replace it. */
-export const reasonToBeGiven = 'because …'
+export const placeholderReason = 'because …'
 
 /** For each rule that speaks here: a comment above its line, and one at the top for the whole file. */
-export function suppressionsOf(snapshot: Snapshot, path: string, findings: readonly Finding[]): readonly QuickFix[] {
+export function getSuppressionActions(
+  snapshot: Snapshot,
+  path: string,
+  findings: readonly Finding[],
+): readonly QuickFix[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed || parsed.kind === 'unrecognised') return []
-  const sign = parsed.kind === 'cql' ? '--' : '#'
+  const commentMarker = parsed.kind === 'cql' ? '--' : '#'
   const { file } = parsed
-  const offered = new Map<string, Finding>()
+  const findingsByRule = new Map<string, Finding>()
   for (const finding of findings) {
     // A suppression cannot be suppressed away.
-    if (finding.span.file === file && !finding.rule.startsWith('suppressions/') && !offered.has(finding.rule))
-      offered.set(finding.rule, finding)
+    if (finding.span.file === file && !finding.rule.startsWith('suppressions/') && !findingsByRule.has(finding.rule))
+      findingsByRule.set(finding.rule, finding)
   }
-  return [...offered].flatMap(([rule, finding]): QuickFix[] => {
-    const { line } = positionAt(file, finding.span.start)
-    const lineStart = lineStarts(file)[line]!
-    const indentation = /^[ \t]*/.exec(lineText(file, line))![0]
+  return [...findingsByRule].flatMap(([rule, finding]): QuickFix[] => {
+    const { line } = offsetToPosition(file, finding.span.start)
+    const lineStart = getLineStarts(file)[line]!
+    const indentation = /^[ \t]*/.exec(getLineText(file, line))![0]
     const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
-    const comment = (word: string) => `${sign} foretell: ${word} ${rule} ${reasonToBeGiven}${lineBreak}`
+    const formatComment = (directive: string) =>
+      `${commentMarker} foretell: ${directive} ${rule} ${placeholderReason}${lineBreak}`
     // A first line that only the first line may hold: a script's interpreter, a YAML directive.
-    const top = /^(?:#!|%YAML)/.test(file.text) ? (lineStarts(file)[1] ?? file.text.length) : 0
+    const top = /^(?:#!|%YAML)/.test(file.text) ? (getLineStarts(file)[1] ?? file.text.length) : 0
     return [
       {
         title: `Suppress ${rule} here, with a reason`,
-        edits: [{ at: spanOf(file, lineStart, lineStart), newText: indentation + comment('ignore') }],
+        edits: [{ span: createSpan(file, lineStart, lineStart), newText: indentation + formatComment('ignore') }],
         rule,
         preferred: false,
         span: finding.span,
@@ -88,7 +95,7 @@ export function suppressionsOf(snapshot: Snapshot, path: string, findings: reado
       },
       {
         title: `Suppress ${rule} in this file, with a reason`,
-        edits: [{ at: spanOf(file, top, top), newText: comment('ignore-file') }],
+        edits: [{ span: createSpan(file, top, top), newText: formatComment('ignore-file') }],
         rule,
         preferred: false,
         span: finding.span,
@@ -99,12 +106,12 @@ export function suppressionsOf(snapshot: Snapshot, path: string, findings: reado
 }
 
 /** The index of the first edit that starts at `offset` or later; the edits are in order of their starts. */
-function firstFrom(ordered: readonly TextEdit[], offset: number): number {
+function findLowerBound(sortedEdits: readonly TextEdit[], offset: number): number {
   let low = 0
-  let high = ordered.length
+  let high = sortedEdits.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if (ordered[middle]!.at.start < offset) low = middle + 1
+    if (sortedEdits[middle]!.span.start < offset) low = middle + 1
     else high = middle
   }
   return low
@@ -113,17 +120,17 @@ function firstFrom(ordered: readonly TextEdit[], offset: number): number {
 /**
  * Whether an edit overlaps one of those that are taken: they do not overlap each other, so only the neighbours matter.
  */
-function clashes(edit: TextEdit, ordered: readonly TextEdit[]): boolean {
+function hasConflict(edit: TextEdit, sortedEdits: readonly TextEdit[]): boolean {
   for (
-    let i = Math.max(0, firstFrom(ordered, edit.at.start) - 1);
-    i < ordered.length && ordered[i]!.at.start <= edit.at.end;
+    let i = Math.max(0, findLowerBound(sortedEdits, edit.span.start) - 1);
+    i < sortedEdits.length && sortedEdits[i]!.span.start <= edit.span.end;
     i++
   )
-    if (overlaps(edit, ordered[i]!)) return true
+    if (overlaps(edit, sortedEdits[i]!)) return true
   return false
 }
 
 function overlaps(a: TextEdit, b: TextEdit): boolean {
-  if (a.at.file.path !== b.at.file.path) return false
-  return a.at.start < b.at.end && b.at.start < a.at.end ? true : a.at.start === b.at.start
+  if (a.span.file.path !== b.span.file.path) return false
+  return a.span.start < b.span.end && b.span.start < a.span.end ? true : a.span.start === b.span.start
 }

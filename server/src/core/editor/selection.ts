@@ -1,52 +1,52 @@
 /** What a selection grows to, step by step: the word, the value, the line's thing, its block, the file. */
 
-import { lineStarts, lineText, positionAt } from '../source/line-index.ts'
+import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
 import type { SourceFile } from '../source/source-file.ts'
-import { type Span, spanOf, withoutEndingBlanks } from '../source/span.ts'
+import { createSpan, type Span, trimSpanEnd } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { YamlNode } from '../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { documentSymbolsOf } from './document-symbols.ts'
+import { getDocumentSymbols } from './document-symbols.ts'
 import type { DocumentSymbol } from './editor-types.ts'
 
 /** From the innermost outwards, each inside the next; the last is the whole file. */
-export function selectionsAt(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
+export function getSelectionRanges(snapshot: Snapshot, path: string, offset: number): readonly Span[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
   const { file } = parsed
-  const parts = [...partsOf(parsed, offset), ...outline(documentSymbolsOf(snapshot, path))]
-  const things = [...wordsAround(file, offset), ...parts.map(withoutEndingBlanks), spanOf(file, 0, file.text.length)]
-  const around = things.filter(({ start, end }) => start <= offset && offset <= end && end > start)
-  const grown: Span[] = []
-  for (const span of around.sort((a, b) => a.end - a.start - (b.end - b.start))) {
-    const last = grown.at(-1)
+  const parts = [...listSyntaxSpans(parsed, offset), ...listSymbolSpans(getDocumentSymbols(snapshot, path))]
+  const candidates = [...listWordSpans(file, offset), ...parts.map(trimSpanEnd), createSpan(file, 0, file.text.length)]
+  const enclosing = candidates.filter(({ start, end }) => start <= offset && offset <= end && end > start)
+  const ranges: Span[] = []
+  for (const span of enclosing.sort((a, b) => a.end - a.start - (b.end - b.start))) {
+    const last = ranges.at(-1)
     if (!last || (span.start <= last.start && span.end >= last.end && span.end - span.start > last.end - last.start))
-      grown.push(span)
+      ranges.push(span)
   }
-  return grown
+  return ranges
 }
 
 /** The word, and what stands between blanks, commas and brackets: an address, a duration, a name with a dot. */
-function wordsAround(file: SourceFile, offset: number): readonly Span[] {
-  const { line } = positionAt(file, offset)
-  const start = lineStarts(file)[line]!
-  const text = lineText(file, line)
+function listWordSpans(file: SourceFile, offset: number): readonly Span[] {
+  const { line } = offsetToPosition(file, offset)
+  const start = getLineStarts(file)[line]!
+  const text = getLineText(file, line)
   const column = offset - start
-  return [/\w/, /[^\s,;=(){}[\]'"]/].map(inside => {
+  return [/\w/, /[^\s,;=(){}[\]'"]/].map(charPattern => {
     let [from, to] = [column, column]
-    while (from > 0 && inside.test(text[from - 1]!)) from--
-    while (to < text.length && inside.test(text[to]!)) to++
-    return spanOf(file, start + from, start + to)
+    while (from > 0 && charPattern.test(text[from - 1]!)) from--
+    while (to < text.length && charPattern.test(text[to]!)) to++
+    return createSpan(file, start + from, start + to)
   })
 }
 
 /** What the format's reader tells apart. */
-function partsOf(parsed: ParsedFile, offset: number): readonly Span[] {
+function listSyntaxSpans(parsed: ParsedFile, offset: number): readonly Span[] {
   switch (parsed.kind) {
     case 'cassandra-yaml':
     case 'foretell-yaml':
-      return parsed.root ? [...yamlAround(parsed.root, offset)] : []
+      return parsed.root ? [...listYamlSpans(parsed.root, offset)] : []
     case 'rackdc':
     case 'topology':
       return parsed.entries.flatMap(({ valueSpan, span }) => [valueSpan, span])
@@ -60,44 +60,44 @@ function partsOf(parsed: ParsedFile, offset: number): readonly Span[] {
     case 'cassandra-env':
       return parsed.assignments.flatMap(({ valueSpan, span }) => [valueSpan, span])
     case 'cql':
-      return cqlAround(parsed, offset)
+      return listCqlSpans(parsed, offset)
     default:
       return []
   }
 }
 
-function* yamlAround(node: YamlNode, offset: number): Generator<Span> {
+function* listYamlSpans(node: YamlNode, offset: number): Generator<Span> {
   if (offset < node.span.start || offset > node.span.end) return
   yield node.span
-  if (node.kind === 'sequence') for (const item of node.items) if (item) yield* yamlAround(item, offset)
+  if (node.kind === 'sequence') for (const item of node.items) if (item) yield* listYamlSpans(item, offset)
   if (node.kind !== 'mapping') return
   for (const { key, value, span } of node.entries) {
     if (offset < span.start || offset > span.end) continue
     yield span
     yield key.span
-    if (value) yield* yamlAround(value, offset)
+    if (value) yield* listYamlSpans(value, offset)
   }
 }
 
 /** The statement, and each pair of brackets and quotes around the place, with them and without. */
-function cqlAround({ file, statements }: ParsedCql, offset: number): readonly Span[] {
+function listCqlSpans({ file, statements }: ParsedCql, offset: number): readonly Span[] {
   const statement = statements.find(({ span }) => span.start <= offset && offset <= span.end)
   if (!statement) return []
-  const found: Span[] = [statement.span]
-  if (!('tree' in statement)) return found
+  const spans: Span[] = [statement.span]
+  if (!('tree' in statement)) return spans
   const open: number[] = []
-  for (const { text, kind, start, end } of statement.tree.tokens.slice(statement.tree.first)) {
+  for (const { text, kind, start, end } of statement.tree.tokens.slice(statement.tree.firstIndex)) {
     if (kind === 'string' || kind === 'quoted-name')
-      found.push(spanOf(file, start, end), spanOf(file, start + 1, end - 1))
+      spans.push(createSpan(file, start, end), createSpan(file, start + 1, end - 1))
     if (kind !== 'symbol') continue
     if (text === '(' || text === '{' || text === '[') open.push(start)
     if (text !== ')' && text !== '}' && text !== ']') continue
     const begin = open.pop()
-    if (begin !== undefined) found.push(spanOf(file, begin, end), spanOf(file, begin + 1, end - 1))
+    if (begin !== undefined) spans.push(createSpan(file, begin, end), createSpan(file, begin + 1, end - 1))
   }
-  return found
+  return spans
 }
 
-function outline(symbols: readonly DocumentSymbol[]): readonly Span[] {
-  return symbols.flatMap(({ span, children }) => [span, ...outline(children)])
+function listSymbolSpans(symbols: readonly DocumentSymbol[]): readonly Span[] {
+  return symbols.flatMap(({ span, children }) => [span, ...listSymbolSpans(children)])
 }

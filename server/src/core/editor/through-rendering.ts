@@ -3,24 +3,24 @@
  * inventory is a setting where it comes to stand.
  */
 
-import { isMadeFrom, isRendered, renderedPlaces } from '../source/rendered-file.ts'
+import { findRenderedOffsets, isRendered, isRenderedFrom } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 /** The first answer of a rendered file that a place of a file comes to stand in. */
-export function throughRendering<T>(
-  { parsed, rendered }: Snapshot,
+export function queryRenderedFiles<T>(
+  { parsed, renderedFiles }: Snapshot,
   path: string,
   offset: number,
-  ask: (rendered: ParsedFile, offset: number) => T | undefined,
+  query: (rendered: ParsedFile, offset: number) => T | undefined,
 ): T | undefined {
   const file = parsed.get(path)?.file
   if (!file) return undefined
-  for (const one of rendered) {
-    if (!isRendered(one.file) || !isMadeFrom(one.file, file)) continue
-    for (const place of renderedPlaces(one.file, file, offset)) {
-      const answer = ask(one, place)
-      if (answer !== undefined) return answer
+  for (const target of renderedFiles) {
+    if (!isRendered(target.file) || !isRenderedFrom(target.file, file)) continue
+    for (const renderedOffset of findRenderedOffsets(target.file, file, offset)) {
+      const result = query(target, renderedOffset)
+      if (result !== undefined) return result
     }
   }
   return undefined

@@ -1,119 +1,124 @@
 /** From what a rule reports to what every face shows. */
 
-import { memo, once } from '../cache/memo.ts'
-import { count } from '../format/words.ts'
-import type { Thing } from '../model/thing.ts'
-import { type AnyRule, type Fix, type Neighbourhood, type Report, severityOf } from '../rules/rule.ts'
-import { holdsHiddenKey, sentenceWithoutSecrets } from '../source/hidden-secret.ts'
-import { textAt } from '../source/span.ts'
-import type { Finding, PlaceOfFinding, UnnamedFinding } from './finding.ts'
-import type { OneCause } from './one-per-cause.ts'
-import { commonName, type ThingNames } from './thing-names.ts'
+import { lazy, memoize } from '../cache/memo.ts'
+import { pluralize } from '../format/words.ts'
+import type { Entity } from '../model/thing.ts'
+import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
+import { containsRedactedKey, redactMessage } from '../source/hidden-secret.ts'
+import { getSpanText } from '../source/span.ts'
+import type { Finding, Occurrence, RawFinding } from './finding.ts'
+import type { FindingGroup } from './one-per-cause.ts'
+import { type EntityResolver, generalizeEntityNames } from './thing-names.ts'
 
 /** What a finding has of its rule. */
-type JudgingRule = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
+type RuleMetadata = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
 
 /** A report with the rule's own facts beside it; about `subject` where it does not say. */
-export function findingOf(rule: JudgingRule, report: Report, subject: readonly Thing[]): UnnamedFinding {
-  const effect = report.effect ?? rule.effects[0]
-  const appliesTo = report.appliesTo ?? rule.appliesTo
+export function createFinding(rule: RuleMetadata, violation: Violation, subject: readonly Entity[]): RawFinding {
+  const effect = violation.effect ?? rule.effects[0]
+  const appliesTo = violation.appliesTo ?? rule.appliesTo
   return {
     rule: rule.id,
-    severity: severityOf[effect],
+    severity: severityByEffect[effect],
     effect,
-    certainty: report.certainty ?? rule.certainty,
+    certainty: violation.certainty ?? rule.certainty,
     ...(appliesTo === undefined ? {} : { appliesTo }),
-    message: words(report.message),
-    span: report.at,
-    related: (report.see ?? []).map(({ at, message }) => ({ at, message: words(message) })),
-    about: report.about && report.about.length > 0 ? report.about : subject,
-    concerns: report.concerns ?? [],
-    ...(report.cause === undefined ? {} : { cause: report.cause }),
-    fixes: around => fixesOf(rule.id, report, around),
+    message: sanitizeMessage(violation.message),
+    span: violation.span,
+    related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),
+    entities: violation.entities && violation.entities.length > 0 ? violation.entities : subject,
+    relatedEntities: violation.relatedEntities ?? [],
+    ...(violation.cause === undefined ? {} : { cause: violation.cause }),
+    fixes: context => buildFixes(rule.id, violation, context),
   }
 }
 
 /** A fix that throws while it is made is a fault of Foretell: the finding stands without it, and it is said. */
-function fixesOf(rule: string, { fixes }: Report, around: Neighbourhood): readonly Fix[] {
+function buildFixes(rule: string, { fixes }: Violation, context: FixContext): readonly Fix[] {
   try {
     // What changes nothing would be applied for ever.
-    const telling = (fixes?.(around) ?? []).filter(({ edits }) =>
-      edits.some(({ at, newText }) => textAt(at) !== newText),
+    const effective = (fixes?.(context) ?? []).filter(({ edits }) =>
+      edits.some(({ span, newText }) => getSpanText(span) !== newText),
     )
-    const writable = telling.filter(({ edits }) => !edits.some(({ newText }) => holdsHiddenKey(newText)))
-    return writable.map(fix => ({ ...fix, title: words(fix.title) }))
+    const writable = effective.filter(({ edits }) => !edits.some(({ newText }) => containsRedactedKey(newText)))
+    return writable.map(fix => ({ ...fix, title: sanitizeMessage(fix.title) }))
   } catch {
-    around.fixFailed(rule)
+    context.onFixError(rule)
     return []
   }
 }
 
 /** Findings with their names. In the order given: equal ones are numbered by it. */
-export function nameFindings(causes: readonly OneCause[], names: ThingNames): readonly Finding[] {
+export function identifyFindings(groups: readonly FindingGroup[], resolver: EntityResolver): readonly Finding[] {
   const counts = new Map<string, number>()
-  const withFixes = (found: UnnamedFinding): PlaceOfFinding => ({ ...found, fixes: once(() => found.fixes(names)) })
-  return causes.map(({ places: [one, ...others], oddOneOut }) => {
-    const first = withFixes(one)
-    const places = [first, ...others.map(withFixes)] as const
-    const odd = oddOneOut && names.nameOf(oddOneOut)
-    const base = `${first.rule} ${odd ?? inOneLine(commonNames(places, names))}`.trimEnd()
-    const count = (counts.get(base) ?? 0) + 1
-    counts.set(base, count)
+  const withFixes = (finding: RawFinding): Occurrence => ({ ...finding, fixes: lazy(() => finding.fixes(resolver)) })
+  return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
+    const first = withFixes(primary)
+    const occurrences = [first, ...others.map(withFixes)] as const
+    const sharedName = sharedEntity && resolver.getName(sharedEntity)
+    const baseId = `${first.rule} ${sharedName ?? joinNames(listCommonNames(occurrences, resolver))}`.trimEnd()
+    const ordinal = (counts.get(baseId) ?? 0) + 1
+    counts.set(baseId, ordinal)
     return {
       ...first,
-      places,
-      fixes: places.length === 1 ? first.fixes : once(() => fixesOfAll(places)),
-      id: count === 1 ? base : `${base} ${count}`,
-      names: () => [...new Set(places.flatMap(place => namesOfFinding(place, names)))],
+      occurrences,
+      fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences)),
+      id: ordinal === 1 ? baseId : `${baseId} ${ordinal}`,
+      names: () => [...new Set(occurrences.flatMap(occurrence => listFindingEntityNames(occurrence, resolver)))],
     }
   })
 }
 
 /** Of what a finding is about, then of what it concerns. */
-export function namesOfFinding({ about, concerns }: UnnamedFinding, names: ThingNames): readonly string[] {
-  return [...names.namesOf(about), ...names.namesOf(concerns)]
+export function listFindingEntityNames(
+  { entities, relatedEntities }: RawFinding,
+  resolver: EntityResolver,
+): readonly string[] {
+  return [...resolver.listNames(entities), ...resolver.listNames(relatedEntities)]
 }
 
 /** A cluster's finding may be about thousands of nodes, and is named anew with every edit. */
-const inOneLine = memo((names: readonly string[]) => names.join(' '))
+const joinNames = memoize((names: readonly string[]) => names.join(' '))
 
 /** What all places of a finding are about: the first thing of each under one name, then the second. */
-function commonNames(places: readonly UnnamedFinding[], names: ThingNames): readonly string[] {
-  const lists = places.map(({ about }) => names.namesOf(about))
+function listCommonNames(occurrences: readonly RawFinding[], resolver: EntityResolver): readonly string[] {
+  const lists = occurrences.map(({ entities }) => resolver.listNames(entities))
   if (lists.length === 1) return lists[0]!
-  const shortest = Math.min(...lists.map(({ length }) => length))
-  return Array.from({ length: shortest }, (_, at) => commonName(lists.map(list => list[at]!)))
+  const minLength = Math.min(...lists.map(({ length }) => length))
+  return Array.from({ length: minLength }, (_, index) => generalizeEntityNames(lists.map(list => list[index]!)))
 }
 
 /** What mends the first place, together with what mends the others in the same way. */
-function fixesOfAll(places: readonly PlaceOfFinding[]): readonly Fix[] {
-  const [first, ...others] = places.map(place => place.fixes())
-  return first!.map((fix, at) => {
-    const same = others.flatMap(fixes => {
-      const one = fixes.find(({ title }) => title === fix.title) ?? fixes[at]
-      return one && one.safe === fix.safe ? [one] : []
+function mergeFixes(occurrences: readonly Occurrence[]): readonly Fix[] {
+  const [first, ...others] = occurrences.map(occurrence => occurrence.fixes())
+  return first!.map((fix, index) => {
+    const matching = others.flatMap(fixes => {
+      const match = fixes.find(({ title }) => title === fix.title) ?? fixes[index]
+      return match && match.safe === fix.safe ? [match] : []
     })
     const edits = new Map(
-      [fix, ...same].flatMap(one => one.edits.map(edit => [`${edit.at.file.path}\n${edit.at.start}`, edit] as const)),
+      [fix, ...matching].flatMap(part =>
+        part.edits.map(edit => [`${edit.span.file.path}\n${edit.span.start}`, edit] as const),
+      ),
     )
-    const isOneTitle = same.every(({ title }) => title === fix.title)
-    const title = isOneTitle ? fix.title : `${fix.title}, and likewise in ${count(same.length, 'more place')}`
+    const hasSameTitle = matching.every(({ title }) => title === fix.title)
+    const title = hasSameTitle ? fix.title : `${fix.title}, and likewise in ${pluralize(matching.length, 'more place')}`
     return { title, safe: fix.safe, edits: [...edits.values()] }
   })
 }
 
 /** Longer than any message that a person reads: what quotes a file of one long line is cut in its middle. */
-const longestMessage = 1000
+const maxMessageLength = 1000
 
 /**
  * What a rule says, as every face may show it: rules quote what stands in a file, and that may be a key in a wrong
  * field.
  */
-function words(said: string): string {
-  return withinReason(sentenceWithoutSecrets(said))
+function sanitizeMessage(message: string): string {
+  return truncateMessage(redactMessage(message))
 }
 
-function withinReason(message: string): string {
-  if (message.length <= longestMessage) return message
-  return `${message.slice(0, longestMessage / 2)} … ${message.slice(-longestMessage / 4)}`
+function truncateMessage(message: string): string {
+  if (message.length <= maxMessageLength) return message
+  return `${message.slice(0, maxMessageLength / 2)} … ${message.slice(-maxMessageLength / 4)}`
 }

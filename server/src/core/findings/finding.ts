@@ -1,10 +1,10 @@
 /** A finding as every face shows it: the report of a rule with the rule's own facts beside it. */
-import type { Thing } from '../model/thing.ts'
-import type { Applicability, Certainty, Effect, Fix, Neighbourhood, RelatedPlace, Severity } from '../rules/rule.ts'
+import type { Entity } from '../model/thing.ts'
+import type { Applicability, Certainty, Effect, Fix, FixContext, RelatedLocation, Severity } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
 
 /** Before it has a name: what one rule says of one subject. */
-export interface UnnamedFinding {
+export interface RawFinding {
   readonly rule: string
   readonly severity: Severity
   readonly effect: Effect
@@ -12,27 +12,27 @@ export interface UnnamedFinding {
   readonly appliesTo?: Applicability
   readonly message: string
   readonly span: Span
-  readonly related: readonly RelatedPlace[]
+  readonly related: readonly RelatedLocation[]
   /** What is wrong; with the rule, the finding's identity. */
-  readonly about: readonly Thing[]
+  readonly entities: readonly Entity[]
   /** What it touches besides. */
-  readonly concerns: readonly Thing[]
-  readonly fixes: (around: Neighbourhood) => readonly Fix[]
+  readonly relatedEntities: readonly Entity[]
+  readonly fixes: (context: FixContext) => readonly Fix[]
   /** As the rule's report has it. */
   readonly cause?: string
 }
 
 /** One place of a fault, with the words of its own. */
-export interface PlaceOfFinding extends UnnamedFinding {
+export interface Occurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
 }
 
-export interface Finding extends PlaceOfFinding {
+export interface Finding extends Occurrence {
   /**
    * Every place of the fault, that of the finding first, each with words and fixes of its own. The fixes of the finding
    * mend all of them.
    */
-  readonly places: readonly [PlaceOfFinding, ...PlaceOfFinding[]]
+  readonly occurrences: readonly [Occurrence, ...Occurrence[]]
   /**
    * The rule, what the finding is about, and a number among equals. It outlives moved lines, other words and added
    * nodes: baselines and the fingerprints of other formats go by it.
@@ -43,12 +43,12 @@ export interface Finding extends PlaceOfFinding {
 }
 
 /** A finding as it is seen from one of its places: words, related places and fixes are those of the place. */
-export interface FindingHere extends Finding {
+export interface FindingAtOccurrence extends Finding {
   /** With the fixes that mend all places. */
-  readonly whole: Finding
+  readonly parent: Finding
 }
 
 /** A finding once for each of its places. */
-export function placeByPlace(finding: Finding): readonly FindingHere[] {
-  return finding.places.map(place => ({ ...finding, ...place, whole: finding }))
+export function expandOccurrences(finding: Finding): readonly FindingAtOccurrence[] {
+  return finding.occurrences.map(occurrence => ({ ...finding, ...occurrence, parent: finding }))
 }

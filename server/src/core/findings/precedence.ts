@@ -4,113 +4,120 @@
  */
 
 import { groupBy } from '../collections/groups.ts'
-import type { Thing } from '../model/thing.ts'
-import { type AnyRule, type Severity, type SharedKind, severities, type Yield } from '../rules/rule.ts'
-import type { UnnamedFinding } from './finding.ts'
+import type { Entity } from '../model/thing.ts'
+import { type AnyRule, type Severity, type SharedEntityKind, type Supersession, severities } from '../rules/rule.ts'
+import type { RawFinding } from './finding.ts'
 import { ruleById } from './rule-by-id.ts'
-import type { ThingNames } from './thing-names.ts'
+import type { EntityResolver } from './thing-names.ts'
 
 /** The findings of a rule that may give way together: those that a person must act on, and the others. */
-interface Part {
+interface RuleTier {
   readonly rule: AnyRule
   readonly weight: 'major' | 'minor'
-  readonly yieldsTo: readonly Yield[]
+  readonly supersededBy: readonly Supersession[]
 }
 
-const weightOf = (severity: Severity): Part['weight'] =>
+const getWeight = (severity: Severity): RuleTier['weight'] =>
   severity === 'error' || severity === 'warning' ? 'major' : 'minor'
 
 /**
  * The findings that nothing shown explains. A finding that gives way explains nothing itself. Linear in the findings
  * and what they are about, and the same whatever their order.
  */
-export function leaveSilenced<F extends UnnamedFinding>(findings: readonly F[], names: ThingNames): readonly F[] {
-  const shown = groupByRule(findings)
-  const silenced = new Set<F>()
-  const rules = [...shown.keys()].sort().flatMap(id => ruleById.get(id) ?? [])
-  for (const { rule, weight, yieldsTo } of inOrderOfYielding(rules)) {
-    const own = shown.get(rule.id)?.filter(finding => weightOf(finding.severity) === weight)
-    if (!own || own.length === 0) continue
-    for (const one of yieldsTo) {
-      const explaining = meantBy(one, rule, shown).flatMap(there =>
-        there.filter(finding => !silenced.has(finding) && isAtLeast(finding.severity, one.ifAtLeast ?? 'hint')),
+export function removeSuperseded<F extends RawFinding>(findings: readonly F[], resolver: EntityResolver): readonly F[] {
+  const byRule = groupByRule(findings)
+  const superseded = new Set<F>()
+  const rules = [...byRule.keys()].sort().flatMap(id => ruleById.get(id) ?? [])
+  for (const { rule, weight, supersededBy } of sortBySupersession(rules)) {
+    const candidates = byRule.get(rule.id)?.filter(finding => getWeight(finding.severity) === weight)
+    if (!candidates || candidates.length === 0) continue
+    for (const supersession of supersededBy) {
+      const superseding = selectByPattern(supersession, rule, byRule).flatMap(group =>
+        group.filter(
+          finding => !superseded.has(finding) && isAtLeast(finding.severity, supersession.minSeverity ?? 'hint'),
+        ),
       )
-      for (const finding of explainedBy(explaining, own, one, names)) silenced.add(finding)
+      for (const finding of findSuperseded(superseding, candidates, supersession, resolver)) superseded.add(finding)
     }
   }
-  return silenced.size === 0 ? findings : findings.filter(finding => !silenced.has(finding))
+  return superseded.size === 0 ? findings : findings.filter(finding => !superseded.has(finding))
 }
 
 /** These rules, and those of the others that they yield to, by whatever way: all that decides what is shown of them. */
-export function withRulesYieldedTo(rules: Iterable<string>, others: Iterable<string>): ReadonlySet<string> {
-  const deciding = new Set(rules)
-  const present = new Map(Array.from(others, id => [id, id]))
+export function includeSupersedingRules(rules: Iterable<string>, available: Iterable<string>): ReadonlySet<string> {
+  const closure = new Set(rules)
+  const present = new Map(Array.from(available, id => [id, id]))
   // A set that grows is gone through to its end.
-  for (const id of deciding) {
+  for (const id of closure) {
     const rule = ruleById.get(id)
-    for (const one of rule?.yieldsTo ?? []) for (const other of meantBy(one, rule!, present)) deciding.add(other)
+    for (const supersession of rule?.supersededBy ?? [])
+      for (const otherId of selectByPattern(supersession, rule!, present)) closure.add(otherId)
   }
-  return deciding
+  return closure
 }
 
 /** Those of `own` that share with one of `explaining` what they must share. */
-function explainedBy<F extends UnnamedFinding>(
-  explaining: readonly F[],
-  own: readonly F[],
-  { sharing, upTo }: Yield,
-  names: ThingNames,
+function findSuperseded<F extends RawFinding>(
+  superseding: readonly F[],
+  candidates: readonly F[],
+  { sharing, maxOwnSeverity }: Supersession,
+  resolver: EntityResolver,
 ): readonly F[] {
-  if (explaining.length === 0) return []
+  if (superseding.length === 0) return []
   const [first, second] = typeof sharing === 'string' ? [sharing, undefined] : sharing
-  const secondsOf = new Map<Thing, Set<Thing>>()
-  for (const finding of explaining)
-    for (const thing of thingsOf(finding, first, names)) {
-      const seconds = secondsOf.get(thing) ?? new Set()
-      secondsOf.set(thing, seconds)
-      if (second) for (const other of thingsOf(finding, second, names)) seconds.add(other)
+  const secondsByFirst = new Map<Entity, Set<Entity>>()
+  for (const finding of superseding)
+    for (const entity of listEntitiesOfKind(finding, first, resolver)) {
+      const seconds = secondsByFirst.get(entity) ?? new Set()
+      secondsByFirst.set(entity, seconds)
+      if (second) for (const secondEntity of listEntitiesOfKind(finding, second, resolver)) seconds.add(secondEntity)
     }
-  return own.filter(finding => {
-    if (upTo !== undefined && !isAtLeast(upTo, finding.severity)) return false
-    const shared = thingsOf(finding, first, names).flatMap(thing => secondsOf.get(thing) ?? [])
+  return candidates.filter(finding => {
+    if (maxOwnSeverity !== undefined && !isAtLeast(maxOwnSeverity, finding.severity)) return false
+    const shared = listEntitiesOfKind(finding, first, resolver).flatMap(entity => secondsByFirst.get(entity) ?? [])
     if (!second) return shared.length > 0
-    const seconds = thingsOf(finding, second, names)
-    return shared.some(there => seconds.some(thing => there.has(thing)))
+    const seconds = listEntitiesOfKind(finding, second, resolver)
+    return shared.some(entities => seconds.some(entity => entities.has(entity)))
   })
 }
 
-function groupByRule<F extends UnnamedFinding>(findings: readonly F[]): ReadonlyMap<string, readonly F[]> {
+function groupByRule<F extends RawFinding>(findings: readonly F[]): ReadonlyMap<string, readonly F[]> {
   return groupBy(findings, finding => finding.rule)
 }
 
-function thingsOf({ about, concerns }: UnnamedFinding, kind: SharedKind, names: ThingNames): readonly Thing[] {
-  const things: Thing[] = []
-  const add = (thing: Thing): void => {
-    if (thing.kind === kind || (thing.kind === 'missing' && thing.of === kind)) things.push(thing)
-    else if (thing.kind === 'location' && thing.part === kind) things.push(...names.placesOf(thing))
+function listEntitiesOfKind(
+  { entities, relatedEntities }: RawFinding,
+  kind: SharedEntityKind,
+  resolver: EntityResolver,
+): readonly Entity[] {
+  const matches: Entity[] = []
+  const add = (entity: Entity): void => {
+    if (entity.kind === kind || (entity.kind === 'missing' && entity.expectedKind === kind)) matches.push(entity)
+    else if (entity.kind === 'location' && entity.part === kind) matches.push(...resolver.resolveLocation(entity))
   }
-  for (const thing of about) add(thing)
-  for (const thing of concerns) add(thing)
-  return things
+  for (const entity of entities) add(entity)
+  for (const entity of relatedEntities) add(entity)
+  return matches
 }
 
-function isAtLeast(severity: Severity, least: Severity): boolean {
-  return severities.indexOf(severity) <= severities.indexOf(least)
+function isAtLeast(severity: Severity, minSeverity: Severity): boolean {
+  return severities.indexOf(severity) <= severities.indexOf(minSeverity)
 }
 
 /** What belongs to the rules that are yielded to: one, a group, or with `*` every other group. */
-function meantBy<T>({ rule }: Yield, own: AnyRule, byRule: ReadonlyMap<string, T>): readonly T[] {
+function selectByPattern<T>({ rule }: Supersession, owner: AnyRule, byRule: ReadonlyMap<string, T>): readonly T[] {
   if (!rule.endsWith('*')) {
-    const one = byRule.get(rule)
-    return one === undefined ? [] : [one]
+    const value = byRule.get(rule)
+    return value === undefined ? [] : [value]
   }
-  const group = groupOf(rule === '*' ? own.id : rule)
-  const found: T[] = []
-  for (const [id, there] of byRule) if (id !== own.id && id.startsWith(group) === (rule !== '*')) found.push(there)
-  return found
+  const group = getGroupPrefix(rule === '*' ? owner.id : rule)
+  const values: T[] = []
+  for (const [id, value] of byRule) if (id !== owner.id && id.startsWith(group) === (rule !== '*')) values.push(value)
+  return values
 }
 
 /** With its slash: what the ids of its rules begin with. */
-function groupOf(rule: string): string {
+function getGroupPrefix(rule: string): string {
   return rule.slice(0, rule.indexOf('/') + 1)
 }
 
@@ -118,31 +125,36 @@ function groupOf(rule: string): string {
  * Parts that yield, each behind all to which it yields. Throws where they yield in a circle: that is a fault of the
  * rules, and no input leads there.
  */
-export function inOrderOfYielding(rules: readonly AnyRule[]): readonly Part[] {
-  const partsOf = new Map(rules.map(rule => [rule.id, [partOf(rule, 'major'), partOf(rule, 'minor')]]))
-  const ordered: Part[] = []
-  const state = new Map<Part, 'begun' | 'done'>()
-  const visit = (part: Part): void => {
-    if (state.get(part) === 'done') return
-    if (state.get(part) === 'begun') throw new Error(`${part.rule.id} yields to itself by way of other rules`)
-    state.set(part, 'begun')
-    for (const one of part.yieldsTo) {
-      const least = weightOf(one.ifAtLeast ?? 'hint')
-      for (const other of weighty(meantBy(one, part.rule, partsOf), least)) visit(other)
+export function sortBySupersession(rules: readonly AnyRule[]): readonly RuleTier[] {
+  const tiersByRule = new Map(rules.map(rule => [rule.id, [createTier(rule, 'major'), createTier(rule, 'minor')]]))
+  const ordered: RuleTier[] = []
+  const state = new Map<RuleTier, 'begun' | 'done'>()
+  const visit = (tier: RuleTier): void => {
+    if (state.get(tier) === 'done') return
+    if (state.get(tier) === 'begun') throw new Error(`${tier.rule.id} yields to itself by way of other rules`)
+    state.set(tier, 'begun')
+    for (const supersession of tier.supersededBy) {
+      const minWeight = getWeight(supersession.minSeverity ?? 'hint')
+      for (const dependency of filterByWeight(selectByPattern(supersession, tier.rule, tiersByRule), minWeight))
+        visit(dependency)
     }
-    state.set(part, 'done')
-    if (part.yieldsTo.length > 0) ordered.push(part)
+    state.set(tier, 'done')
+    if (tier.supersededBy.length > 0) ordered.push(tier)
   }
-  for (const part of [...partsOf.values()].flat()) visit(part)
+  for (const tier of [...tiersByRule.values()].flat()) visit(tier)
   return ordered
 }
 
 /** Parts that weigh at least so much. */
-function weighty(parts: readonly (readonly Part[])[], least: Part['weight']): readonly Part[] {
-  return parts.flatMap(both => (least === 'minor' ? both : both.filter(({ weight }) => weight === 'major')))
+function filterByWeight(
+  tierPairs: readonly (readonly RuleTier[])[],
+  minWeight: RuleTier['weight'],
+): readonly RuleTier[] {
+  return tierPairs.flatMap(tiers => (minWeight === 'minor' ? tiers : tiers.filter(({ weight }) => weight === 'major')))
 }
 
-function partOf(rule: AnyRule, weight: Part['weight']): Part {
-  const applies = ({ upTo }: Yield) => weight === 'minor' || weightOf(upTo ?? 'error') === 'major'
-  return { rule, weight, yieldsTo: (rule.yieldsTo ?? []).filter(applies) }
+function createTier(rule: AnyRule, weight: RuleTier['weight']): RuleTier {
+  const applies = ({ maxOwnSeverity }: Supersession) =>
+    weight === 'minor' || getWeight(maxOwnSeverity ?? 'error') === 'major'
+  return { rule, weight, supersededBy: (rule.supersededBy ?? []).filter(applies) }
 }

@@ -1,21 +1,21 @@
 /** Findings that do not hold, or would be repeated, because of the kind of schema file that they are in. */
 
-import { addTo } from '../collections/groups.ts'
+import { addToGroup } from '../collections/groups.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { UnnamedFinding } from './finding.ts'
+import type { RawFinding } from './finding.ts'
 
 /**
  * Notes are too weak a source for any finding. A schema record is never executed, so Cassandra rejects nothing in
  * it and editing it changes nothing.
  */
 export function filterUnexecutedSchemas(
-  findings: readonly UnnamedFinding[],
+  findings: readonly RawFinding[],
   files: readonly ParsedFile[],
-): readonly UnnamedFinding[] {
-  const records = new Set(files.flatMap(parsed => (parsed.kind === 'cql' && parsed.isRecord ? parsed.file : [])))
+): readonly RawFinding[] {
+  const records = new Set(files.flatMap(parsed => (parsed.kind === 'cql' && parsed.isSchemaDump ? parsed.file : [])))
   return findings.flatMap(finding => {
     const { rule, effect, span } = finding
     if (getEmbedding(span.file) === 'notes') return []
@@ -30,18 +30,18 @@ export function filterUnexecutedSchemas(
  * clusters are kept, and each only once.
  */
 export function mergeClusterFindings(
-  findingsByCluster: readonly (readonly [Cluster, readonly UnnamedFinding[]])[],
+  findingsByCluster: readonly (readonly [Cluster, readonly RawFinding[]])[],
   reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>,
-): readonly UnnamedFinding[] {
-  const merged: UnnamedFinding[] = []
-  const shared = new Map<string, { readonly rank: number; readonly finding: UnnamedFinding }[]>()
+): readonly RawFinding[] {
+  const merged: RawFinding[] = []
+  const shared = new Map<string, { readonly rank: number; readonly finding: RawFinding }[]>()
   for (const [cluster, findings] of findingsByCluster)
     for (const finding of findings) {
       if (isAboutBorrowedKeyspace(finding, cluster, reportingClusters)) continue
       const { file, start } = finding.span
       const rank = reportingClusters.get(file)?.indexOf(cluster)
       if (rank === undefined) merged.push(finding)
-      else if (rank >= 0) addTo(shared, `${finding.rule} ${start} ${file.path}`, { rank, finding })
+      else if (rank >= 0) addToGroup(shared, `${finding.rule} ${start} ${file.path}`, { rank, finding })
     }
   for (const repeats of shared.values()) {
     const best = repeats.reduce((min, { rank }) => Math.min(min, rank), Number.POSITIVE_INFINITY)
@@ -52,13 +52,13 @@ export function mergeClusterFindings(
 
 /** The assertions and workloads of foretell.yaml are not meant for a single node that shares the real schema. */
 function isAboutBorrowedKeyspace(
-  { about, concerns }: UnnamedFinding,
+  { entities, relatedEntities }: RawFinding,
   cluster: Cluster,
   reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>,
 ): boolean {
   if (cluster.nodes.length > 1) return false
-  return [...about, ...concerns].some(thing => {
-    const keyspace = thing.kind === 'use' || thing.kind === 'table' ? thing.keyspace : thing
+  return [...entities, ...relatedEntities].some(entity => {
+    const keyspace = entity.kind === 'use' || entity.kind === 'table' ? entity.keyspace : entity
     return keyspace.kind === 'keyspace' && reportingClusters.get(keyspace.statement.file)?.includes(cluster) === false
   })
 }

@@ -3,39 +3,39 @@
  * sets. Suppressions police themselves: those without effect, out of date or of unknown rules become findings.
  */
 
-import type { Declared, DeclaredSuppression } from '../model/project-config/declared.ts'
-import { type SuppressionComment, suppressionComments } from '../model/project-config/suppression-comment.ts'
-import { fileThing } from '../model/thing.ts'
+import type { ProjectConfig, SuppressionConfig } from '../model/project-config/declared.ts'
+import { getSuppressionComments, type SuppressionComment } from '../model/project-config/suppression-comment.ts'
+import { fileEntity } from '../model/thing.ts'
 import { allRules } from '../rules/all-rules.ts'
-import type { AnyRule, Report, Severity } from '../rules/rule.ts'
-import expired, { expiredReport } from '../rules/suppressions/expired.ts'
-import needless, { ambiguousReport, needlessReport } from '../rules/suppressions/needless.ts'
-import unknownRule, { patternOverErrorReport, unknownRuleReport } from '../rules/suppressions/unknown-rule.ts'
+import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
+import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'
+import needless, { reportAmbiguousSuppression, reportUnusedSuppression } from '../rules/suppressions/needless.ts'
+import unknownRule, { reportPatternMatchingError, reportUnknownRule } from '../rules/suppressions/unknown-rule.ts'
 import withoutReason from '../rules/suppressions/without-reason.ts'
-import { positionAt } from '../source/line-index.ts'
+import { offsetToPosition } from '../source/line-index.ts'
 import type { Span } from '../source/span.ts'
-import { nearestName } from '../strings/nearest-name.ts'
+import { findClosestName } from '../strings/nearest-name.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { applyBaseline, type NeedlessEntry } from './baseline.ts'
-import type { Finding, UnnamedFinding } from './finding.ts'
-import { findingOf, nameFindings } from './finding-of-report.ts'
+import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
+import type { Finding, RawFinding } from './finding.ts'
+import { createFinding, identifyFindings } from './finding-of-report.ts'
 import { ruleById } from './rule-by-id.ts'
-import { lastPart, namesOfModel } from './thing-names.ts'
+import { createEntityResolver, getLastNameSegment } from './thing-names.ts'
 
 /** Where findings were found, as far as suppressions go by it. */
 export interface SuppressionContext {
   readonly files: readonly ParsedFile[]
-  readonly declared: Declared
+  readonly config: ProjectConfig
   /** `YYYY-MM-DD`; without it nothing expires. */
   readonly today: string | undefined
   /** Rules over several files did not run: suppressions of them are not needless. */
   readonly isolated: boolean
   /** `kind:path` of everything a finding is about or concerns. */
-  readonly namesOf: (finding: UnnamedFinding) => readonly string[]
+  readonly listEntityNames: (finding: RawFinding) => readonly string[]
 }
 
 /** What is not shown, and why. */
-interface HiddenFinding<F extends UnnamedFinding> {
+interface HiddenFinding<F extends RawFinding> {
   readonly finding: F
   /** By a comment; else by foretell.yaml. */
   readonly isInSource: boolean
@@ -43,9 +43,9 @@ interface HiddenFinding<F extends UnnamedFinding> {
 }
 export type SuppressedFinding = HiddenFinding<Finding>
 
-export interface Suppressed {
-  readonly shown: readonly UnnamedFinding[]
-  readonly suppressed: readonly HiddenFinding<UnnamedFinding>[]
+export interface SuppressionResult {
+  readonly shown: readonly RawFinding[]
+  readonly suppressed: readonly HiddenFinding<RawFinding>[]
 }
 
 /** One suppression, wherever it is written. */
@@ -53,113 +53,117 @@ interface Suppression {
   readonly rule: string
   readonly until: string | undefined
   /** Where it is reported. */
-  readonly at: Span
+  readonly span: Span
   readonly idSpan: Span | undefined
   readonly removal: Span | undefined
   readonly isInSource: boolean
   readonly reason: string
-  covers(finding: UnnamedFinding): boolean
+  covers(finding: RawFinding): boolean
   /** The names that its entity may mean, where it means more than one thing. */
-  readonly ambiguous?: readonly string[]
+  readonly ambiguousNames?: readonly string[]
 }
 
-const groups = new Set(allRules.map(rule => rule.id.slice(0, rule.id.indexOf('/'))))
-const policing = new Set([expired.id, needless.id, unknownRule.id, withoutReason.id])
+const ruleGroups = new Set(allRules.map(rule => rule.id.slice(0, rule.id.indexOf('/'))))
+const suppressionRuleIds = new Set([expired.id, needless.id, unknownRule.id, withoutReason.id])
 
 /**
  * The findings that are shown, and what is wrong with the suppressions themselves. Each place of a fault is suppressed
  * by itself: a comment covers its line, not the same fault of another host.
  */
-export function applySuppressions(findings: readonly UnnamedFinding[], context: SuppressionContext): Suppressed {
-  const { declared } = context
-  const reports: Reported[] = []
-  const suppressed: HiddenFinding<UnnamedFinding>[] = []
-  let shown = findings.filter(finding => severityIn(declared, finding) !== 'off')
-  for (const suppression of suppressionsIn(findings, context)) {
-    const hidden = applyOne(suppression, shown, context, reports)
+export function applySuppressions(findings: readonly RawFinding[], context: SuppressionContext): SuppressionResult {
+  const { config } = context
+  const violations: RuleViolation[] = []
+  const suppressed: HiddenFinding<RawFinding>[] = []
+  let shown = findings.filter(finding => resolveSeverity(config, finding) !== 'off')
+  for (const suppression of collectSuppressions(findings, context)) {
+    const hidden = applySuppression(suppression, shown, context, violations)
     if (hidden.size > 0) shown = shown.filter(finding => !hidden.has(finding))
     const { isInSource, reason } = suppression
     for (const finding of hidden) suppressed.push({ finding, isInSource, reason })
   }
-  for (const [id, severity] of declared.rules)
-    if (!isKnown(id)) reports.push([unknownRule, unknownRuleReport(severity.span, id, nearestRule(id), severity.span)])
-  const left = [...shown, ...reports.map(findingOfReported)]
-  return { shown: left.flatMap(finding => withSeverityOf(declared, finding)), suppressed }
+  for (const [id, severity] of config.rules)
+    if (!isKnownRule(id))
+      violations.push([unknownRule, reportUnknownRule(severity.span, id, suggestRuleId(id), severity.span)])
+  const remaining = [...shown, ...violations.map(toFinding)]
+  return { shown: remaining.flatMap(finding => applySeverity(config, finding)), suppressed }
 }
 
 /** What the baseline that foretell.yaml names does not know. */
-export function applyDeclaredBaseline(
+export function applyConfiguredBaseline(
   findings: readonly Finding[],
-  { files, declared }: Pick<SuppressionContext, 'files' | 'declared'>,
+  { files, config }: Pick<SuppressionContext, 'files' | 'config'>,
 ): readonly Finding[] {
-  const baseline = baselineOf(files, declared)
+  const baseline = findBaselineFile(files, config)
   if (!baseline) return findings
-  const known = applyBaseline(findings, baseline)
-  const own = needlessBaselineFindings(known.needless)
-  return [...known.shown, ...own.flatMap(finding => withSeverityOf(declared, finding))]
+  const result = applyBaseline(findings, baseline)
+  const unusedFindings = reportUnusedBaselineEntries(result.unused)
+  return [...result.shown, ...unusedFindings.flatMap(finding => applySeverity(config, finding))]
 }
 
-type Reported = readonly [AnyRule, Report]
+type RuleViolation = readonly [AnyRule, Violation]
 
-const findingOfReported = ([rule, report]: Reported) => findingOf(rule, report, [fileThing(report.at.file)])
+const toFinding = ([rule, violation]: RuleViolation) =>
+  createFinding(rule, violation, [fileEntity(violation.span.file)])
 
 /** Entries of a baseline that know nothing any more, as findings. They are about a file, whose name needs no model. */
-export function needlessBaselineFindings(entries: readonly NeedlessEntry[]): readonly Finding[] {
-  const found = entries.map(({ at, rule }) => findingOfReported([needless, needlessReport(at, rule, undefined)]))
-  return nameFindings(
-    found.map(finding => ({ places: [finding], oddOneOut: undefined })),
-    namesOfModel({ clusters: [], nodes: [], templates: [] }),
+export function reportUnusedBaselineEntries(entries: readonly UnusedBaselineEntry[]): readonly Finding[] {
+  const findings = entries.map(({ span, rule }) =>
+    toFinding([needless, reportUnusedSuppression(span, rule, undefined)]),
+  )
+  return identifyFindings(
+    findings.map(finding => ({ occurrences: [finding], sharedEntity: undefined })),
+    createEntityResolver({ clusters: [], nodes: [], templates: [] }),
   )
 }
 
 /** What one suppression hides; what is wrong with it is added to the reports. */
-function applyOne(
+function applySuppression(
   suppression: Suppression,
-  shown: readonly UnnamedFinding[],
+  shown: readonly RawFinding[],
   { today, isolated }: SuppressionContext,
-  reports: Reported[],
-): ReadonlySet<UnnamedFinding> {
-  const { rule, at, until } = suppression
-  if (rule === '') return nothing
-  if (!isKnown(rule)) {
-    reports.push([
+  violations: RuleViolation[],
+): ReadonlySet<RawFinding> {
+  const { rule, span, until } = suppression
+  if (rule === '') return noFindings
+  if (!isKnownRule(rule)) {
+    violations.push([
       unknownRule,
-      unknownRuleReport(suppression.idSpan ?? at, rule, nearestRule(rule), suppression.idSpan),
+      reportUnknownRule(suppression.idSpan ?? span, rule, suggestRuleId(rule), suppression.idSpan),
     ])
-    return nothing
+    return noFindings
   }
-  if (suppression.ambiguous) {
-    reports.push([needless, ambiguousReport(at, suppression.ambiguous)])
-    return nothing
+  if (suppression.ambiguousNames) {
+    violations.push([needless, reportAmbiguousSuppression(span, suppression.ambiguousNames)])
+    return noFindings
   }
   const hidden = shown.filter(
-    finding => !policing.has(finding.rule) && means(rule, finding.rule) && suppression.covers(finding),
+    finding => !suppressionRuleIds.has(finding.rule) && matchesRule(rule, finding.rule) && suppression.covers(finding),
   )
   if (until !== undefined && today !== undefined && today > until) {
-    reports.push([expired, expiredReport(at, until, hidden.length)])
-    return nothing
+    violations.push([expired, reportExpiredSuppression(span, until, hidden.length)])
+    return noFindings
   }
   const error = isPattern(rule) ? hidden.find(finding => finding.severity === 'error') : undefined
-  if (error) reports.push([unknownRule, patternOverErrorReport(at, rule, error.rule)])
-  else if (hidden.length === 0 && !isOfChanges(rule) && !(isolated && !isJudgedAlone(rule)))
-    reports.push([needless, needlessReport(at, rule, suppression.removal)])
+  if (error) violations.push([unknownRule, reportPatternMatchingError(span, rule, error.rule)])
+  else if (hidden.length === 0 && !matchesChangeRule(rule) && !(isolated && !runsInIsolation(rule)))
+    violations.push([needless, reportUnusedSuppression(span, rule, suppression.removal)])
   return new Set(error ? hidden.filter(finding => finding.severity !== 'error') : hidden)
 }
 
-const nothing: ReadonlySet<UnnamedFinding> = new Set()
+const noFindings: ReadonlySet<RawFinding> = new Set()
 
-function suppressionsIn(
-  findings: readonly UnnamedFinding[],
-  { files, declared, namesOf }: SuppressionContext,
+function collectSuppressions(
+  findings: readonly RawFinding[],
+  { files, config, listEntityNames }: SuppressionContext,
 ): readonly Suppression[] {
   const suppressions: Suppression[] = []
   for (const { kind, file } of files)
     if (kind !== 'unrecognised')
-      for (const comment of suppressionComments(file)) suppressions.push(fromComment(comment))
-  const entities = declared.suppress.some(({ entity }) => entity !== undefined)
-    ? namesByLastPart(findings, namesOf)
+      for (const comment of getSuppressionComments(file)) suppressions.push(fromComment(comment))
+  const nameIndex = config.suppress.some(({ entity }) => entity !== undefined)
+    ? indexByLastSegment(findings, listEntityNames)
     : new Map<string, ReadonlySet<string>>()
-  for (const entry of declared.suppress) suppressions.push(fromDeclared(entry, entities, namesOf))
+  for (const entry of config.suppress) suppressions.push(fromConfigEntry(entry, nameIndex, listEntityNames))
   return suppressions
 }
 
@@ -167,71 +171,73 @@ function fromComment(comment: SuppressionComment): Suppression {
   return {
     rule: comment.rule,
     until: comment.until,
-    at: comment.span,
+    span: comment.span,
     idSpan: comment.ruleSpan,
-    removal: comment.line,
+    removal: comment.lineSpan,
     isInSource: true,
     reason: comment.reason,
     covers: ({ span }) =>
-      span.file === comment.file && (comment.wholeFile || positionAt(span.file, span.start).line === comment.covers),
+      span.file === comment.file &&
+      (comment.wholeFile || offsetToPosition(span.file, span.start).line === comment.targetLine),
   }
 }
 
 /** By its whole name, `node:prod/db1`, or by the last part of it where only one thing has that. */
-function fromDeclared(
-  { rule, until, span, entity, reason = '' }: DeclaredSuppression,
-  entities: ReadonlyMap<string, ReadonlySet<string>>,
-  namesOf: SuppressionContext['namesOf'],
+function fromConfigEntry(
+  { rule, until, span, entity, reason = '' }: SuppressionConfig,
+  nameIndex: ReadonlyMap<string, ReadonlySet<string>>,
+  listEntityNames: SuppressionContext['listEntityNames'],
 ): Suppression {
-  const written = { rule, until, at: span, idSpan: undefined, removal: undefined, isInSource: false, reason }
-  if (entity === undefined) return { ...written, covers: () => true }
-  const meant = [...(entities.get(entity) ?? [entity])]
+  const base = { rule, until, span, idSpan: undefined, removal: undefined, isInSource: false, reason }
+  if (entity === undefined) return { ...base, covers: () => true }
+  const fullNames = [...(nameIndex.get(entity) ?? [entity])]
   return {
-    ...written,
-    covers: finding => namesOf(finding).includes(meant[0]!),
-    ...(meant.length > 1 ? { ambiguous: meant.sort() } : {}),
+    ...base,
+    covers: finding => listEntityNames(finding).includes(fullNames[0]!),
+    ...(fullNames.length > 1 ? { ambiguousNames: fullNames.sort() } : {}),
   }
 }
 
 /** Of everything that findings are about, the names by their last part. */
-function namesByLastPart(
-  findings: readonly UnnamedFinding[],
-  namesOf: SuppressionContext['namesOf'],
+function indexByLastSegment(
+  findings: readonly RawFinding[],
+  listEntityNames: SuppressionContext['listEntityNames'],
 ): Map<string, Set<string>> {
-  const found = new Map<string, Set<string>>()
+  const index = new Map<string, Set<string>>()
   for (const finding of findings)
-    for (const name of namesOf(finding)) {
-      const part = lastPart(name)
-      found.set(part, (found.get(part) ?? new Set()).add(name))
+    for (const name of listEntityNames(finding)) {
+      const segment = getLastNameSegment(name)
+      index.set(segment, (index.get(segment) ?? new Set()).add(name))
     }
-  return found
+  return index
 }
 
 const isPattern = (id: string) => !ruleById.has(id)
-const isKnown = (id: string) => ruleById.has(id) || id === '*' || groups.has(id.replace(/\/\*$/, ''))
-const means = (id: string, rule: string) =>
+const isKnownRule = (id: string) => ruleById.has(id) || id === '*' || ruleGroups.has(id.replace(/\/\*$/, ''))
+const matchesRule = (id: string, rule: string) =>
   id === rule || id === '*' || (isPattern(id) && rule.startsWith(`${id.replace(/\/\*$/, '')}/`))
-const isJudgedAlone = (id: string) => ['file', 'node', 'keyspace'].includes(ruleById.get(id)?.scope ?? '')
+const runsInIsolation = (id: string) => ['file', 'node', 'keyspace'].includes(ruleById.get(id)?.scope ?? '')
 /** Asked only where two revisions are compared: a suppression of such a rule is never needless. */
-const isOfChanges = (id: string) => allRules.some(({ scope, id: own }) => scope === 'change' && means(id, own))
-const nearestRule = (id: string) => nearestName(id, ruleById.keys())
+const matchesChangeRule = (id: string) =>
+  allRules.some(({ scope, id: ruleId }) => scope === 'change' && matchesRule(id, ruleId))
+const suggestRuleId = (id: string) => findClosestName(id, ruleById.keys())
 
 /** The severity that foretell.yaml gives a finding's rule or group, else its own. */
-function severityIn(declared: Declared, finding: UnnamedFinding): Severity | 'off' {
-  if (declared.rules.size === 0) return finding.severity
+function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
+  if (config.rules.size === 0) return finding.severity
   const group = finding.rule.slice(0, finding.rule.indexOf('/'))
-  const set = declared.rules.get(finding.rule) ?? declared.rules.get(group) ?? declared.rules.get(`${group}/*`)
-  return (set?.value as Severity | 'off' | undefined) ?? finding.severity
+  const configured = config.rules.get(finding.rule) ?? config.rules.get(group) ?? config.rules.get(`${group}/*`)
+  return (configured?.value as Severity | 'off' | undefined) ?? finding.severity
 }
 
 /** None where foretell.yaml turns its rule off. */
-function withSeverityOf<F extends UnnamedFinding>(declared: Declared, finding: F): readonly F[] {
-  const severity = severityIn(declared, finding)
+function applySeverity<F extends RawFinding>(config: ProjectConfig, finding: F): readonly F[] {
+  const severity = resolveSeverity(config, finding)
   if (severity === 'off') return []
   return [severity === finding.severity ? finding : { ...finding, severity }]
 }
 
-function baselineOf(files: readonly ParsedFile[], declared: Declared) {
-  const path = declared.files.find(({ use }) => use === 'baseline')?.path
-  return files.find(({ file }) => file.path === path && file.unread === undefined)?.file
+function findBaselineFile(files: readonly ParsedFile[], config: ProjectConfig) {
+  const path = config.files.find(({ purpose }) => purpose === 'baseline')?.path
+  return files.find(({ file }) => file.path === path && file.readError === undefined)?.file
 }

@@ -3,214 +3,238 @@
  * `node:prod/db1`. `/`, `|` and `%` inside a name are percent-escaped, so that a name has one meaning.
  */
 
-import { memo } from '../cache/memo.ts'
+import { memoize } from '../cache/memo.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
-import { type Node, nodesByFile } from '../model/node/node.ts'
-import type { FileThing, Location, Thing, TunnelEnd } from '../model/thing.ts'
-import type { Neighbourhood } from '../rules/rule.ts'
-import { sentenceWithoutSecrets } from '../source/hidden-secret.ts'
+import { indexNodesByFile, type Node } from '../model/node/node.ts'
+import type { Entity, FileEntity, HostEntity, LocationEntity } from '../model/thing.ts'
+import type { FixContext } from '../rules/rule.ts'
+import { redactMessage } from '../source/hidden-secret.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
-export interface ThingNames extends Neighbourhood {
+export interface EntityResolver extends FixContext {
   /** The cluster that a thing is in, where one is known. */
-  readonly clusterOf: (thing: Thing) => Cluster | undefined
+  readonly findCluster: (entity: Entity) => Cluster | undefined
   /** Undefined for what stands for something else: a location, the use of a keyspace. */
-  readonly nameOf: (thing: Thing) => string | undefined
+  readonly getName: (entity: Entity) => string | undefined
   /** Of those in a list that have one. */
-  readonly namesOf: (things: readonly Thing[]) => readonly string[]
+  readonly listNames: (entities: readonly Entity[]) => readonly string[]
   /** The datacenters or racks that a location stands for. */
-  readonly placesOf: (location: Location) => readonly Thing[]
+  readonly resolveLocation: (location: LocationEntity) => readonly Entity[]
   /** The nodes whose settings a file or a node has. */
-  readonly ownersOf: (owner: Node | ParsedFile) => readonly Node[]
+  readonly listOwners: (owner: Node | ParsedFile) => readonly Node[]
   /** Rules whose fixes threw when somebody asked for them. */
   readonly failedFixes: ReadonlySet<string>
 }
 
 /** What clusters, nodes and files are called; an earlier revision's by the names that they have now. */
-export interface CalledNames {
+export interface NameProvider {
   readonly cluster: (cluster: Cluster) => string
   readonly node: (node: Node) => string
   readonly host: (host: MeshHost) => string
   readonly path: (path: string) => string
 }
 
-const ownName = ({ name }: { readonly name: string }) => name
-const ownNames: CalledNames = { cluster: ownName, node: ownName, host: ownName, path: path => path }
+const getOwnName = ({ name }: { readonly name: string }) => name
+const defaultNameProvider: NameProvider = {
+  cluster: getOwnName,
+  node: getOwnName,
+  host: getOwnName,
+  path: path => path,
+}
 
 /** Names in a model. Made once for each model: which cluster a node is in is known there. */
-export function namesOfModel(
+export function createEntityResolver(
   model: Pick<Model, 'clusters' | 'nodes' | 'templates'>,
-  called: CalledNames = ownNames,
-): ThingNames {
-  const clusterOf = new Map<Node, Cluster>()
-  for (const cluster of model.clusters) for (const node of cluster.nodes) clusterOf.set(node, cluster)
-  const nodesOfFile = (path: string): readonly Node[] => [
-    ...nodesByFile(model.nodes)(path),
-    ...nodesByFile(model.templates)(path),
+  provider: NameProvider = defaultNameProvider,
+): EntityResolver {
+  const clusterByNode = new Map<Node, Cluster>()
+  for (const cluster of model.clusters) for (const node of cluster.nodes) clusterByNode.set(node, cluster)
+  const listFileNodes = (path: string): readonly Node[] => [
+    ...indexNodesByFile(model.nodes)(path),
+    ...indexNodesByFile(model.templates)(path),
   ]
-  const clusterName = (cluster: Cluster | undefined) => cluster && called.cluster(cluster)
-  const nodePath = (node: Node): string => path(clusterName(clusterOf.get(node)), called.node(node))
-  const ownersOf = (owner: Node | ParsedFile): readonly Node[] =>
-    owner.kind === 'node' ? [owner] : nodesOfFile(owner.file.path).filter(node => node.counted)
+  const getClusterName = (cluster: Cluster | undefined) => cluster && provider.cluster(cluster)
+  const getNodePath = (node: Node): string => joinSegments(getClusterName(clusterByNode.get(node)), provider.node(node))
+  const listOwners = (owner: Node | ParsedFile): readonly Node[] =>
+    owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path).filter(node => node.counted)
   /** A file's settings are its node's; of a file that several share, or that is no node's, the file's own. */
-  const ownerPath = (owner: Node | ParsedFile): string => {
-    if (owner.kind === 'node') return nodePath(owner)
-    const owners = ownersOf(owner)
-    return owners.length === 1 ? nodePath(owners[0]!) : escapeName(called.path(owner.file.path))
+  const getOwnerPath = (owner: Node | ParsedFile): string => {
+    if (owner.kind === 'node') return getNodePath(owner)
+    const owners = listOwners(owner)
+    return owners.length === 1 ? getNodePath(owners[0]!) : escapeNameSegment(provider.path(owner.file.path))
   }
-  const nameOf = (thing: Thing) => nameIn({ called, clusterOf, nodePath, ownerPath }, thing)
-  const placesOf = ({ of, part }: Location): readonly Thing[] => {
-    const nodes = of.kind === 'node' ? [of] : nodesOfFile(of.file.path)
-    return [...new Set(nodes.flatMap(node => placeOf(node, clusterOf.get(node), part) ?? []))]
+  const getName = (entity: Entity) => formatEntityName({ provider, clusterByNode, getNodePath, getOwnerPath }, entity)
+  const resolveLocation = ({ owner, part }: LocationEntity): readonly Entity[] => {
+    const nodes = owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path)
+    return [...new Set(nodes.flatMap(node => findLocationEntity(node, clusterByNode.get(node), part) ?? []))]
   }
-  const clusterOfOwner = (owner: Node | FileThing | ParsedFile): Cluster | undefined => {
-    const nodes = owner.kind === 'node' ? [owner] : nodesOfFile(owner.file.path)
-    return nodes.flatMap(node => clusterOf.get(node) ?? [])[0]
+  const findOwnerCluster = (owner: Node | FileEntity | ParsedFile): Cluster | undefined => {
+    const nodes = owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path)
+    return nodes.flatMap(node => clusterByNode.get(node) ?? [])[0]
   }
-  const nodesAround = (node: Node) => clusterOf.get(node)?.nodes ?? []
-  const clusterOfAny = (thing: Thing) => clusterOfThing(thing, clusterOfOwner)
-  const namesOf = memo((things: readonly Thing[]) => things.flatMap(thing => nameOf(thing) ?? []))
-  return { nameOf, namesOf, placesOf, nodesAround, ownersOf, clusterOf: clusterOfAny, ...failuresOfFixes() }
+  const getClusterNodes = (node: Node) => clusterByNode.get(node)?.nodes ?? []
+  const findCluster = (entity: Entity) => findEntityCluster(entity, findOwnerCluster)
+  const listNames = memoize((entities: readonly Entity[]) => entities.flatMap(entity => getName(entity) ?? []))
+  return { getName, listNames, resolveLocation, getClusterNodes, listOwners, findCluster, ...trackFailedFixes() }
 }
 
 /** How a model names what its things are in. */
-interface Paths {
-  readonly called: CalledNames
-  readonly clusterOf: ReadonlyMap<Node, Cluster>
-  readonly nodePath: (node: Node) => string
-  readonly ownerPath: (owner: Node | ParsedFile) => string
+interface NamingContext {
+  readonly provider: NameProvider
+  readonly clusterByNode: ReadonlyMap<Node, Cluster>
+  readonly getNodePath: (node: Node) => string
+  readonly getOwnerPath: (owner: Node | ParsedFile) => string
 }
 
-function nameIn({ called, clusterOf, nodePath, ownerPath }: Paths, thing: Thing): string | undefined {
-  const clusterName = (cluster: Cluster | undefined) => cluster && called.cluster(cluster)
-  switch (thing.kind) {
+function formatEntityName(
+  { provider, clusterByNode, getNodePath, getOwnerPath }: NamingContext,
+  entity: Entity,
+): string | undefined {
+  const getClusterName = (cluster: Cluster | undefined) => cluster && provider.cluster(cluster)
+  switch (entity.kind) {
     case 'cluster':
-      return `cluster:${path(called.cluster(thing))}`
+      return `cluster:${joinSegments(provider.cluster(entity))}`
     case 'datacenter':
-      return `datacenter:${path(clusterName(thing.cluster), thing.name)}`
+      return `datacenter:${joinSegments(getClusterName(entity.cluster), entity.name)}`
     case 'rack':
-      return `rack:${path(clusterName(thing.datacenter.cluster), thing.datacenter.name, thing.name)}`
+      return `rack:${joinSegments(getClusterName(entity.datacenter.cluster), entity.datacenter.name, entity.name)}`
     case 'node':
-      return `node:${nodePath(thing)}`
+      return `node:${getNodePath(entity)}`
     case 'host':
-      return `host:${path(called.host(thing))}`
+      return `host:${joinSegments(provider.host(entity))}`
     case 'keyspace':
-      return `keyspace:${path(clusterName(thing.cluster), thing.name)}`
+      return `keyspace:${joinSegments(getClusterName(entity.cluster), entity.name)}`
     case 'table':
-      return `table:${path(clusterName(thing.keyspace.cluster), thing.keyspace.name, thing.table.name.value)}`
+      return `table:${joinSegments(getClusterName(entity.keyspace.cluster), entity.keyspace.name, entity.table.name.value)}`
     case 'missing':
-      return `${thing.of}:${path(clusterName(thing.cluster), thing.name)}`
+      return `${entity.expectedKind}:${joinSegments(getClusterName(entity.cluster), entity.name)}`
     case 'setting':
-      return `setting:${ownerPath(thing.owner)}/${escapeName(thing.name)}`
+      return `setting:${getOwnerPath(entity.owner)}/${escapeNameSegment(entity.name)}`
     case 'statement':
-      return `statement:${escapeName(called.path(thing.file.file.path))}/${escapeName(thing.name)}`
+      return `statement:${escapeNameSegment(provider.path(entity.file.file.path))}/${escapeNameSegment(entity.name)}`
     case 'file':
-      return `file:${called.path(thing.file.path).replaceAll('%', '%25')}`
+      return `file:${provider.path(entity.file.path).replaceAll('%', '%25')}`
     case 'tunnel':
-      return `tunnel:${tunnelPath(thing.ends, called, clusterOf)}`
+      return `tunnel:${formatTunnelPath(entity.hosts, provider, clusterByNode)}`
     case 'peer':
-      return `peer:${ownerPath(thing.file)}/${escapeName(peerName(thing.peer))}`
+      return `peer:${getOwnerPath(entity.file)}/${escapeNameSegment(getPeerName(entity.peer))}`
     case 'prefix':
-      return `prefix:${ownerPath(thing.file)}/${escapeName(thing.text)}`
+      return `prefix:${getOwnerPath(entity.file)}/${escapeNameSegment(entity.text)}`
     case 'address':
-      return `address:${path(clusterName(thing.cluster), thing.text)}`
+      return `address:${joinSegments(getClusterName(entity.cluster), entity.text)}`
     case 'location':
     case 'use':
       return undefined
   }
 }
 
-function tunnelPath(
-  ends: readonly [TunnelEnd, TunnelEnd],
-  called: CalledNames,
-  clusterOf: ReadonlyMap<Node, Cluster>,
+function formatTunnelPath(
+  ends: readonly [HostEntity, HostEntity],
+  provider: NameProvider,
+  clusterByNode: ReadonlyMap<Node, Cluster>,
 ): string {
-  const names = ends.map(end => escapeName(end.kind === 'node' ? called.node(end) : called.host(end))).sort()
-  const cluster = ends.map(end => (end.kind === 'node' ? clusterOf.get(end) : undefined)).find(one => one !== undefined)
-  return `${cluster ? `${escapeName(called.cluster(cluster))}/` : ''}${names.join('|')}`
+  const names = ends.map(end => escapeNameSegment(end.kind === 'node' ? provider.node(end) : provider.host(end))).sort()
+  const cluster = ends
+    .map(end => (end.kind === 'node' ? clusterByNode.get(end) : undefined))
+    .find(candidate => candidate !== undefined)
+  return `${cluster ? `${escapeNameSegment(provider.cluster(cluster))}/` : ''}${names.join('|')}`
 }
 
-function failuresOfFixes(): Pick<ThingNames, 'failedFixes' | 'fixFailed'> {
+function trackFailedFixes(): Pick<EntityResolver, 'failedFixes' | 'onFixError'> {
   const failedFixes = new Set<string>()
-  return { failedFixes, fixFailed: rule => void failedFixes.add(rule) }
+  return { failedFixes, onFixError: rule => void failedFixes.add(rule) }
 }
 
-function clusterOfThing(thing: Thing, ofOwner: (owner: Node | FileThing | ParsedFile) => Cluster | undefined) {
-  switch (thing.kind) {
+function findEntityCluster(
+  entity: Entity,
+  findOwnerCluster: (owner: Node | FileEntity | ParsedFile) => Cluster | undefined,
+) {
+  switch (entity.kind) {
     case 'cluster':
-      return thing
+      return entity
     case 'datacenter':
     case 'keyspace':
     case 'missing':
     case 'address':
-      return thing.cluster
+      return entity.cluster
     case 'rack':
-      return thing.datacenter.cluster
+      return entity.datacenter.cluster
     case 'table':
     case 'use':
-      return thing.keyspace.cluster
+      return entity.keyspace.cluster
     case 'node':
     case 'file':
-      return ofOwner(thing)
+      return findOwnerCluster(entity)
     case 'setting':
-      return ofOwner(thing.owner)
+      return findOwnerCluster(entity.owner)
     case 'peer':
     case 'prefix':
     case 'statement':
-      return ofOwner(thing.file)
+      return findOwnerCluster(entity.file)
     case 'location':
-      return ofOwner(thing.of)
+      return findOwnerCluster(entity.owner)
     case 'tunnel':
-      return thing.ends.flatMap(end => (end.kind === 'node' ? (ofOwner(end) ?? []) : []))[0]
+      return entity.hosts.flatMap(end => (end.kind === 'node' ? (findOwnerCluster(end) ?? []) : []))[0]
     case 'host':
-      return thing.node && ofOwner(thing.node)
+      return entity.node && findOwnerCluster(entity.node)
   }
 }
 
 // `setting:prod/db1/x` and `setting:prod/db2/x` are `setting:prod/*/x`.
 /** One name for things of one kind that differ in one part, which becomes a star. */
-export function commonName(names: readonly string[]): string {
+export function generalizeEntityNames(names: readonly string[]): string {
   const [first = ''] = names
   if (names.every(name => name === first)) return first
-  const split = names.map(name => name.split(/(?<=:)|\//))
-  const shortest = Math.min(...split.map(({ length }) => length))
-  const isShared = (at: number) => split.every(parts => parts.at(at) === split[0]!.at(at))
-  let before = 0
-  while (before < shortest && isShared(before)) before++
-  let after = 0
-  while (after < shortest - before - 1 && isShared(-1 - after)) after++
-  const parts = split[0]!
-  const [kind = '', ...rest] = [...parts.slice(0, before), '*', ...(after === 0 ? [] : parts.slice(-after))]
+  const segmentLists = names.map(name => name.split(/(?<=:)|\//))
+  const minLength = Math.min(...segmentLists.map(({ length }) => length))
+  const isShared = (index: number) => segmentLists.every(parts => parts.at(index) === segmentLists[0]!.at(index))
+  let prefixLength = 0
+  while (prefixLength < minLength && isShared(prefixLength)) prefixLength++
+  let suffixLength = 0
+  while (suffixLength < minLength - prefixLength - 1 && isShared(-1 - suffixLength)) suffixLength++
+  const parts = segmentLists[0]!
+  const [kind = '', ...rest] = [
+    ...parts.slice(0, prefixLength),
+    '*',
+    ...(suffixLength === 0 ? [] : parts.slice(-suffixLength)),
+  ]
   return kind + rest.join('/')
 }
 
-export function escapeName(name: string): string {
+export function escapeNameSegment(name: string): string {
   // Baselines are committed: what looks like a key is none of their business.
-  return sentenceWithoutSecrets(name).replace(
-    /[%/|]/g,
-    character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
-  )
+  return redactMessage(name).replace(/[%/|]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
 }
 
 /** The last part of a name, as people say it: `db1` of `node:prod/db1`. */
-export function lastPart(name: string): string {
+export function getLastNameSegment(name: string): string {
   return name.slice(Math.max(name.lastIndexOf('/'), name.indexOf(':')) + 1)
 }
 
-function path(...parts: readonly (string | undefined)[]): string {
-  return parts.flatMap(part => (part === undefined ? [] : escapeName(part))).join('/')
+function joinSegments(...parts: readonly (string | undefined)[]): string {
+  return parts.flatMap(part => (part === undefined ? [] : escapeNameSegment(part))).join('/')
 }
 
 /** The start of a public key tells peers of a file apart; the comment above a peer may repeat. */
-function peerName({ publicKey }: { readonly publicKey: { readonly kind: string; readonly value?: string } }): string {
+function getPeerName({
+  publicKey,
+}: {
+  readonly publicKey: { readonly kind: string; readonly value?: string }
+}): string {
   return publicKey.kind === 'known' ? (publicKey.value ?? '').slice(0, 8) : 'unknown'
 }
 
-function placeOf(node: Node, cluster: Cluster | undefined, part: Location['part']): Thing | undefined {
+function findLocationEntity(
+  node: Node,
+  cluster: Cluster | undefined,
+  part: LocationEntity['part'],
+): Entity | undefined {
   const { datacenter, rack } = node.location
-  const found = cluster?.datacenters.find(one => datacenter.kind === 'known' && one.name === datacenter.value)
-  if (part === 'datacenter') return found
-  return found?.racks.find(one => rack.kind === 'known' && one.name === rack.value)
+  const match = cluster?.datacenters.find(
+    candidate => datacenter.kind === 'known' && candidate.name === datacenter.value,
+  )
+  if (part === 'datacenter') return match
+  return match?.racks.find(candidate => rack.kind === 'known' && candidate.name === rack.value)
 }

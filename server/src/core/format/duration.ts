@@ -1,6 +1,6 @@
 /** Formats durations for messages, reports, hovers and the panel. */
 import { roundEstimate, roundLowerBound } from './significant-digits.ts'
-import { trimNumber } from './words.ts'
+import { formatDecimal } from './words.ts'
 
 /**
  * - `exact`, for configured values: the largest unit that divides the duration (`90 s`, `150 min`, `1 d`).
@@ -30,10 +30,10 @@ function formatAmount(millis: number, unit: Unit, precision: DurationPrecision):
   const amount = millis / millisPerUnit[unit]
   switch (precision) {
     case 'exact':
-      return trimNumber(amount)
+      return formatDecimal(amount)
     case 'rounded':
       if (unit === 's') return Number.isInteger(amount) ? amount : amount.toFixed(1)
-      return unit === 'min' ? Math.round(amount) : trimNumber(amount)
+      return unit === 'min' ? Math.round(amount) : formatDecimal(amount)
     case 'estimate':
       return roundEstimate(amount)
     case 'lowerBound':

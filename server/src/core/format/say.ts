@@ -4,46 +4,47 @@
  *
  *     say`${seeds} [is|are] no [node|nodes] of ${datacenter}.`
  */
-import { list } from './words.ts'
+import { formatList } from './words.ts'
 
 interface Named {
   readonly name: string
 }
 /** Something false leaves its place empty. */
-type Part = string | number | Named | readonly string[] | readonly Named[] | false | undefined
+type TemplateValue = string | number | Named | readonly string[] | readonly Named[] | false | undefined
 
 /**
  * A text with its parts put in: things by their names, lists as `a, b and 3 more`. `[is|are]` takes the form that fits
  * the last list or number before it, or the first one after it where none is before.
  */
-export function say(texts: TemplateStringsArray, ...parts: readonly Part[]): string {
-  const counts = parts.map(countOf)
-  const first = counts.find(count => count !== undefined)
-  let latest = first
-  return texts
-    .map((text, at) => {
-      const before = at === 0 ? undefined : counts[at - 1]
-      if (before !== undefined) latest = before
-      const isOne = latest === 1
+export function msg(strings: TemplateStringsArray, ...values: readonly TemplateValue[]): string {
+  const counts = values.map(getCount)
+  const firstCount = counts.find(count => count !== undefined)
+  let currentCount = firstCount
+  return strings
+    .map((text, index) => {
+      const precedingCount = index === 0 ? undefined : counts[index - 1]
+      if (precedingCount !== undefined) currentCount = precedingCount
+      const isSingular = currentCount === 1
       return (
-        sayPart(parts[at - 1]) + text.replace(/\[([^[\]|]*)\|([^[\]|]*)\]/g, (_, one, many) => (isOne ? one : many))
+        formatValue(values[index - 1]) +
+        text.replace(/\[([^[\]|]*)\|([^[\]|]*)\]/g, (_, singular, plural) => (isSingular ? singular : plural))
       )
     })
     .join('')
 }
 
 /** Sentences behind one another; what is false is left out. */
-export function sentences(...all: readonly (string | false | undefined)[]): string {
-  return all.filter(Boolean).join(' ')
+export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ')
 }
 
-function countOf(part: Part): number | undefined {
-  if (typeof part === 'number') return part
-  return Array.isArray(part) ? part.length : undefined
+function getCount(value: TemplateValue): number | undefined {
+  if (typeof value === 'number') return value
+  return Array.isArray(value) ? value.length : undefined
 }
 
-function sayPart(part: Part): string {
-  if (part === undefined || part === false) return ''
-  if (typeof part !== 'object') return String(part)
-  return 'name' in part ? part.name : list(part.map(each => (typeof each === 'string' ? each : each.name)))
+function formatValue(value: TemplateValue): string {
+  if (value === undefined || value === false) return ''
+  if (typeof value !== 'object') return String(value)
+  return 'name' in value ? value.name : formatList(value.map(item => (typeof item === 'string' ? item : item.name)))
 }

@@ -6,28 +6,36 @@ import { formatDuration } from './duration.ts'
 import { roundEstimate, roundLowerBound } from './significant-digits.ts'
 
 /** `atLeast`: no machine does better. `about`: it may be a little more or less. `exact`: it is so. */
-export type Relation = 'atLeast' | 'about' | 'exact'
-export type ToldUnit = 'ms' | 's' | 'B' | 'B/s' | 'share'
+export type EstimatePrecision = 'atLeast' | 'about' | 'exact'
+export type EstimateUnit = 'ms' | 's' | 'B' | 'B/s' | 'share'
 
-export interface ToldAmount {
+export interface Estimate {
   readonly value: number
-  readonly unit: ToldUnit
-  readonly relation: Relation
+  readonly unit: EstimateUnit
+  readonly relation: EstimatePrecision
 }
 
-const relations: { readonly [R in Relation]: string } = { atLeast: 'at least', about: 'about', exact: 'exactly' }
+const precisionLabels: { readonly [R in EstimatePrecision]: string } = {
+  atLeast: 'at least',
+  about: 'about',
+  exact: 'exactly',
+}
 
 /** `at least 11 h`, `about 7.6 GB`, `exactly 50 ms`. */
-export function sayTold({ value, unit, relation }: ToldAmount): string {
-  return `${relations[relation]} ${sayAmount(value, unit, relation)}`
+export function formatEstimate({ value, unit, relation }: Estimate): string {
+  return `${precisionLabels[relation]} ${formatEstimateAmount(value, unit, relation)}`
 }
 
 /** The amount alone, for tables whose head says the relation. */
-export function sayAmount(value: number, unit: ToldUnit, relation: Relation = 'about'): string {
-  const isBound = relation === 'atLeast'
+export function formatEstimateAmount(
+  value: number,
+  unit: EstimateUnit,
+  precision: EstimatePrecision = 'about',
+): string {
+  const isLowerBound = precision === 'atLeast'
   if (unit === 's' || unit === 'ms')
-    return formatDuration(unit === 's' ? value * 1000 : value, isBound ? 'lowerBound' : 'estimate')
-  const round = isBound ? roundLowerBound : roundEstimate
+    return formatDuration(unit === 's' ? value * 1000 : value, isLowerBound ? 'lowerBound' : 'estimate')
+  const round = isLowerBound ? roundLowerBound : roundEstimate
   if (unit === 'share') return `${round(value * 100)} %`
   const [name, size] = byteUnits.find(([, bytes]) => value >= bytes) ?? ['bytes', 1]
   return `${round(value / size)} ${name}${unit === 'B/s' ? '/s' : ''}`

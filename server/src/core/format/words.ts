@@ -4,17 +4,17 @@
  */
 
 /** At most `most` words: `none`, `db1`, `db1 and db2`, `db1, db2 and 5 more`. */
-export function list(names: readonly string[], most = 3): string {
+export function formatList(names: readonly string[], maxItems = 3): string {
   if (names.length === 0) return 'none'
   if (names.length === 1) return names[0]!
-  if (names.length <= most) return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-  return `${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} more`
+  if (names.length <= maxItems) return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
+  return `${names.slice(0, maxItems - 1).join(', ')} and ${names.length - maxItems + 1} more`
 }
 
 /** The first `shown` names with commas, and how many are left: `db1, db2`, `db1, db2 and 5 more`; empty for none. */
-export function listFirst(names: readonly string[], shown: number): string {
-  const first = names.slice(0, shown).join(', ')
-  return names.length > shown ? `${first} and ${names.length - shown} more` : first
+export function formatTruncatedList(names: readonly string[], maxNames: number): string {
+  const listed = names.slice(0, maxNames).join(', ')
+  return names.length > maxNames ? `${listed} and ${names.length - maxNames} more` : listed
 }
 
 export function capitalize(text: string): string {
@@ -22,12 +22,12 @@ export function capitalize(text: string): string {
 }
 
 /** `1 node`, `3 nodes`. */
-export function count(number: number, noun: string, plural = `${noun}s`): string {
-  return `${number} ${number === 1 ? noun : plural}`
+export function pluralize(count: number, noun: string, plural = `${noun}s`): string {
+  return `${count} ${count === 1 ? noun : plural}`
 }
 
 /** Bytes in the greatest binary unit that is not under one: `512 bytes`, `8 GiB`, `1.5 MiB`. */
-export function sayBytes(bytes: number): string {
+export function formatBytes(bytes: number): string {
   for (const [unit, size] of [
     ['GiB', 2 ** 30],
     ['MiB', 2 ** 20],
@@ -41,6 +41,6 @@ export function sayBytes(bytes: number): string {
 }
 
 /** A number with at most one decimal. */
-export function trimNumber(number: number): string {
-  return String(Math.round(number * 10) / 10)
+export function formatDecimal(value: number): string {
+  return String(Math.round(value * 10) / 10)
 }

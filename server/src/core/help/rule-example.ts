@@ -2,7 +2,7 @@
  * Renders a rule's example as Markdown: a sentence that describes the setup, then each file under its path. The fixture
  * notation is described in CONTRIBUTING.md; its marks are for the tests and are left out.
  */
-import { capitalize, count } from '../format/words.ts'
+import { capitalize, pluralize } from '../format/words.ts'
 
 const markLine = /^\s*(?:#|--|\/\/|!)\s*\^+(?:\.\.\.)?\s*(?:💡\s*)?(?:error|warning|info|hint)\[/u
 
@@ -12,7 +12,7 @@ interface Section {
   readonly lines: string[]
 }
 
-export function exampleMarkdown(fixture: string): string {
+export function renderRuleExample(fixture: string): string {
   const sections = splitSections(fixture)
   const headers = sections.map(({ header }) => header)
   const editIndex = headers.includes('edit') ? headers.indexOf('edit') : headers.length
@@ -54,13 +54,13 @@ function renderRevision(sections: readonly Section[]): string[] {
 }
 
 /** `shape` is datacenters × nodes, such as `2x3`. */
-function describeCluster(shape: string): string {
-  const [datacenters, nodes] = shape.split('x').map(Number)
-  const nodeCount = count(nodes!, 'node')
+function describeCluster(size: string): string {
+  const [datacenters, nodes] = size.split('x').map(Number)
+  const nodeCount = pluralize(nodes!, 'node')
   return `a healthy cluster of ${datacenters === 1 ? nodeCount : `${datacenters} datacenters with ${nodeCount} each`}`
 }
 
-const languages: readonly (readonly [RegExp, string])[] = [
+const languageByExtension: readonly (readonly [RegExp, string])[] = [
   [/\.ya?ml(?:\.j2)?$/, 'yaml'],
   [/\.cql$/, 'sql'],
   [/\.sh$/, 'bash'],
@@ -73,6 +73,6 @@ function renderFile({ header, lines }: Section): string {
   if (removedKey && code === '') return `\`${removedKey}\` is removed from \`${path}\`.`
   const removal = removedKey ? `; \`${removedKey}\` is not set` : ''
   const note = patch ? ` (excerpt${removal})` : ''
-  const language = languages.find(([extension]) => extension.test(path))?.[1] ?? 'text'
+  const language = languageByExtension.find(([extension]) => extension.test(path))?.[1] ?? 'text'
   return `\`${path}\`${note}\n\n\`\`\`${language}\n${code}\n\`\`\``
 }

@@ -1,10 +1,10 @@
 /** All rules as plain data: what `foretell rules` prints and other programs read. */
 import { allRules } from '../rules/all-rules.ts'
-import { type Certainty, type Effect, type Scope, type Severity, severityOf } from '../rules/rule.ts'
+import { type Certainty, type Effect, type RuleScope, type Severity, severityByEffect } from '../rules/rule.ts'
 
 export interface RuleEntry {
   readonly id: string
-  readonly scope: Scope
+  readonly scope: RuleScope
   readonly severities: readonly Severity[]
   readonly effects: readonly Effect[]
   readonly certainty: Certainty
@@ -16,16 +16,16 @@ export interface RuleEntry {
 }
 
 /** By id. */
-export function ruleEntries(): readonly RuleEntry[] {
-  return allRules.map(({ id, scope, effects, certainty, releases, title, why, remedy, sources }) => ({
+export function listRuleEntries(): readonly RuleEntry[] {
+  return allRules.map(({ id, scope, effects, certainty, versions, title, rationale, remedy, sources }) => ({
     id,
     scope,
-    severities: [...new Set(effects.map(effect => severityOf[effect]))],
+    severities: [...new Set(effects.map(effect => severityByEffect[effect]))],
     effects,
     certainty,
-    releases,
+    releases: versions,
     title,
-    why,
+    why: rationale,
     remedy,
     sources,
   }))

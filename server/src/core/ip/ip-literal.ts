@@ -6,10 +6,10 @@
 /**
  * `java` takes octets with leading zeros (`010` is ten) and an IPv4 address before a `::`; `inet_pton` refuses both.
  */
-export type IpReader = 'inet_pton' | 'java'
+export type IpDialect = 'inet_pton' | 'java'
 
 /** Four decimal octets; undefined for anything else. */
-export function readIpv4(text: string, reader: IpReader): bigint | undefined {
+export function parseIpv4(text: string, dialect: IpDialect): bigint | undefined {
   let value = 0
   let octets = 0
   let octet = 0
@@ -17,10 +17,10 @@ export function readIpv4(text: string, reader: IpReader): bigint | undefined {
   for (let i = 0; i <= text.length; i++) {
     const code = i < text.length ? text.charCodeAt(i) : 46
     if (code >= 48 && code <= 57) {
-      const afterZero = digits > 0 && octet === 0
+      const hasLeadingZero = digits > 0 && octet === 0
       octet = octet * 10 + code - 48
       digits++
-      if (octet > 255 || digits > 3 || (afterZero && reader === 'inet_pton')) return undefined
+      if (octet > 255 || digits > 3 || (hasLeadingZero && dialect === 'inet_pton')) return undefined
     } else if (code === 46 && digits > 0 && octets < 4) {
       value = value * 256 + octet
       octets++
@@ -32,15 +32,15 @@ export function readIpv4(text: string, reader: IpReader): bigint | undefined {
 }
 
 /** No IPv6 address that either reader takes is written with more characters. */
-const longestIpv6 = 47
+const maxIpv6Length = 47
 
 /** Groups of hexadecimal digits, one `::`, and an IPv4 address at the end; no zone, no brackets. */
-export function readIpv6(text: string, reader: IpReader): bigint | undefined {
-  if (text.length > longestIpv6) return undefined
+export function parseIpv6(text: string, dialect: IpDialect): bigint | undefined {
+  if (text.length > maxIpv6Length) return undefined
   const gap = text.indexOf('::')
   if (gap !== text.lastIndexOf('::')) return undefined
-  const before = groupsOf(gap < 0 ? text : text.slice(0, gap), reader, gap < 0 || reader === 'java')
-  const after = gap < 0 ? [] : groupsOf(text.slice(gap + 2), reader, true)
+  const before = parseGroups(gap < 0 ? text : text.slice(0, gap), dialect, gap < 0 || dialect === 'java')
+  const after = gap < 0 ? [] : parseGroups(text.slice(gap + 2), dialect, true)
   if (!before || !after) return undefined
   const missing = 8 - before.length - after.length
   if (gap < 0 ? missing !== 0 : missing < 1) return undefined
@@ -52,14 +52,14 @@ export function readIpv6(text: string, reader: IpReader): bigint | undefined {
 }
 
 /** Groups of 16 bits between colons. */
-function groupsOf(text: string, reader: IpReader, mayEndInIpv4: boolean): number[] | undefined {
+function parseGroups(text: string, dialect: IpDialect, mayEndInIpv4: boolean): number[] | undefined {
   if (text === '') return []
   const groups: number[] = []
-  const words = text.split(':')
-  for (const [index, word] of words.entries()) {
-    if (/^[0-9a-f]{1,4}$/i.test(word)) groups.push(Number.parseInt(word, 16))
+  const parts = text.split(':')
+  for (const [index, part] of parts.entries()) {
+    if (/^[0-9a-f]{1,4}$/i.test(part)) groups.push(Number.parseInt(part, 16))
     else {
-      const ipv4 = mayEndInIpv4 && index === words.length - 1 ? readIpv4(word, reader) : undefined
+      const ipv4 = mayEndInIpv4 && index === parts.length - 1 ? parseIpv4(part, dialect) : undefined
       if (ipv4 === undefined) return undefined
       groups.push(Number(ipv4 >> 16n), Number(ipv4 & 0xffffn))
     }

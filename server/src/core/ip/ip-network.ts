@@ -1,5 +1,5 @@
 /** Addresses and prefixes as numbers: reading, one spelling for each, containment, longest match, exact summaries. */
-import { readIpv4, readIpv6 } from './ip-literal.ts'
+import { parseIpv4, parseIpv6 } from './ip-literal.ts'
 
 export interface IpAddress {
   readonly family: 4 | 6
@@ -13,91 +13,91 @@ export interface IpPrefix extends IpAddress {
 }
 
 /** Bits of an address of a family. */
-export const widthOf = (family: 4 | 6) => (family === 4 ? 32 : 128)
+export const getAddressWidth = (family: 4 | 6) => (family === 4 ? 32 : 128)
 
 /**
  * A literal address; `::ffff:a.b.c.d` counts as IPv4, as Java reads it. A zone after `%` is dropped. Undefined for
  * anything else.
  */
-export function readAddress(text: string): IpAddress | undefined {
-  const bare = text.trim().replace(/^\[(.*)\]$/, '$1')
-  if (bare.length > 80) return undefined
-  if (!bare.includes(':')) {
-    const bits = readIpv4(bare, 'java')
+export function parseIpAddress(text: string): IpAddress | undefined {
+  const literal = text.trim().replace(/^\[(.*)\]$/, '$1')
+  if (literal.length > 80) return undefined
+  if (!literal.includes(':')) {
+    const bits = parseIpv4(literal, 'java')
     return bits === undefined ? undefined : { family: 4, bits }
   }
-  const bits = readIpv6(bare.replace(/%[\w.-]+$/, ''), 'java')
+  const bits = parseIpv6(literal.replace(/%[\w.-]+$/, ''), 'java')
   if (bits === undefined) return undefined
   return bits >> 32n === 0xffffn ? { family: 4, bits: bits & 0xffffffffn } : { family: 6, bits }
 }
 
 /** The one spelling of an address: dotted for IPv4, RFC 5952 for IPv6. */
-export function showAddress(address: IpAddress): string {
+export function formatIpAddress(address: IpAddress): string {
   if (address.family === 4) return [24n, 16n, 8n, 0n].map(shift => (address.bits >> shift) & 0xffn).join('.')
-  const words = Array.from({ length: 8 }, (_, index) => Number((address.bits >> BigInt(112 - 16 * index)) & 0xffffn))
-  let best = { start: 0, length: 1 }
+  const groups = Array.from({ length: 8 }, (_, index) => Number((address.bits >> BigInt(112 - 16 * index)) & 0xffffn))
+  let zeroRun = { start: 0, length: 1 }
   for (let start = 0; start < 8; start++) {
     let end = start
-    while (end < 8 && words[end] === 0) end++
-    if (end - start > best.length) best = { start, length: end - start }
+    while (end < 8 && groups[end] === 0) end++
+    if (end - start > zeroRun.length) zeroRun = { start, length: end - start }
   }
-  const hex = (part: readonly number[]) => part.map(word => word.toString(16)).join(':')
-  if (best.length === 1) return hex(words)
-  return `${hex(words.slice(0, best.start))}::${hex(words.slice(best.start + best.length))}`
+  const formatGroups = (part: readonly number[]) => part.map(group => group.toString(16)).join(':')
+  if (zeroRun.length === 1) return formatGroups(groups)
+  return `${formatGroups(groups.slice(0, zeroRun.start))}::${formatGroups(groups.slice(zeroRun.start + zeroRun.length))}`
 }
 
-const plainIpv4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/
+const canonicalIpv4Pattern = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/
 
 /** A literal address in its one spelling; undefined for names, placeholders and rubbish. */
-export function normaliseAddress(text: string): string | undefined {
-  if (plainIpv4.test(text)) return text
-  const address = readAddress(text)
-  return address && showAddress(address)
+export function normalizeIpAddress(text: string): string | undefined {
+  if (canonicalIpv4Pattern.test(text)) return text
+  const address = parseIpAddress(text)
+  return address && formatIpAddress(address)
 }
 
 /** `address/length`; without a length the whole address. Host bits are cut off. */
-export function readPrefix(text: string): IpPrefix | undefined {
+export function parseIpPrefix(text: string): IpPrefix | undefined {
   const match = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text.trim())
-  const address = match ? readAddress(match[1]!) : undefined
+  const address = match ? parseIpAddress(match[1]!) : undefined
   if (!address) return undefined
-  const length = match![2] === undefined ? widthOf(address.family) : Number(match![2])
-  return length > widthOf(address.family) ? undefined : prefixOf(address, length)
+  const length = match![2] === undefined ? getAddressWidth(address.family) : Number(match![2])
+  return length > getAddressWidth(address.family) ? undefined : toIpPrefix(address, length)
 }
 
 /** The network of `length` that holds an address. */
-export function prefixOf(address: IpAddress, length: number): IpPrefix {
-  const host = BigInt(widthOf(address.family) - length)
-  return { family: address.family, bits: (address.bits >> host) << host, length }
+export function toIpPrefix(address: IpAddress, length: number): IpPrefix {
+  const hostBits = BigInt(getAddressWidth(address.family) - length)
+  return { family: address.family, bits: (address.bits >> hostBits) << hostBits, length }
 }
 
-export function showPrefix(prefix: IpPrefix): string {
-  return `${showAddress(prefix)}/${prefix.length}`
+export function formatIpPrefix(prefix: IpPrefix): string {
+  return `${formatIpAddress(prefix)}/${prefix.length}`
 }
 
 /** Equal for equal networks alone; a key for maps. */
-export function prefixKey(prefix: IpPrefix): string | number {
+export function getPrefixKey(prefix: IpPrefix): string | number {
   return prefix.family === 4 ? Number(prefix.bits) * 64 + prefix.length : `${prefix.bits.toString(36)}/${prefix.length}`
 }
 
-export function samePrefix(a: IpPrefix, b: IpPrefix): boolean {
+export function isSamePrefix(a: IpPrefix, b: IpPrefix): boolean {
   return a.family === b.family && a.length === b.length && a.bits === b.bits
 }
 
 /** Whether `inner`, an address or a network, lies in `outer` as a whole. */
-export function holds(outer: IpPrefix, inner: IpAddress | IpPrefix): boolean {
-  const length = 'length' in inner ? inner.length : widthOf(inner.family)
+export function prefixContains(outer: IpPrefix, inner: IpAddress | IpPrefix): boolean {
+  const length = 'length' in inner ? inner.length : getAddressWidth(inner.family)
   if (outer.family !== inner.family || length < outer.length) return false
-  const host = BigInt(widthOf(outer.family) - outer.length)
-  return outer.bits >> host === inner.bits >> host
+  const hostBits = BigInt(getAddressWidth(outer.family) - outer.length)
+  return outer.bits >> hostBits === inner.bits >> hostBits
 }
 
-export function overlap(a: IpPrefix, b: IpPrefix): boolean {
-  return holds(a, b) || holds(b, a)
+export function prefixesOverlap(a: IpPrefix, b: IpPrefix): boolean {
+  return prefixContains(a, b) || prefixContains(b, a)
 }
 
 export type AddressKind = 'unspecified' | 'loopback' | 'multicast' | 'broadcast' | 'link-local' | 'private' | 'public'
 
-const kinds: readonly (readonly [string, AddressKind])[] = [
+const specialRanges: readonly (readonly [string, AddressKind])[] = [
   ['0.0.0.0/32', 'unspecified'],
   ['255.255.255.255/32', 'broadcast'],
   ['127.0.0.0/8', 'loopback'],
@@ -113,21 +113,21 @@ const kinds: readonly (readonly [string, AddressKind])[] = [
   ['fe80::/10', 'link-local'],
   ['fc00::/7', 'private'],
 ]
-const kindPrefixes = kinds.map(([text, kind]) => ({ prefix: readPrefix(text)!, kind }))
+const specialPrefixes = specialRanges.map(([text, kind]) => ({ prefix: parseIpPrefix(text)!, kind }))
 
 /**
  * What an address is for, by the registries of special-purpose addresses; `private` includes carrier-grade NAT and
  * unique local.
  */
-export function kindOfAddress(address: IpAddress): AddressKind {
-  return kindPrefixes.find(({ prefix }) => holds(prefix, address))?.kind ?? 'public'
+export function classifyIpAddress(address: IpAddress): AddressKind {
+  return specialPrefixes.find(({ prefix }) => prefixContains(prefix, address))?.kind ?? 'public'
 }
 
 /** Whether a text is a loopback address or `localhost`. */
 export function isLoopback(text: string): boolean {
   if (/^(?!127)\d{1,3}\./.test(text)) return false
-  const address = readAddress(text)
-  return address ? kindOfAddress(address) === 'loopback' : text === 'localhost'
+  const address = parseIpAddress(text)
+  return address ? classifyIpAddress(address) === 'loopback' : text === 'localhost'
 }
 
 /**
@@ -151,11 +151,11 @@ export class PrefixTable<T> {
 
   /** What the longest prefix that holds the address belongs to. */
   find(address: IpAddress): T | undefined {
-    const width = widthOf(address.family)
+    const width = getAddressWidth(address.family)
     for (const key of this.#lengths) {
       if (key - (key % 1000) !== address.family * 1000) continue
-      const host = BigInt(width - (key % 1000))
-      const value = this.#tables.get(key)!.get((address.bits >> host) << host)
+      const hostBits = BigInt(width - (key % 1000))
+      const value = this.#tables.get(key)!.get((address.bits >> hostBits) << hostBits)
       if (value !== undefined) return value
     }
     return undefined
@@ -163,12 +163,12 @@ export class PrefixTable<T> {
 }
 
 /** The fewest prefixes that hold exactly the same addresses. */
-export function summarise(prefixes: readonly IpPrefix[]): IpPrefix[] {
+export function aggregatePrefixes(prefixes: readonly IpPrefix[]): IpPrefix[] {
   const sorted = [...prefixes].sort((a, b) => a.family - b.family || Number(a.bits - b.bits) || a.length - b.length)
   const stack: IpPrefix[] = []
   for (const prefix of sorted) {
     const top = stack[stack.length - 1]
-    if (top && holds(top, prefix)) continue
+    if (top && prefixContains(top, prefix)) continue
     stack.push(prefix)
     for (
       let b = stack[stack.length - 1]!, a = stack[stack.length - 2];
@@ -176,9 +176,9 @@ export function summarise(prefixes: readonly IpPrefix[]): IpPrefix[] {
       b = stack[stack.length - 1]!, a = stack[stack.length - 2]
     ) {
       if (a.family !== b.family || a.length !== b.length || a.length === 0) break
-      const joined = prefixOf(a, a.length - 1)
-      if (!holds(joined, b) || !samePrefix(joined, { ...a, length: a.length - 1 })) break
-      stack.splice(-2, 2, joined)
+      const merged = toIpPrefix(a, a.length - 1)
+      if (!prefixContains(merged, b) || !isSamePrefix(merged, { ...a, length: a.length - 1 })) break
+      stack.splice(-2, 2, merged)
     }
   }
   return stack
@@ -186,6 +186,6 @@ export function summarise(prefixes: readonly IpPrefix[]): IpPrefix[] {
 
 /** Whether an address is written behind its network: `10.0.0.5/24`. */
 export function hasHostBits({ family, bits, length }: IpAddress & { readonly length: number }): boolean {
-  const width = widthOf(family)
+  const width = getAddressWidth(family)
   return length < width && BigInt.asUintN(width - length, bits) !== 0n
 }

@@ -1,46 +1,46 @@
 /** Parsed files become nodes, clusters, keyspaces and meshes. What did not change stays the same object. */
 
 import { GenerationalCache } from '../cache/generational-cache.ts'
-import { memo, memoizeWithKey } from '../cache/memo.ts'
-import { parseRelease, type Release } from '../catalog/release.ts'
-import { newestStableLine, releaseLines } from '../catalog/releases/release-lines.ts'
-import { addTo } from '../collections/groups.ts'
+import { memoize, memoizeWithKey } from '../cache/memo.ts'
+import { type CassandraVersion, parseVersion } from '../catalog/release.ts'
+import { allVersionSeries, latestStableSeries } from '../catalog/releases/release-lines.ts'
+import { addToGroup } from '../collections/groups.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { gatherDeployments } from '../deployments/gather-deployments.ts'
-import { isExcerptOf } from '../source/excerpt.ts'
+import { collectDeployments } from '../deployments/gather-deployments.ts'
+import { isExcerptKey } from '../source/excerpt.ts'
 import { knownValue } from '../source/fact.ts'
 import { isRendered } from '../source/rendered-file.ts'
-import { baseName, folderOf, type SourceFile } from '../source/source-file.ts'
-import { textBefore } from '../strings/text-ends.ts'
+import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
+import { substringBefore } from '../strings/text-ends.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/file.ts'
-import { inferRelease, narrowRelease } from '../validation/cassandra-yaml/infer-release.ts'
-import { assembleCluster, clustersOfFile, nameClusters } from './cluster/assemble-cluster.ts'
+import { inferVersion, narrowVersions } from '../validation/cassandra-yaml/infer-release.ts'
+import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
-import { stockClusterName } from './cluster/cluster-name.ts'
+import { defaultClusterName } from './cluster/cluster-name.ts'
 import { gatherClusters } from './cluster/gather-clusters.ts'
-import type { ForetellSubject } from './foretell-subject.ts'
+import type { ProjectSubject } from './foretell-subject.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import {
+  assignSchemas,
   mergeSchemaAssignments,
   type SchemaAssignment,
-  schemasByCluster,
   type UnassignedKeyspace,
 } from './keyspace/schemas-of-clusters.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
-import { tieWireGuardByAddress } from './mesh/wireguard-addresses.ts'
-import { draftsOfDeployments, parseRendered } from './node/deployed-nodes.ts'
-import { distinguishNames, gatherNodes } from './node/gather-nodes.ts'
+import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
+import { createDeployedDrafts, parseRenderedFile } from './node/deployed-nodes.ts'
+import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
-import { nodeOfDraft } from './node/node-facts.ts'
-import { noNodesAmong } from './node/non-node-files.ts'
-import { draftsOfOptionFiles } from './node/option-files-alone.ts'
+import { createNode } from './node/node-facts.ts'
+import { findNonNodeRoles } from './node/non-node-files.ts'
+import { createJvmOptionDrafts } from './node/option-files-alone.ts'
 import { isTestResource } from './node/standing.ts'
 import { findUnusedFiles, type UnusedFile } from './node/unused-files.ts'
-import type { Declared } from './project-config/declared.ts'
-import type { DeclaredFolders } from './project-config/declared-folders.ts'
+import type { ProjectConfig } from './project-config/declared.ts'
+import type { ProjectConfigIndex } from './project-config/declared-folders.ts'
 
 export interface Model {
   readonly clusters: readonly Cluster[]
@@ -53,29 +53,29 @@ export interface Model {
   readonly keyspaces: readonly Keyspace[]
   /** Keyspaces that were found and fit no cluster. */
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  readonly leftOutSchemas: SchemaAssignment['leftOut']
+  readonly omittedSchemas: SchemaAssignment['omitted']
   /** For a schema that several clusters share, those whose findings in it are reported, the main one first. */
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
   readonly meshes: readonly Mesh[]
-  readonly declared: DeclaredFolders
+  readonly configs: ProjectConfigIndex
   readonly deployments: readonly Deployment[]
   /** Files that deployments make for their nodes, and CQL that stands in other files. */
-  readonly rendered: readonly ParsedFile[]
+  readonly renderedFiles: readonly ParsedFile[]
   /** Each foretell.yaml with its clusters. */
-  readonly foretells: readonly ForetellSubject[]
+  readonly projects: readonly ProjectSubject[]
   /**
    * Of a file that belongs to no node: that of the only cluster which its foretell.yaml speaks of, else what is stated.
    */
-  releaseOfOthers(path: string): Release
+  getFallbackVersion(path: string): CassandraVersion
 }
 
 export interface ModelCaches {
   readonly nodes: GenerationalCache
   readonly clusters: GenerationalCache
   readonly meshes: GenerationalCache
-  readonly foretells: GenerationalCache
+  readonly projects: GenerationalCache
   readonly deployments: GenerationalCache
-  readonly lists: GenerationalCache
+  readonly nodeLists: GenerationalCache
 }
 
 export function createModelCaches(): ModelCaches {
@@ -83,70 +83,74 @@ export function createModelCaches(): ModelCaches {
     nodes: new GenerationalCache(),
     clusters: new GenerationalCache(),
     meshes: new GenerationalCache(),
-    foretells: new GenerationalCache(),
+    projects: new GenerationalCache(),
     deployments: new GenerationalCache(),
-    lists: new GenerationalCache(),
+    nodeLists: new GenerationalCache(),
   }
 }
 
 /** Independent caches for a hypothetical snapshot, in which the files at the `changed` paths have other texts. */
 export function forkModelCaches(
-  { nodes, clusters, meshes, foretells, deployments, lists }: ModelCaches,
+  { nodes, clusters, meshes, projects, deployments, nodeLists }: ModelCaches,
   changed: ReadonlySet<string>,
 ): ModelCaches {
   return {
     nodes: nodes.fork(),
     clusters: clusters.fork(),
     meshes: meshes.fork(),
-    foretells: foretells.fork(),
-    deployments: deployments.fork(key => !isExcerptOf(key, changed)),
-    lists: lists.fork(),
+    projects: projects.fork(),
+    deployments: deployments.fork(key => !isExcerptKey(key, changed)),
+    nodeLists: nodeLists.fork(),
   }
 }
 
 /** When nothing says more: any line, shown as the newest stable. */
-export const unstatedRelease: Release = { stated: false, line: newestStableLine, candidates: releaseLines }
+export const unspecifiedVersion: CassandraVersion = {
+  stated: false,
+  series: latestStableSeries,
+  candidates: allVersionSeries,
+}
 
 /** Files that one foretell.yaml speaks of, or none, and what they come to. */
-interface Part {
-  readonly declared: Declared
+interface ProjectPart {
+  readonly config: ProjectConfig
   readonly files: readonly ParsedFile[]
   /** What deployments render from them. */
-  readonly rendered: readonly ParsedFile[]
+  readonly renderedFiles: readonly ParsedFile[]
   readonly deployments: readonly Deployment[]
   readonly drafts: readonly NodeDraft[]
 }
 
 /** What the user says of the release of a path, over every other word on it. */
-export type StatedRelease = (path: string) => Release | undefined
+export type VersionOverride = (path: string) => CassandraVersion | undefined
 
 /** The model of a workspace. */
 export function buildModel(
   files: readonly ParsedFile[],
-  declared: DeclaredFolders,
-  stated: StatedRelease,
+  configs: ProjectConfigIndex,
+  getOverride: VersionOverride,
   caches: ModelCaches,
 ): Model {
-  const { parts, unusedFiles } = nameDrafts(partsOf(files, declared, caches), stated, caches)
-  const provisional = parts.map(part => provisionalNodes(part, stated, caches))
+  const { parts, unusedFiles } = nameDrafts(splitIntoParts(files, configs, caches), getOverride, caches)
+  const provisional = parts.map(part => buildProvisionalPart(part, getOverride, caches))
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
-  const models = provisional.map(one => {
-    const before = provisional.slice(0, provisional.indexOf(one)).reduce((sum, { groups }) => sum + groups.length, 0)
-    return modelOfPart(one, names.slice(before, before + one.groups.length), stated, caches)
+  const models = provisional.map(part => {
+    const offset = provisional.slice(0, provisional.indexOf(part)).reduce((sum, { groups }) => sum + groups.length, 0)
+    return buildPartModel(part, names.slice(offset, offset + part.groups.length), getOverride, caches)
   })
-  const foretells = models.flatMap(model => foretellOf(model, caches) ?? [])
-  const nodes = sameList(
+  const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
+  const nodes = internNodeList(
     'nodes',
     models.flatMap(model => model.nodes),
     caches,
   )
-  const templates = sameList(
+  const templates = internNodeList(
     'templates',
     models.flatMap(model => model.templates),
     caches,
   )
   for (const cache of Object.values(caches)) cache.endGeneration()
-  const byDeclared = new Map(models.map(model => [model.declared, model]))
+  const modelByConfig = new Map(models.map(model => [model.config, model]))
   return {
     clusters: models.flatMap(model => model.clusters),
     nodes,
@@ -154,75 +158,81 @@ export function buildModel(
     unusedFiles,
     keyspaces: [
       ...models.flatMap(model => model.clusters.flatMap(cluster => cluster.keyspaces)),
-      ...models.flatMap(model => model.homeless),
+      ...models.flatMap(model => model.standaloneKeyspaces),
     ],
     ...mergeSchemaAssignments(models),
     meshes: models.flatMap(model => model.meshes),
-    declared,
+    configs,
     deployments: parts.flatMap(part => part.deployments),
-    rendered: parts.flatMap(part => part.rendered),
-    foretells,
-    releaseOfOthers: path =>
-      stated(path) ?? byDeclared.get(declared.declaredFor(path))?.releaseOfOthers ?? unstatedRelease,
+    renderedFiles: parts.flatMap(part => part.renderedFiles),
+    projects,
+    getFallbackVersion: path =>
+      getOverride(path) ?? modelByConfig.get(configs.getConfig(path))?.fallbackVersion ?? unspecifiedVersion,
   }
 }
 
 /** The same array for the same nodes. */
-function sameList(name: string, nodes: readonly Node[], { lists }: ModelCaches): readonly Node[] {
-  return lists.getOrCompute(name, nodes, () => nodes)
+function internNodeList(name: string, nodes: readonly Node[], { nodeLists }: ModelCaches): readonly Node[] {
+  return nodeLists.getOrCompute(name, nodes, () => nodes)
 }
 
-function foretellOf({ declared, clusters }: ForetellSubject, caches: ModelCaches): ForetellSubject | undefined {
-  if (!declared.file) return undefined
-  return caches.foretells.getOrCompute(declared.file.path, [declared, ...clusters], () => ({ declared, clusters }))
+function findProjectSubject({ config, clusters }: ProjectSubject, caches: ModelCaches): ProjectSubject | undefined {
+  if (!config.file) return undefined
+  return caches.projects.getOrCompute(config.file.path, [config, ...clusters], () => ({ config, clusters }))
 }
 
-function partsOf(files: readonly ParsedFile[], declared: DeclaredFolders, caches: ModelCaches): readonly Part[] {
-  const filesOf = new Map<Declared, ParsedFile[]>()
+function splitIntoParts(
+  files: readonly ParsedFile[],
+  configs: ProjectConfigIndex,
+  caches: ModelCaches,
+): readonly ProjectPart[] {
+  const filesByConfig = new Map<ProjectConfig, ParsedFile[]>()
   for (const file of files) {
-    const governing = declared.declaredFor(file.file.path)
-    addTo(filesOf, governing, file)
+    const config = configs.getConfig(file.file.path)
+    addToGroup(filesByConfig, config, file)
   }
-  return [...filesOf].map(([governing, own]) => {
-    const deployments = gatherDeployments(
-      own.map(({ file }) => file),
+  return [...filesByConfig].map(([config, partFiles]) => {
+    const deployments = collectDeployments(
+      partFiles.map(({ file }) => file),
       caches.deployments,
     )
-    const uses = new Set(deployments.flatMap(deployment => [...deployment.uses]))
-    const parsed = new Map(own.map(file => [file.file, file]))
-    const deployed = draftsOfDeployments(deployments, governing, parsed)
-    const alone = uses.size === 0 ? own : own.filter(({ file }) => !uses.has(file.path))
-    const { drafts, unowned } = gatherNodes(alone, governing, deployed)
-    tieWireGuardByAddress(drafts, unowned)
-    const rendered = renderedFiles(deployments, deployed)
+    const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
+    const parsed = new Map(partFiles.map(file => [file.file, file]))
+    const deployed = createDeployedDrafts(deployments, config, parsed)
+    const standaloneFiles = usedPaths.size === 0 ? partFiles : partFiles.filter(({ file }) => !usedPaths.has(file.path))
+    const { drafts, unowned } = gatherNodes(standaloneFiles, config, deployed)
+    assignWireGuardByAddress(drafts, unowned)
+    const renderedFiles = listRenderedFiles(deployments, deployed)
     return {
-      declared: governing,
-      files: [...alone, ...rendered.filter(({ kind }) => kind === 'cql' || kind === 'wireguard')],
-      rendered,
+      config,
+      files: [...standaloneFiles, ...renderedFiles.filter(({ kind }) => kind === 'cql' || kind === 'wireguard')],
+      renderedFiles,
       deployments,
-      drafts: [...drafts, ...draftsOfOptionFiles(unowned, governing)],
+      drafts: [...drafts, ...createJvmOptionDrafts(unowned, config)],
     }
   })
 }
 
-function renderedFiles(deployments: readonly Deployment[], drafts: readonly NodeDraft[]): readonly ParsedFile[] {
-  const schemas = deployments.flatMap(deployment => deployment.schemas.map(parseRendered))
-  const ofNodes = drafts.flatMap(({ yaml, rackdc, topology, environmentScript, jvmOptions, wireguard }) =>
+function listRenderedFiles(deployments: readonly Deployment[], drafts: readonly NodeDraft[]): readonly ParsedFile[] {
+  const schemas = deployments.flatMap(deployment => deployment.schemas.map(parseRenderedFile))
+  const nodeFiles = drafts.flatMap(({ yaml, rackdc, topology, environmentScript, jvmOptions, wireguard }) =>
     [yaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].filter(file => file !== undefined),
   )
-  return [...schemas, ...new Set<ParsedFile>(ofNodes)].filter(({ file }) => isRendered(file))
+  return [...schemas, ...new Set<ParsedFile>(nodeFiles)].filter(({ file }) => isRendered(file))
 }
 
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */
-function nameDrafts(allParts: readonly Part[], stated: StatedRelease, caches: ModelCaches) {
-  const listCounted = ({ drafts }: Part) => drafts.filter(draft => draft.standing === 'node')
-  nameUnnamed(allParts.flatMap(part => part.drafts))
+function nameDrafts(allParts: readonly ProjectPart[], getOverride: VersionOverride, caches: ModelCaches) {
+  const listCounted = ({ drafts }: ProjectPart) => drafts.filter(draft => draft.role === 'node')
+  nameUnnamedDrafts(allParts.flatMap(part => part.drafts))
   const shortNames = new Map(allParts.flatMap(listCounted).map(draft => [draft, draft.name]))
-  distinguishNames([...shortNames.keys()])
+  disambiguateNodeNames([...shortNames.keys()])
   const unusedFiles: UnusedFile[] = []
   const parts = allParts.map(part => {
     const counted = listCounted(part)
-    const nodes = counted.map(draft => nodeOf(draft, releaseOfDraft(draft, part.declared, stated), caches))
+    const nodes = counted.map(draft =>
+      getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches),
+    )
     const unused = findUnusedFiles(nodes)
     for (const file of unused.values()) unusedFiles.push(file)
     const removed = new Set(counted.filter((_, i) => unused.has(nodes[i]!)))
@@ -230,149 +240,162 @@ function nameDrafts(allParts: readonly Part[], stated: StatedRelease, caches: Mo
   })
   if (unusedFiles.length > 0) {
     for (const [draft, name] of shortNames) draft.name = name
-    distinguishNames(parts.flatMap(listCounted))
+    disambiguateNodeNames(parts.flatMap(listCounted))
   }
   return { parts, unusedFiles }
 }
 
 /** Nodes before their cluster is known, which may tell their release. */
-interface ProvisionalPart extends Part {
+interface ProvisionalPart extends ProjectPart {
   readonly nodes: readonly Node[]
   /** Nodes by cluster. */
   readonly groups: readonly (readonly Node[])[]
-  readonly draftOf: ReadonlyMap<Node, NodeDraft>
+  readonly draftByNode: ReadonlyMap<Node, NodeDraft>
 }
 
-function provisionalNodes(part: Part, stated: StatedRelease, caches: ModelCaches): ProvisionalPart {
-  const draftOf = new Map<Node, NodeDraft>()
-  const understood = (draft: NodeDraft) => nodeOf(draft, releaseOfDraft(draft, part.declared, stated), caches)
-  const first = part.drafts.map(understood)
-  const noNodes = noNodesAmong(first)
-  const nodes = first.map((node, i) => {
+function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, caches: ModelCaches): ProvisionalPart {
+  const draftByNode = new Map<Node, NodeDraft>()
+  const toNode = (draft: NodeDraft) =>
+    getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches)
+  const initialNodes = part.drafts.map(toNode)
+  const nonNodeRoles = findNonNodeRoles(initialNodes)
+  const nodes = initialNodes.map((node, i) => {
     const draft = part.drafts[i]!
-    const standing = noNodes.get(node)
-    if (standing) draft.standing = standing
-    const settled = standing ? understood(draft) : node
-    draftOf.set(settled, draft)
-    return settled
+    const role = nonNodeRoles.get(node)
+    if (role) draft.role = role
+    const finalNode = role ? toNode(draft) : node
+    draftByNode.set(finalNode, draft)
+    return finalNode
   })
   const groups = gatherClusters(nodes.filter(node => node.counted))
-  return { ...part, nodes, groups, draftOf }
+  return { ...part, nodes, groups, draftByNode }
 }
 
-function nodeOf(draft: NodeDraft, release: Release, caches: ModelCaches): Node {
-  return caches.nodes.getOrCompute(nodeKey(draft, release), nodeInputs(draft), () => nodeOfDraft(draft, release))
+function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: ModelCaches): Node {
+  return caches.nodes.getOrCompute(getNodeCacheKey(draft, version), listNodeInputs(draft), () =>
+    createNode(draft, version),
+  )
 }
 
-function modelOfPart(
-  { declared, files, groups, nodes: provisional, draftOf }: ProvisionalPart,
+function buildPartModel(
+  { config, files, groups, nodes: provisional, draftByNode }: ProvisionalPart,
   names: readonly string[],
-  stated: StatedRelease,
+  getOverride: VersionOverride,
   caches: ModelCaches,
 ) {
-  const settled = groups.map((group, i) => {
-    const said =
-      stated(placeOfDraft(draftOf.get(group[0]!)!)) ?? declared.clusters.get(names[i]!)?.release ?? declared.release
-    const release = said ?? narrowRelease(group.map(node => node.release)) ?? unstatedRelease
+  const finalGroups = groups.map((group, i) => {
+    const configuredVersion =
+      getOverride(getPrimaryPath(draftByNode.get(group[0]!)!)) ??
+      config.clusters.get(names[i]!)?.release ??
+      config.release
+    const version = configuredVersion ?? narrowVersions(group.map(node => node.version)) ?? unspecifiedVersion
     return group.map(node =>
-      nodeOf(draftOf.get(node)!, node.declared.release ?? (node.release.stated ? node.release : release), caches),
+      getOrCreateNode(
+        draftByNode.get(node)!,
+        node.config.release ?? (node.version.stated ? node.version : version),
+        caches,
+      ),
     )
   })
-  const nodes = settled.flat()
+  const nodes = finalGroups.flat()
   const templates = provisional.filter(node => !node.counted)
-  const stands = templates.filter(({ standing }) => standing === 'template' || standing === 'alternative')
-  const base = folderOf(declared.file?.path ?? '')
-  const ends = files.filter(
+  const clusterTemplates = templates.filter(({ role }) => role === 'template' || role === 'alternative')
+  const configFolder = dirName(config.file?.path ?? '')
+  const wireguardFiles = files.filter(
     (file): file is ParsedWireGuard =>
-      file.kind === 'wireguard' && !file.isPeersOnly && !isTestResource(file.file.path, base),
+      file.kind === 'wireguard' && !file.isPeersOnly && !isTestResource(file.file.path, configFolder),
   )
-  const meshes = caches.meshes.getOrCompute(`meshes ${declared.file?.path ?? ''}`, [declared, ...ends, ...nodes], () =>
-    buildMeshes(ends, nodes, declared),
+  const meshes = caches.meshes.getOrCompute(
+    `meshes ${config.file?.path ?? ''}`,
+    [config, ...wireguardFiles, ...nodes],
+    () => buildMeshes(wireguardFiles, nodes, config),
   )
-  const assignment = schemasByCluster(files, settled, base)
-  const { schemasOf, homeless } = assignment
-  const clusters = settled.map((group, i) => {
-    const schemas = schemasOf.get(i) ?? []
-    const own = stands.filter(template => clustersOfFile(template.yaml, settled).includes(i))
+  const assignment = assignSchemas(files, finalGroups, configFolder)
+  const { schemasByCluster, standaloneSchemas } = assignment
+  const clusters = finalGroups.map((group, i) => {
+    const schemas = schemasByCluster.get(i) ?? []
+    const ownTemplates = clusterTemplates.filter(template =>
+      findNearestClusterIndexes(template.yaml, finalGroups).includes(i),
+    )
     const name = names[i]!
-    const inputs = [...group, 'templates', ...own, 'schemas', ...schemas, meshes, declared, settled.length]
-    const isOnlyOne = settled.length === 1
+    const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, meshes, config, finalGroups.length]
+    const isOnlyCluster = finalGroups.length === 1
     return caches.clusters.getOrCompute(name, inputs, () =>
-      assembleCluster({ name, nodes: group, templates: own, schemas, meshes, declared, isOnlyOne }),
+      assembleCluster({ name, nodes: group, templates: ownTemplates, schemas, meshes, config, isOnlyCluster }),
     )
   })
-  const rest = stated(homeless[0]?.file.path ?? '') ?? declared.release ?? unstatedRelease
+  const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion
   return {
-    declared,
+    config,
     clusters,
     nodes,
     templates,
     meshes,
     assignment,
-    homeless: gatherKeyspaces(homeless, undefined, rest),
-    releaseOfOthers: clusters.length === 1 ? clusters[0]!.release : rest,
+    standaloneKeyspaces: gatherKeyspaces(standaloneSchemas, undefined, standaloneVersion),
+    fallbackVersion: clusters.length === 1 ? clusters[0]!.version : standaloneVersion,
   }
 }
 
 /** By address, else by its cluster or its file. */
-function nameUnnamed(drafts: readonly NodeDraft[]): void {
+function nameUnnamedDrafts(drafts: readonly NodeDraft[]): void {
   for (const draft of drafts) {
     if (draft.name !== '') continue
-    const { addresses, clusterName } = nodeOfDraft(draft, unstatedRelease)
+    const { addresses, clusterName } = createNode(draft, unspecifiedVersion)
     const name = knownValue(clusterName)
     draft.name =
       knownValue(addresses.effectiveBroadcast) ??
       knownValue(addresses.listen) ??
-      (name === stockClusterName ? undefined : name) ??
-      textBefore(baseName(draft.yaml?.file.path ?? 'node'), '.')
+      (name === defaultClusterName ? undefined : name) ??
+      substringBefore(baseName(draft.yaml?.file.path ?? 'node'), '.')
   }
 }
 
-function placeOfDraft({ yaml, rackdc, wireguard }: NodeDraft): string {
+function getPrimaryPath({ yaml, rackdc, wireguard }: NodeDraft): string {
   return (yaml ?? rackdc ?? wireguard[0])?.file.path ?? ''
 }
 
-function releaseOfDraft(draft: NodeDraft, declared: Declared, stated: StatedRelease): Release {
+function resolveDraftVersion(draft: NodeDraft, config: ProjectConfig, getOverride: VersionOverride): CassandraVersion {
   return (
-    stated(placeOfDraft(draft)) ??
-    draft.declared.release ??
-    releaseOfImage(draft) ??
-    declared.release ??
-    inferredRelease(draft)
+    getOverride(getPrimaryPath(draft)) ??
+    draft.config.release ??
+    findImageVersion(draft) ??
+    config.release ??
+    inferDraftVersion(draft)
   )
 }
 
-function releaseOfImage({ deployed }: NodeDraft): Release | undefined {
-  return deployed?.release && parseRelease(deployed.release.value)
+function findImageVersion({ deployed }: NodeDraft): CassandraVersion | undefined {
+  return deployed?.version && parseVersion(deployed.version.value)
 }
 
 const inferReleaseOfYaml = memoizeWithKey(
-  (yaml: ParsedCassandraYaml, paths: readonly string[]) => inferRelease(yaml, paths),
+  (yaml: ParsedCassandraYaml, paths: readonly string[]) => inferVersion(yaml, paths),
   (yaml, paths) => [yaml, paths.join('\n')],
 )
 
 /** The same object for the same files. */
-function inferredRelease({ yaml, jvmOptions }: NodeDraft): Release {
+function inferDraftVersion({ yaml, jvmOptions }: NodeDraft): CassandraVersion {
   const paths = jvmOptions.map(file => file.file.path)
-  return yaml ? inferReleaseOfYaml(yaml, paths) : inferRelease(undefined, paths)
+  return yaml ? inferReleaseOfYaml(yaml, paths) : inferVersion(undefined, paths)
 }
 
-export const serializeRelease = memo((release: Release) => JSON.stringify(release))
+export const serializeRelease = memoize((version: CassandraVersion) => JSON.stringify(version))
 
-function nodeKey(draft: NodeDraft, release: Release): string {
-  return `${draft.name} ${draft.yaml?.file.path ?? ''} ${draft.rackdc?.file.path ?? ''} ${serializeRelease(release)}`
+function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
+  return `${draft.name} ${draft.yaml?.file.path ?? ''} ${draft.rackdc?.file.path ?? ''} ${serializeRelease(version)}`
 }
 
-function nodeInputs(draft: NodeDraft): readonly unknown[] {
+function listNodeInputs(draft: NodeDraft): readonly unknown[] {
   return [
-    draft.declared,
+    draft.config,
     draft.yaml,
     draft.rackdc,
     draft.topology,
     draft.environmentScript,
     draft.deployed,
     draft.deployment?.scope,
-    draft.standing,
+    draft.role,
     draft.yamlIsShared,
     draft.tokenFile,
     ...draft.jvmOptions,

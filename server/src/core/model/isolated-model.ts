@@ -5,32 +5,36 @@
 
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { buildModel, createModelCaches, type Model, type StatedRelease, unstatedRelease } from './build-model.ts'
+import { buildModel, createModelCaches, type Model, unspecifiedVersion, type VersionOverride } from './build-model.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
-import type { Declared } from './project-config/declared.ts'
-import { declaredEverywhere } from './project-config/declared-folders.ts'
+import type { ProjectConfig } from './project-config/declared.ts'
+import { createSingleConfigIndex } from './project-config/declared-folders.ts'
 
-export function isolatedModel(files: readonly ParsedFile[], declared: Declared, stated: StatedRelease): Model {
-  const folders = declaredEverywhere(declared)
-  const alone = files.map(file => buildModel([file], folders, stated, createModelCaches()))
-  const releaseOfOthers = (path: string) => stated(path) ?? declared.release ?? unstatedRelease
-  const rendered = alone.flatMap(model => model.rendered)
+export function buildIsolatedModel(
+  files: readonly ParsedFile[],
+  config: ProjectConfig,
+  getOverride: VersionOverride,
+): Model {
+  const configs = createSingleConfigIndex(config)
+  const fileModels = files.map(file => buildModel([file], configs, getOverride, createModelCaches()))
+  const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
+  const renderedFiles = fileModels.flatMap(model => model.renderedFiles)
   return {
     clusters: [],
-    nodes: alone.flatMap(model => model.nodes),
-    templates: alone.flatMap(model => model.templates),
+    nodes: fileModels.flatMap(model => model.nodes),
+    templates: fileModels.flatMap(model => model.templates),
     unusedFiles: [],
-    keyspaces: [...files, ...rendered.filter(({ file }) => getEmbedding(file))].flatMap(file =>
-      file.kind === 'cql' ? gatherKeyspaces([file], undefined, releaseOfOthers(file.file.path)) : [],
+    keyspaces: [...files, ...renderedFiles.filter(({ file }) => getEmbedding(file))].flatMap(file =>
+      file.kind === 'cql' ? gatherKeyspaces([file], undefined, getFallbackVersion(file.file.path)) : [],
     ),
     unassignedKeyspaces: [],
-    leftOutSchemas: [],
+    omittedSchemas: [],
     reportingClusters: new Map(),
     meshes: [],
-    declared: folders,
+    configs,
     deployments: [],
-    rendered,
-    foretells: [],
-    releaseOfOthers,
+    renderedFiles,
+    projects: [],
+    getFallbackVersion,
   }
 }

@@ -1,58 +1,67 @@
 /** What a workspace holds and no cluster does, and why: templates, files that are no node, files that are not read. */
 import type { Deployment } from '../deployments/deployment.ts'
-import { pathsBehind } from '../deployments/paths-behind.ts'
-import { hasTemplateSuffix, withoutTemplateSuffix } from '../source/placeholder.ts'
-import { writtenAt } from '../source/rendered-file.ts'
+import { listDeploymentPaths } from '../deployments/paths-behind.ts'
+import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
-import { encryptionOf } from '../syntax/encrypted-file.ts'
-import { kindByName } from '../syntax/file-kind.ts'
+import { detectEncryption } from '../syntax/encrypted-file.ts'
+import { detectFileKindByName } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { findOwnerOfLookalike } from '../syntax/yaml/cassandra-yaml-recognition.ts'
 import type { Model } from './build-model.ts'
-import { listLeftOutSchemas } from './keyspace/left-out-schemas.ts'
+import { listOmittedSchemas } from './keyspace/left-out-schemas.ts'
 import type { Node } from './node/node.ts'
-import { reasonOf } from './node/standing.ts'
+import { describeNonNodeRole } from './node/standing.ts'
 
 /** A file by its path in the workspace, and the reason in a few words. */
-export interface LeftOutFile {
+export interface OmittedFile {
   readonly file: string
   readonly why: string
 }
-export interface LeftOutNode extends LeftOutFile {
+export interface OmittedNode extends OmittedFile {
   /** What the node would be called. */
   readonly name: string
 }
 
 /** As `foretell nodes --format json` has them, each in path order. */
-export interface LeftOut {
+export interface OmittedFiles {
   /** Each stands for an unknown number of nodes, hosts or keyspaces. */
-  readonly templates: readonly LeftOutFile[]
+  readonly templates: readonly OmittedFile[]
   /** Configuration that is judged, and is no node or host of its own. */
-  readonly notNodes: readonly LeftOutNode[]
+  readonly notNodes: readonly OmittedNode[]
   /** Not judged: excluded, or another program's by the same name. */
-  readonly skipped: readonly LeftOutFile[]
+  readonly skipped: readonly OmittedFile[]
 }
 
 /** Of a model; `excluded` is what foretell.yaml takes out. */
-export function leftOutOf(model: Model, files: readonly ParsedFile[], excluded: readonly ParsedFile[]): LeftOut {
+export function listOmittedFiles(
+  model: Model,
+  files: readonly ParsedFile[],
+  excluded: readonly ParsedFile[],
+): OmittedFiles {
   const { templates: uncounted, deployments, unusedFiles } = model
-  const notNodes = uncounted.flatMap(({ name, standing, yaml }) =>
-    standing === 'node' || standing === 'template' || !yaml
+  const notNodes = uncounted.flatMap(({ name, role, yaml }) =>
+    role === 'node' || role === 'template' || !yaml
       ? []
-      : { name, file: yaml.file.path, why: reasonOf(standing) },
+      : { name, file: yaml.file.path, why: describeNonNodeRole(role) },
   )
-  const declared = deployments.flatMap(noNodesOf)
+  const helpers = deployments.flatMap(listHelpers)
   // Nodes that are made from a file have it among theirs.
-  const used = deployments.flatMap(deployment => (deployment.nodes.length > 0 ? pathsBehind(deployment) : []))
-  const named = new Set([...notNodes.map(({ file }) => file), ...used])
+  const usedPaths = deployments.flatMap(deployment =>
+    deployment.nodes.length > 0 ? listDeploymentPaths(deployment) : [],
+  )
+  const listedPaths = new Set([...notNodes.map(({ file }) => file), ...usedPaths])
   const templates = files.flatMap(file =>
-    'template' in file && file.template && !file.encryption && !named.has(file.file.path)
-      ? { file: file.file.path, why: whyTemplate(file.file.path) }
+    'template' in file && file.template && !file.encryption && !listedPaths.has(file.file.path)
+      ? { file: file.file.path, why: explainTemplate(file.file.path) }
       : [],
   )
-  const inImages = new Set(deployments.flatMap(({ form, uses }) => (form === 'image' ? [...uses] : [])))
+  const imagePaths = new Set(deployments.flatMap(({ kind, usedPaths }) => (kind === 'image' ? [...usedPaths] : [])))
   const imageFiles = files.flatMap(yaml =>
-    yaml.kind === 'cassandra-yaml' && !yaml.template && inImages.has(yaml.file.path) && !named.has(yaml.file.path)
+    yaml.kind === 'cassandra-yaml' &&
+    !yaml.template &&
+    imagePaths.has(yaml.file.path) &&
+    !listedPaths.has(yaml.file.path)
       ? { file: yaml.file.path, why: 'it goes into a container image, which can start any number of nodes' }
       : [],
   )
@@ -66,35 +75,36 @@ export function leftOutOf(model: Model, files: readonly ParsedFile[], excluded: 
       : [],
   )
   const skipped = [
-    ...listLeftOutSchemas(model, files),
+    ...listOmittedSchemas(model, files),
     ...excluded.map(({ file }) => ({ file: file.path, why: 'foretell.yaml excludes it' })),
     ...files.flatMap(({ kind, file }) => {
-      const why = kind === 'unrecognised' && !named.has(file.path) ? whyUnrecognised(file.path, file.text) : undefined
-      return why === undefined ? [] : { file: file.path, why }
+      const reason =
+        kind === 'unrecognised' && !listedPaths.has(file.path) ? explainUnrecognized(file.path, file.text) : undefined
+      return reason === undefined ? [] : { file: file.path, why: reason }
     }),
   ]
   return {
-    templates: inPathOrder([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),
-    notNodes: inPathOrder([...notNodes, ...unusedFiles, ...declared, ...snippets]),
-    skipped: inPathOrder(skipped),
+    templates: sortByPath([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),
+    notNodes: sortByPath([...notNodes, ...unusedFiles, ...helpers, ...snippets]),
+    skipped: sortByPath(skipped),
   }
 }
 
 /** Helpers that are declared beside nodes. */
-function noNodesOf({ noNodes }: Deployment): readonly LeftOutNode[] {
-  return noNodes.map(({ name, span, why }) => ({ name, file: writtenAt(span).file.path, why }))
+function listHelpers({ nonNodes }: Deployment): readonly OmittedNode[] {
+  return nonNodes.map(({ name, span, reason }) => ({ name, file: resolveOrigin(span).file.path, why: reason }))
 }
 
-function describeProvisioned({ standing, yaml }: Node): readonly LeftOutFile[] {
-  if (standing !== 'template' || !yaml?.provisioning || yaml.template) return []
+function describeProvisioned({ role, yaml }: Node): readonly OmittedFile[] {
+  if (role !== 'template' || !yaml?.provisioning || yaml.template) return []
   const { script, action } = yaml.provisioning
   const effect = action === 'fills' ? 'fills it in for each node' : 'gives it to several nodes'
   return [{ file: yaml.file.path, why: `the script ${baseName(script)} ${effect}` }]
 }
 
-function whyTemplate(path: string): string {
+function explainTemplate(path: string): string {
   return hasTemplateSuffix(path)
-    ? `its name ends in ${path.slice(withoutTemplateSuffix(path).length)}`
+    ? `its name ends in ${path.slice(stripTemplateSuffix(path).length)}`
     : 'placeholders stand where a node would say who it is'
 }
 
@@ -105,9 +115,9 @@ const lookalikeReasons = {
 }
 
 /** Silent on names that every program may use: `.conf`, compose files. */
-function whyUnrecognised(path: string, text: string): string | undefined {
-  if (encryptionOf(text)) return undefined
-  switch (kindByName(path)) {
+function explainUnrecognized(path: string, text: string): string | undefined {
+  if (detectEncryption(text)) return undefined
+  switch (detectFileKindByName(path)) {
     case 'cassandra-yaml':
       return lookalikeReasons[findOwnerOfLookalike({ path, text }) ?? 'unknown']
     case 'jvm-options':
@@ -119,6 +129,6 @@ function whyUnrecognised(path: string, text: string): string | undefined {
   }
 }
 
-function inPathOrder<T extends LeftOutFile>(files: readonly T[]): readonly T[] {
+function sortByPath<T extends OmittedFile>(files: readonly T[]): readonly T[] {
   return [...files].sort((a, b) => (a.file < b.file ? -1 : Number(a.file > b.file)))
 }

@@ -3,150 +3,170 @@
 import { isBefore } from '../catalog/release.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { clientEncryption, internodeEncryption } from '../model/node/encryption.ts'
+import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
 import type { Node } from '../model/node/node.ts'
-import { booleanSetting, classSetting, numberSetting, textSetting } from '../model/node/setting.ts'
+import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
-import { copiesOf } from './keyspace-maps.ts'
+import { findRfByDatacenter } from './keyspace-maps.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
-export interface RecognisedAim {
+export interface CandidateProcedure {
   /** As procedures are named. */
   readonly name: string
   readonly request: PlanRequest
 }
 
-export function aimsOf(change: ChangedCluster): readonly RecognisedAim[] {
-  return [...datacenters(change), ...nodes(change), ...copies(change), ...settings(change)]
+export function listCandidateProcedures(change: ChangedCluster): readonly CandidateProcedure[] {
+  return [
+    ...listDatacenterCandidates(change),
+    ...listNodeCandidates(change),
+    ...listReplicationCandidates(change),
+    ...listSettingCandidates(change),
+  ]
 }
 
-const aim = (name: string, request: Partial<PlanRequest>): RecognisedAim => ({
+const createCandidate = (name: string, request: Partial<PlanRequest>): CandidateProcedure => ({
   name,
   request: { hosts: [], ...request },
 })
 
-const namesOf = ({ datacenters }: Cluster) => datacenters.map(({ name }) => name as string)
+const listDatacenterNames = ({ datacenters }: Cluster) => datacenters.map(({ name }) => name as string)
 
-function datacenters({ before, after, added, removed }: ChangedCluster): readonly RecognisedAim[] {
-  const [old, now] = [new Set(namesOf(before)), new Set(namesOf(after))]
-  const dropped = (name: string) =>
-    before.keyspaces.some(keyspace => (copiesOf(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem) &&
-    !after.keyspaces.some(keyspace => (copiesOf(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem)
+function listDatacenterCandidates({ before, after, added, removed }: ChangedCluster): readonly CandidateProcedure[] {
+  const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
+  const losesAllReplicas = (name: string) =>
+    before.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem) &&
+    !after.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem)
   return [
-    ...[...now]
-      .filter(name => !old.has(name))
-      .map(datacenter => aim('add-datacenter', { datacenter, hosts: hostsIn(datacenter, added) })),
+    ...[...newNames]
+      .filter(name => !oldNames.has(name))
+      .map(datacenter => createCandidate('add-datacenter', { datacenter, hosts: listNewHosts(datacenter, added) })),
     // Later steps of the same procedure: the nodes are there, and something begins to count on them.
-    ...[...now]
-      .filter(name => old.has(name) && isJoining(before, name))
-      .map(datacenter => aim('add-datacenter', { datacenter })),
-    ...[...old]
-      .filter(name => (now.has(name) ? dropped(name) : removed.some(node => datacenterOf(node) === name)))
-      .map(datacenter => aim('remove-datacenter', { datacenter })),
+    ...[...newNames]
+      .filter(name => oldNames.has(name) && isJoining(before, name))
+      .map(datacenter => createCandidate('add-datacenter', { datacenter })),
+    ...[...oldNames]
+      .filter(name =>
+        newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getDatacenterName(node) === name),
+      )
+      .map(datacenter => createCandidate('remove-datacenter', { datacenter })),
   ]
 }
 
 const isJoining = ({ datacenters }: Cluster, name: string) =>
-  datacenters.find(each => each.name === name)?.declared?.state !== undefined
+  datacenters.find(datacenter => datacenter.name === name)?.config?.state !== undefined
 
-const datacenterOf = ({ location }: Node) => knownValue(location.datacenter) as string | undefined
+const getDatacenterName = ({ location }: Node) => knownValue(location.datacenter) as string | undefined
 
-function hostsIn(datacenter: string, all: readonly Node[]): readonly NewHost[] {
-  return all.flatMap(node => {
+function listNewHosts(datacenter: string, nodes: readonly Node[]): readonly NewHost[] {
+  return nodes.flatMap(node => {
     const address = knownValue(node.addresses.effectiveBroadcast)
     const rack = knownValue(node.location.rack)
-    if (datacenterOf(node) !== datacenter || address === undefined) return []
+    if (getDatacenterName(node) !== datacenter || address === undefined) return []
     return [{ name: node.name, address, ...(rack === undefined ? {} : { rack }) }]
   })
 }
 
-function nodes({ before, after, added, removed, nodes: kept }: ChangedCluster): readonly RecognisedAim[] {
-  const [old, now] = [new Set(namesOf(before)), new Set(namesOf(after))]
-  const grown = [...now].filter(
-    name => old.has(name) && !isJoining(before, name) && added.some(node => datacenterOf(node) === name),
+function listNodeCandidates({
+  before,
+  after,
+  added,
+  removed,
+  nodes: nodePairs,
+}: ChangedCluster): readonly CandidateProcedure[] {
+  const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
+  const grown = [...newNames].filter(
+    name => oldNames.has(name) && !isJoining(before, name) && added.some(node => getDatacenterName(node) === name),
   )
-  const left = removed.filter(node => now.has(datacenterOf(node) ?? ''))
+  const decommissioned = removed.filter(node => newNames.has(getDatacenterName(node) ?? ''))
   return [
-    ...grown.map(datacenter => aim('add-node', { datacenter, hosts: hostsIn(datacenter, added) })),
-    ...left.slice(0, mostOfKind).map(({ name }) => aim('decommission', { node: name })),
-    ...kept
+    ...grown.map(datacenter => createCandidate('add-node', { datacenter, hosts: listNewHosts(datacenter, added) })),
+    ...decommissioned
+      .slice(0, maxCandidatesPerProcedure)
+      .map(({ name }) => createCandidate('decommission', { node: name })),
+    ...nodePairs
       .flatMap(pair => {
         const [from, to] = [pair.before, pair.after].map(node => knownValue(node.addresses.effectiveBroadcast))
         return from !== undefined && to !== undefined && from !== to
-          ? [aim('change-address', { node: pair.before.name, to })]
+          ? [createCandidate('change-address', { node: pair.before.name, to })]
           : []
       })
-      .slice(0, mostOfKind),
+      .slice(0, maxCandidatesPerProcedure),
   ]
 }
 
 /** Further ones are alike. */
-const mostOfKind = 3
+const maxCandidatesPerProcedure = 3
 
-function copies({ keyspaces }: ChangedCluster): readonly RecognisedAim[] {
+function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
   return keyspaces.pairs
     .filter(({ after }) => !after.isSystem)
     .flatMap(({ before, after }) => {
-      const [old, now] = [copiesOf(before), copiesOf(after)]
-      return [...(now ?? [])].flatMap(([datacenter, count]) => {
-        const was = old?.get(datacenter) ?? 0
-        return was > 0 && count > 0 && was !== count
-          ? [aim('change-factor', { keyspace: after.name, datacenter, to: String(count) })]
+      const [oldFactors, newFactors] = [findRfByDatacenter(before), findRfByDatacenter(after)]
+      return [...(newFactors ?? [])].flatMap(([datacenter, newRf]) => {
+        const oldRf = oldFactors?.get(datacenter) ?? 0
+        return oldRf > 0 && newRf > 0 && oldRf !== newRf
+          ? [createCandidate('change-factor', { keyspace: after.name, datacenter, to: String(newRf) })]
           : []
       })
     })
-    .slice(0, mostOfKind)
+    .slice(0, maxCandidatesPerProcedure)
 }
 
 /** The value that nodes have now and had not before; undefined where none changed. */
-function changedValue<T>(
+function findChangedValue<T>(
   { nodes }: ChangedCluster,
-  factOf: (node: Node) => Fact<T>,
+  getFact: (node: Node) => Fact<T>,
 ): { readonly from: T; readonly to: T } | undefined {
   for (const pair of nodes) {
-    const [from, to] = [knownValue(factOf(pair.before)), knownValue(factOf(pair.after))]
+    const [from, to] = [knownValue(getFact(pair.before)), knownValue(getFact(pair.after))]
     if (from !== undefined && to !== undefined && from !== to) return { from, to }
   }
   return undefined
 }
 
-function settings(change: ChangedCluster): readonly RecognisedAim[] {
+function listSettingCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
   const { nodes } = change
-  const internode = changedValue(change, internodeEncryption)
-  const clients = changedValue(change, clientEncryption)
-  const authenticator = changedValue(change, node => classSetting(node, 'authenticator'))
-  const authorizer = changedValue(change, node => classSetting(node, 'authorizer'))
-  const port = changedValue(change, node => numberSetting(node, 'native_transport_port'))
-  const snitch = changedValue(change, node => node.snitch)
-  const newer = nodes.find(
-    ({ before, after }) => after.release.stated && isBefore(before.release.line, after.release.line),
+  const internode = findChangedValue(change, getInternodeEncryption)
+  const clients = findChangedValue(change, getClientEncryption)
+  const authenticator = findChangedValue(change, node => getClassSetting(node, 'authenticator'))
+  const authorizer = findChangedValue(change, node => getClassSetting(node, 'authorizer'))
+  const port = findChangedValue(change, node => getNumberSetting(node, 'native_transport_port'))
+  const snitch = findChangedValue(change, node => node.snitch)
+  const upgraded = nodes.find(
+    ({ before, after }) => after.version.stated && isBefore(before.version.series, after.version.series),
   )
-  const seeds = changedSeeds(nodes)
-  const mode = changedValue(change, node => textSetting(node, 'storage_compatibility_mode'))
-  const optional = changedValue(change, node => booleanSetting(node, 'server_encryption_options.optional', false))
+  const seeds = findReplacedSeeds(nodes)
+  const mode = findChangedValue(change, node => getStringSetting(node, 'storage_compatibility_mode'))
+  const optional = findChangedValue(change, node =>
+    getBooleanSetting(node, 'server_encryption_options.optional', false),
+  )
   const [first] = nodes
-  const dialled = first && knownValue(internodeEncryption(first.after))
-  const release = newer?.after.release.line ?? (mode && first?.after.release.line)
-  const opens = authenticator?.from === 'AllowAllAuthenticator' || authorizer?.from === 'AllowAllAuthorizer'
+  const outboundEncryption = first && knownValue(getInternodeEncryption(first.after))
+  const targetSeries = upgraded?.after.version.series ?? (mode && first?.after.version.series)
+  const enablesAuth = authenticator?.from === 'AllowAllAuthenticator' || authorizer?.from === 'AllowAllAuthorizer'
   return [
-    ...(internode ? [aim('internode-encryption', { to: internode.to })] : []),
-    ...(optional && !internode && dialled ? [aim('internode-encryption', { to: dialled })] : []),
-    ...(clients
-      ? [aim('client-encryption', { to: clients.to === 'off' || clients.from === 'on' ? 'off' : 'on' })]
+    ...(internode ? [createCandidate('internode-encryption', { to: internode.to })] : []),
+    ...(optional && !internode && outboundEncryption
+      ? [createCandidate('internode-encryption', { to: outboundEncryption })]
       : []),
-    ...(opens ? [aim('login', {})] : []),
-    ...(port ? [aim('change-client-port', { to: String(port.to) })] : []),
-    ...(snitch ? [aim('change-snitch', { to: snitch.to })] : []),
-    ...(release ? [aim('upgrade', { to: release })] : []),
-    ...(seeds ? [aim('change-seeds', { to: seeds })] : []),
+    ...(clients
+      ? [createCandidate('client-encryption', { to: clients.to === 'off' || clients.from === 'on' ? 'off' : 'on' })]
+      : []),
+    ...(enablesAuth ? [createCandidate('login', {})] : []),
+    ...(port ? [createCandidate('change-client-port', { to: String(port.to) })] : []),
+    ...(snitch ? [createCandidate('change-snitch', { to: snitch.to })] : []),
+    ...(targetSeries ? [createCandidate('upgrade', { to: targetSeries })] : []),
+    ...(seeds ? [createCandidate('change-seeds', { to: seeds })] : []),
   ]
 }
 
 /** The new list, where it shares no seed with the old one. */
-function changedSeeds(nodes: ChangedCluster['nodes']): string | undefined {
+function findReplacedSeeds(nodes: ChangedCluster['nodes']): string | undefined {
   for (const { before, after } of nodes) {
-    const [old, now] = [before, after].map(({ seeds }) => knownValue(seeds)?.map(({ value }) => value.text))
-    if (old && now && now.length > 0 && !old.some(seed => now.includes(seed))) return now.join(',')
+    const [oldSeeds, newSeeds] = [before, after].map(({ seeds }) => knownValue(seeds)?.map(({ value }) => value.text))
+    if (oldSeeds && newSeeds && newSeeds.length > 0 && !oldSeeds.some(seed => newSeeds.includes(seed)))
+      return newSeeds.join(',')
   }
   return undefined
 }

@@ -1,5 +1,5 @@
 /** Every procedure that a plan is written for, as they are listed. */
-import type { ProcedureKind } from './procedure.ts'
+import type { Procedure } from './procedure.ts'
 import { addDatacenter } from './procedures/add-datacenter.ts'
 import { addNode } from './procedures/add-node.ts'
 import { addSite } from './procedures/add-site.ts'
@@ -12,14 +12,14 @@ import { changeSnitch } from './procedures/change-snitch.ts'
 import { clientEncryptionProcedure } from './procedures/client-encryption.ts'
 import { decommission } from './procedures/decommission.ts'
 import { internodeEncryptionProcedure } from './procedures/internode-encryption.ts'
-import { login } from './procedures/login.ts'
+import { loginProcedure } from './procedures/login.ts'
 import { removeDatacenter } from './procedures/remove-datacenter.ts'
 import { replaceNode } from './procedures/replace-node.ts'
 import { rollingUpgrade } from './procedures/rolling-upgrade.ts'
 import { rotateKey } from './procedures/rotate-key.ts'
 import { switchClients } from './procedures/switch-clients.ts'
 
-export const allProcedures: readonly ProcedureKind[] = [
+export const allProcedures: readonly Procedure[] = [
   addDatacenter,
   removeDatacenter,
   switchClients,
@@ -30,7 +30,7 @@ export const allProcedures: readonly ProcedureKind[] = [
   rollingUpgrade,
   internodeEncryptionProcedure,
   clientEncryptionProcedure,
-  login,
+  loginProcedure,
   changeSeeds,
   changeAddress,
   changeClientPort,

@@ -3,33 +3,33 @@
  * wrote, the next one finds.
  */
 
-import { list } from '../format/words.ts'
+import { formatList } from '../format/words.ts'
 import type { Node } from '../model/node/node.ts'
-import { writtenName } from '../model/node/setting.ts'
-import type { Situation, Texts } from './procedure.ts'
-import { withoutYamlKey, withYamlValue } from './yaml-edits.ts'
+import { getNodeSettingName } from '../model/node/setting.ts'
+import type { ClusterState, FileContents } from './procedure.ts'
+import { removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
-export interface Drafts {
+export interface FileDrafts {
   /** As the step leaves it so far; empty for a file that is not there. */
-  readonly textOf: (path: string) => string
+  readonly read: (path: string) => string
   readonly write: (path: string, text: string) => void
   readonly remove: (path: string) => void
-  readonly texts: Texts
+  readonly contents: FileContents
 }
 
-export function draftsOf({ snapshot }: Situation): Drafts {
-  const texts = new Map<string, string | undefined>()
+export function createFileDrafts({ snapshot }: ClusterState): FileDrafts {
+  const contents = new Map<string, string | undefined>()
   return {
-    textOf: path => (texts.has(path) ? texts.get(path) : snapshot.fileAt(path)?.file.text) ?? '',
-    write: (path, text) => texts.set(path, text),
-    remove: path => texts.set(path, undefined),
-    texts,
+    read: path => (contents.has(path) ? contents.get(path) : snapshot.findFile(path)?.file.text) ?? '',
+    write: (path, text) => contents.set(path, text),
+    remove: path => contents.set(path, undefined),
+    contents,
   }
 }
 
 /** Writes a setting into the cassandra.yaml of nodes, under the name that it has there; undefined takes it away. */
 export function writeSetting(
-  drafts: Drafts,
+  drafts: FileDrafts,
   nodes: readonly Node[],
   keys: readonly [string, ...string[]],
   value: string | undefined,
@@ -38,40 +38,40 @@ export function writeSetting(
     if (!node.yaml) continue
     const { path } = node.yaml.file
     const [first, ...rest] = keys
-    const written = [writtenName(node, first), ...rest]
-    const text = drafts.textOf(path)
-    drafts.write(path, value === undefined ? withoutYamlKey(text, written) : withYamlValue(text, written, value))
+    const keyPath = [getNodeSettingName(node, first), ...rest]
+    const text = drafts.read(path)
+    drafts.write(path, value === undefined ? removeYamlKey(text, keyPath) : setYamlValue(text, keyPath, value))
   }
 }
 
 /** Says something in the foretell.yaml that speaks of the cluster, which is begun where there is none. */
-export function declare(
-  drafts: Drafts,
-  { cluster }: Situation,
+export function writeProjectConfig(
+  drafts: FileDrafts,
+  { cluster }: ClusterState,
   keys: readonly string[],
   value: string | undefined,
 ): void {
-  const path = cluster.declared.file?.path ?? 'foretell.yaml'
-  const text = drafts.textOf(path)
-  const written = value === undefined ? withoutYamlKey(text, keys) : withYamlValue(text, keys, value)
-  if (written !== text) drafts.write(path, written)
+  const path = cluster.config.file?.path ?? 'foretell.yaml'
+  const text = drafts.read(path)
+  const newText = value === undefined ? removeYamlKey(text, keys) : setYamlValue(text, keys, value)
+  if (newText !== text) drafts.write(path, newText)
 }
 
 /** For a value that all nodes get alike: what makes their files may take it, too. */
-export function whyNotWrittenForAll(now: Situation): string | undefined {
-  return whyNotWritten(
-    now,
-    now.cluster.nodes.filter(({ yaml }) => !yaml),
+export function validateClusterEditable(state: ClusterState): string | undefined {
+  return validateNodesEditable(
+    state,
+    state.cluster.nodes.filter(({ yaml }) => !yaml),
   )
 }
 
 /** Why the settings of nodes cannot be written: no file of theirs holds them, or one that a template fills. */
-export function whyNotWritten({ snapshot }: Situation, nodes: readonly Node[]): string | undefined {
-  const elsewhere = nodes.filter(({ yaml }) => !yaml || !snapshot.parsed.has(yaml.file.path))
-  if (elsewhere.length === 0) return undefined
-  const names = elsewhere.map(({ name }) => name as string)
-  const [declared] = elsewhere.flatMap(({ deployed, files }) => (deployed ? (files[0]?.path ?? []) : []))
-  return declared === undefined
-    ? `there is no cassandra.yaml of ${list(names)}`
-    : `${declared} declares ${list(names)}: this plan is written for nodes with a cassandra.yaml of their own`
+export function validateNodesEditable({ snapshot }: ClusterState, nodes: readonly Node[]): string | undefined {
+  const uneditable = nodes.filter(({ yaml }) => !yaml || !snapshot.parsed.has(yaml.file.path))
+  if (uneditable.length === 0) return undefined
+  const names = uneditable.map(({ name }) => name as string)
+  const [deploymentPath] = uneditable.flatMap(({ deployed, files }) => (deployed ? (files[0]?.path ?? []) : []))
+  return deploymentPath === undefined
+    ? `there is no cassandra.yaml of ${formatList(names)}`
+    : `${deploymentPath} declares ${formatList(names)}: this plan is written for nodes with a cassandra.yaml of their own`
 }

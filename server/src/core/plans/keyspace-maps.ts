@@ -1,57 +1,61 @@
 /** Replication maps as a step leaves them: in the statement that made them, and as the statement to run. */
 
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { factorsOf } from '../model/keyspace/factors.ts'
-import { networkTopologyMap, writtenMap } from '../rules/replication/replication-words.ts'
-import { getEmbedding, writtenAt } from '../source/rendered-file.ts'
-import { folderOf, joinPath } from '../source/source-file.ts'
-import type { Drafts } from './file-drafts.ts'
-import { cqlName } from './operator-commands.ts'
-import type { Action, Situation } from './procedure.ts'
+import { getReplicationFactors } from '../model/keyspace/factors.ts'
+import { findReplicationMap, formatNetworkTopologyMap } from '../rules/replication/replication-words.ts'
+import { getEmbedding, resolveOrigin } from '../source/rendered-file.ts'
+import { dirName, joinPath } from '../source/source-file.ts'
+import type { FileDrafts } from './file-drafts.ts'
+import { quoteCqlName } from './operator-commands.ts'
+import type { ClusterState, StepAction } from './procedure.ts'
 
 /** Copies by datacenter; undefined where they are not all known or lie anywhere. */
-export function copiesOf(keyspace: Keyspace): ReadonlyMap<string, number> | undefined {
+export function findRfByDatacenter(keyspace: Keyspace): ReadonlyMap<string, number> | undefined {
   if (keyspace.replication.kind !== 'network-topology') return undefined
-  const factors = factorsOf(keyspace)
+  const factors = getReplicationFactors(keyspace)
   if (!factors || [...factors.values()].some(({ transient }) => transient > 0)) return undefined
   return new Map([...factors].map(([name, { total }]) => [name, total]))
 }
 
 /** Writes the copies of keyspaces into the statements that made their maps; several may stand in one file. */
-export function writeCopies(
-  drafts: Drafts,
-  { snapshot }: Situation,
-  wanted: ReadonlyMap<Keyspace, ReadonlyMap<string, number>>,
+export function writeReplication(
+  drafts: FileDrafts,
+  { snapshot }: ClusterState,
+  factorsByKeyspace: ReadonlyMap<Keyspace, ReadonlyMap<string, number>>,
 ): void {
-  const maps = [...wanted].flatMap(([keyspace, copies]) => {
+  const replacements = [...factorsByKeyspace].flatMap(([keyspace, factors]) => {
     if (getEmbedding(keyspace.statement.file)) {
-      writeAlterScript(drafts, keyspace, copies)
+      writeAlterScript(drafts, keyspace, factors)
       return []
     }
-    const map = writtenMap(keyspace)
-    return map && snapshot.fileAt(map.span.file.path) ? [{ map, text: networkTopologyMap(copies) }] : []
+    const map = findReplicationMap(keyspace)
+    return map && snapshot.findFile(map.span.file.path) ? [{ map, text: formatNetworkTopologyMap(factors) }] : []
   })
-  for (const { map, text } of maps.sort((a, b) => b.map.span.start - a.map.span.start)) {
+  for (const { map, text } of replacements.sort((a, b) => b.map.span.start - a.map.span.start)) {
     const { path } = map.span.file
-    const before = drafts.textOf(path)
-    drafts.write(path, before.slice(0, map.span.start) + text + before.slice(map.span.end))
+    const oldText = drafts.read(path)
+    drafts.write(path, oldText.slice(0, map.span.start) + text + oldText.slice(map.span.end))
   }
 }
 
 /** Source code is never edited. The new replication goes into a script beside it, which takes precedence. */
-function writeAlterScript(drafts: Drafts, { name, statement }: Keyspace, copies: ReadonlyMap<string, number>): void {
-  const path = joinPath(folderOf(writtenAt(statement).file.path), `alter-keyspace-${name.replace(/\W/g, '')}.cql`)
-  const alter = `ALTER KEYSPACE ${cqlName(name)} WITH replication = ${networkTopologyMap(copies)};\n`
-  drafts.write(path, drafts.textOf(path) + alter)
+function writeAlterScript(
+  drafts: FileDrafts,
+  { name, statement }: Keyspace,
+  factors: ReadonlyMap<string, number>,
+): void {
+  const path = joinPath(dirName(resolveOrigin(statement).file.path), `alter-keyspace-${name.replace(/\W/g, '')}.cql`)
+  const alter = `ALTER KEYSPACE ${quoteCqlName(name)} WITH replication = ${formatNetworkTopologyMap(factors)};\n`
+  drafts.write(path, drafts.read(path) + alter)
 }
 
 /** What the running cluster is told, as the keyspace stands after the step. */
-export function alterStatement(keyspace: Keyspace): Action | undefined {
-  const copies = copiesOf(keyspace)
-  if (!copies) return undefined
-  const held = [...copies].filter(([, factor]) => factor > 0)
+export function buildAlterAction(keyspace: Keyspace): StepAction | undefined {
+  const factors = findRfByDatacenter(keyspace)
+  if (!factors) return undefined
+  const nonZero = [...factors].filter(([, rf]) => rf > 0)
   return {
     kind: 'cql',
-    statement: `ALTER KEYSPACE ${cqlName(keyspace.name)} WITH replication = ${networkTopologyMap(held)};`,
+    statement: `ALTER KEYSPACE ${quoteCqlName(keyspace.name)} WITH replication = ${formatNetworkTopologyMap(nonZero)};`,
   }
 }

@@ -1,17 +1,21 @@
 /** What clients notice while something is down for a step, and what is owed afterwards: by the simulator's word. */
 import { formatDuration } from '../format/duration.ts'
-import { sentences } from '../format/say.ts'
-import { failureReport } from '../reports/failure-report.ts'
+import { joinSentences } from '../format/say.ts'
+import { buildFailureReport } from '../reports/failure-report.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
-import { readLoss } from '../simulation/loss-names.ts'
-import { lossTimeline, type TimelineEntry } from '../simulation/loss-timeline.ts'
+import { parseFailure } from '../simulation/loss-names.ts'
+import { buildFailureTimeline, type TimelineEntry } from '../simulation/loss-timeline.ts'
 import type { SummaryLine } from '../simulation/summary-lines.ts'
-import type { Action, Condition, Situation } from './procedure.ts'
+import type { ClusterState, Precondition, StepAction } from './procedure.ts'
 
 /** `lose` as `foretell simulate` takes it: `node:db3`. */
-export function conditionWithout({ snapshot, cluster }: Situation, what: string, lose: readonly string[]): Condition {
-  const result = failureReport(snapshot, { lose, cluster: cluster.name })
-  if (!result.ok) return { says: `clients go on without ${what}`, ask: 'nodetool status' }
+export function buildOutagePrecondition(
+  { snapshot, cluster }: ClusterState,
+  subject: string,
+  targets: readonly string[],
+): Precondition {
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
+  if (!result.ok) return { description: `clients go on without ${subject}`, verifyWith: 'nodetool status' }
   const { lines, scenario } = result.value.pages[0]!
   // A result that rests on an assumed replication neither passes nor fails a plan.
   const isAssumed = ({ results }: SummaryLine) =>
@@ -20,27 +24,31 @@ export function conditionWithout({ snapshot, cluster }: Situation, what: string,
     )
   const failing = lines.filter(({ kind }) => kind === 'stops' || kind === 'partly')
   const certain = failing.find(line => !isAssumed(line))
-  if (certain) return { says: sentences(`clients go on without ${what}: no.`, certain.says), holds: false }
-  const open = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
-  if (open) return { says: `clients go on without ${what}: ${open.says}` }
-  return { says: `clients go on without ${what}`, holds: true }
+  if (certain)
+    return { description: joinSentences(`clients go on without ${subject}: no.`, certain.says), isMet: false }
+  const uncertain = lines.find(({ kind }) => kind === 'unknown') ?? failing[0]
+  if (uncertain) return { description: `clients go on without ${subject}: ${uncertain.says}` }
+  return { description: `clients go on without ${subject}`, isMet: true }
 }
 
 /** By when it is back without a repair. */
-export function owedAfter({ snapshot, cluster }: Situation, lose: readonly string[]): readonly Action[] {
-  const result = failureReport(snapshot, { lose, cluster: cluster.name })
+export function listRecoveryActions(
+  { snapshot, cluster }: ClusterState,
+  targets: readonly string[],
+): readonly StepAction[] {
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name })
   return (result.ok ? result.value.pages : [])
-    .flatMap(({ toDo }) => toDo.slice(0, 1))
-    .map(says => ({ kind: 'do', says }))
+    .flatMap(({ advice }) => advice.slice(0, 1))
+    .map(instruction => ({ kind: 'do', instruction }))
 }
 
 /** How long the others keep what it misses, and after how long deleted rows would come back with it; in words. */
-export function clockWithout({ cluster }: Situation, lose: readonly string[]) {
-  const { loss } = readLoss(lose, projectCluster(cluster)).named
-  const timeline = lossTimeline(cluster, loss, undefined, undefined)
-  const at = (wanted: TimelineEntry['event']) => {
-    const after = timeline.find(({ event }) => event === wanted)?.after
+export function getOutageDeadlines({ cluster }: ClusterState, targets: readonly string[]) {
+  const { failure } = parseFailure(targets, projectCluster(cluster)).named
+  const timeline = buildFailureTimeline(cluster, failure, undefined, undefined)
+  const formatDeadline = (kind: TimelineEntry['event']) => {
+    const after = timeline.find(({ event }) => event === kind)?.after
     return after === undefined ? undefined : formatDuration(after * 1000, 'rounded')
   }
-  return { hintsUntil: at('hints-stop'), tombstonesUntil: at('tombstones-expire') }
+  return { hintWindow: formatDeadline('hints-stop'), gcGrace: formatDeadline('tombstones-expire') }
 }

@@ -1,34 +1,34 @@
 /** A plan as a checklist in Markdown: for an issue, a pull request, or the runbook of the evening. */
-import { markdownCode, markdownWords } from '../format/names-as-data.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
 import type { PlanLine, PlanPage } from './plan-page.ts'
 
-const signs = { good: '✓', bad: '✗', unknown: '?', 'to do': '→' } as const
+const summarySymbols = { good: '✓', bad: '✗', unknown: '?', 'to do': '→' } as const
 
-export function planMarkdown({ title, why, verdict, steps }: PlanPage): string {
-  const lines = [`# ${markdownWords(title)}`, '']
-  for (const { kind, text } of verdict) lines.push(`- ${signs[kind]} ${markdownWords(text)}`)
-  lines.push('', markdownWords(why), '')
-  for (const [at, step] of steps.entries()) {
-    lines.push(`## ${at + 1}. ${markdownWords(step.do)}`, '')
-    for (const line of step.lines) lines.push(lineOf(line))
+export function renderPlanMarkdown({ title, rationale, summary, steps }: PlanPage): string {
+  const lines = [`# ${escapeMarkdownText(title)}`, '']
+  for (const { kind, text } of summary) lines.push(`- ${summarySymbols[kind]} ${escapeMarkdownText(text)}`)
+  lines.push('', escapeMarkdownText(rationale), '')
+  for (const [index, step] of steps.entries()) {
+    lines.push(`## ${index + 1}. ${escapeMarkdownText(step.title)}`, '')
+    for (const line of step.lines) lines.push(renderLine(line))
     lines.push('')
   }
   return lines.join('\n')
 }
 
-function lineOf({ label, kind, text }: PlanLine): string {
-  const words = markdownWords(text)
+function renderLine({ label, kind, text }: PlanLine): string {
+  const escaped = escapeMarkdownText(text)
   switch (label) {
     case 'before':
-      return `- [${kind === 'holds' ? 'x' : ' '}] before: ${kind === 'fails' ? `**not so yet**: ${words}` : words}`
+      return `- [${kind === 'holds' ? 'x' : ' '}] before: ${kind === 'fails' ? `**not so yet**: ${escaped}` : escaped}`
     case 'files':
-      return `- [ ] ${markdownCode(text)}`
+      return `- [ ] ${formatCodeSpan(text)}`
     case 'after':
-      return `- after: ${kind === 'fails' ? '✗ ' : ''}${words}`
+      return `- after: ${kind === 'fails' ? '✗ ' : ''}${escaped}`
     case 'else':
-      return `- out of order: ${words}`
+      return `- out of order: ${escaped}`
     default:
-      if (kind === 'command') return label === 'run' ? `  ${markdownCode(text)}` : `- [ ] ${markdownCode(text)}`
-      return `- [ ] ${label === 'restart' ? 'restart ' : ''}${words}`
+      if (kind === 'command') return label === 'run' ? `  ${formatCodeSpan(text)}` : `- [ ] ${formatCodeSpan(text)}`
+      return `- [ ] ${label === 'restart' ? 'restart ' : ''}${escaped}`
   }
 }

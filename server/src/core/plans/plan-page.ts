@@ -3,11 +3,11 @@
  * before it, what is written and run, and what the cluster survives afterwards. Plain data; faces only lay it out.
  */
 
-import { count, list } from '../format/words.ts'
-import { holdsSecret } from '../source/hidden-secret.ts'
-import { type VerdictLine, verdictOf } from './plan-verdict.ts'
-import type { Action } from './procedure.ts'
-import { changeOf, type Plan, type PlannedFile, type PlannedStep } from './write-plan.ts'
+import { formatList, pluralize } from '../format/words.ts'
+import { containsSecret } from '../source/hidden-secret.ts'
+import { type PlanSummaryLine, summarizePlan } from './plan-verdict.ts'
+import type { StepAction } from './procedure.ts'
+import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './write-plan.ts'
 
 export interface PlanLine {
   /** `before`, `files`, `run`, `after`, `else`. */
@@ -18,67 +18,67 @@ export interface PlanLine {
 }
 
 export interface StepPage {
-  readonly do: string
+  readonly title: string
   readonly lines: readonly PlanLine[]
 }
 
 export interface PlanPage {
   readonly title: string
-  readonly why: string
-  readonly verdict: readonly VerdictLine[]
+  readonly rationale: string
+  readonly summary: readonly PlanSummaryLine[]
   readonly steps: readonly StepPage[]
 }
 
-const mostFiles = 6
-const signOfChange = { new: '+', edited: '~', removed: '-' } as const
+const maxListedFiles = 6
+const changeSymbols = { new: '+', edited: '~', removed: '-' } as const
 
-export function planPage(plan: Plan): PlanPage {
+export function buildPlanPage(plan: Plan): PlanPage {
   return {
     title: `${plan.cluster}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
-    why: plan.why,
-    verdict: verdictOf(plan),
-    steps: plan.steps.map((_, at) => stepPage(plan.steps, at)),
+    rationale: plan.rationale,
+    summary: summarizePlan(plan),
+    steps: plan.steps.map((_, index) => buildStepPage(plan.steps, index)),
   }
 }
 
-function stepPage(steps: readonly PlannedStep[], at: number): StepPage {
-  const step = steps[at]!
-  const { holds, files, actions, state, outOfOrder } = step
+function buildStepPage(steps: readonly PlannedStep[], index: number): StepPage {
+  const step = steps[index]!
+  const { preconditions, files, actions, result, outOfOrder } = step
   return {
-    do: step.do,
+    title: step.title,
     lines: [
-      ...holds.map(({ says, holds, ask }): PlanLine => {
-        const kind = holds ? 'holds' : 'fails'
+      ...preconditions.map(({ description, isMet, verifyWith }): PlanLine => {
+        const kind = isMet ? 'holds' : 'fails'
         return {
           label: 'before',
-          kind: holds === undefined ? 'to check' : kind,
-          text: ask === undefined ? says : `${says} (${ask})`,
+          kind: isMet === undefined ? 'to check' : kind,
+          text: verifyWith === undefined ? description : `${description} (${verifyWith})`,
         }
       }),
-      ...fileLines(files),
-      ...actions.flatMap(actionLines),
-      ...stateLines(state, at === 0),
-      ...findingLines(steps, at),
+      ...buildFileLines(files),
+      ...actions.flatMap(buildActionLines),
+      ...buildResultLines(result, index === 0),
+      ...buildFindingLines(steps, index),
       { label: 'else', kind: 'words', text: outOfOrder },
     ],
   }
 }
 
-function fileLines(files: readonly PlannedFile[]): readonly PlanLine[] {
-  const shown = files.length > mostFiles ? files.slice(0, mostFiles - 1) : files
-  const signs = shown.map(file => `${signOfChange[changeOf(file)]} ${file.path}`)
-  const left = files.length - shown.length
-  return [...signs, ...(left > 0 ? [`and ${count(left, 'more file')}`] : [])].map(text => ({
+function buildFileLines(files: readonly PlannedFile[]): readonly PlanLine[] {
+  const shown = files.length > maxListedFiles ? files.slice(0, maxListedFiles - 1) : files
+  const entries = shown.map(file => `${changeSymbols[getFileChangeKind(file)]} ${file.path}`)
+  const omitted = files.length - shown.length
+  return [...entries, ...(omitted > 0 ? [`and ${pluralize(omitted, 'more file')}`] : [])].map(text => ({
     label: 'files',
     kind: 'command',
     text,
   }))
 }
 
-function actionLines(action: Action): readonly PlanLine[] {
+function buildActionLines(action: StepAction): readonly PlanLine[] {
   switch (action.kind) {
     case 'do':
-      return [{ label: 'do', kind: 'words', text: action.says }]
+      return [{ label: 'do', kind: 'words', text: action.instruction }]
     case 'cql':
       return [{ label: 'cql', kind: 'command', text: action.statement }]
     case 'run':
@@ -87,60 +87,66 @@ function actionLines(action: Action): readonly PlanLine[] {
         { label: 'run', kind: 'command', text: action.command },
       ]
     case 'restart': {
-      const batches = action.batches.map(batch => list(batch, 8))
+      const batches = action.batches.map(batch => formatList(batch, 8))
       const shown =
         batches.length > 12
-          ? [...batches.slice(0, 11), `and ${count(batches.length - 11, 'more batch', 'more batches')}`]
+          ? [...batches.slice(0, 11), `and ${pluralize(batches.length - 11, 'more batch', 'more batches')}`]
           : batches
-      const between = action.says === undefined ? '' : `; ${action.says}`
+      const note = action.instruction === undefined ? '' : `; ${action.instruction}`
       return [
         {
           label: 'restart',
           kind: 'words',
-          text: `${shown.join(', then ')}: nodetool drain, stop, start, and wait for UN${between}`,
+          text: `${shown.join(', then ')}: nodetool drain, stop, start, and wait for UN${note}`,
         },
       ]
     }
   }
 }
 
-function stateLines({ says, isSame, promise }: PlannedStep['state'], isFirst: boolean): readonly PlanLine[] {
-  const survived = isSame && !isFirst && says.length > 0 ? ['clients are served as before'] : says
-  const kind = promise.kept === false ? 'fails' : 'to check'
+function buildResultLines(
+  { tolerance, isUnchanged, guarantee }: PlannedStep['result'],
+  isFirst: boolean,
+): readonly PlanLine[] {
+  const texts = isUnchanged && !isFirst && tolerance.length > 0 ? ['clients are served as before'] : tolerance
+  const kind = guarantee.isMet === false ? 'fails' : 'to check'
   return [
-    ...survived.map((text): PlanLine => ({ label: 'after', kind: 'words', text })),
-    ...promise.says.map((text): PlanLine => ({ label: 'after', kind, text })),
+    ...texts.map((text): PlanLine => ({ label: 'after', kind: 'words', text })),
+    ...guarantee.reasons.map((text): PlanLine => ({ label: 'after', kind, text })),
   ]
 }
 
 /** New findings that stay are told once; of those that a later step settles, the rules and until when. */
-function findingLines(steps: readonly PlannedStep[], at: number): readonly PlanLine[] {
-  const settledAt = (id: string) => {
-    const later = steps.findIndex(({ state }, i) => i > at && !state.findings.some(finding => finding.id === id))
-    return later < 0 ? undefined : later + 1
+function buildFindingLines(steps: readonly PlannedStep[], index: number): readonly PlanLine[] {
+  const findResolvingStep = (id: string) => {
+    const laterIndex = steps.findIndex(
+      ({ result }, i) => i > index && !result.findings.some(finding => finding.id === id),
+    )
+    return laterIndex < 0 ? undefined : laterIndex + 1
   }
   const lines: PlanLine[] = []
-  const passing = new Map<number, Set<string>>()
-  const known = new Set(steps[at - 1]?.state.findings.map(({ id }) => id))
-  for (const { id, rule, severity, message } of steps[at]!.state.findings) {
-    if (known.has(id) && severity !== 'error') continue
-    const until = severity === 'error' ? undefined : settledAt(id)
-    if (until !== undefined) passing.set(until, (passing.get(until) ?? new Set()).add(rule))
-    else if (lines.length < mostFindings)
+  const rulesByResolvingStep = new Map<number, Set<string>>()
+  const previousIds = new Set(steps[index - 1]?.result.findings.map(({ id }) => id))
+  for (const { id, rule, severity, message } of steps[index]!.result.findings) {
+    if (previousIds.has(id) && severity !== 'error') continue
+    const resolvingStep = severity === 'error' ? undefined : findResolvingStep(id)
+    if (resolvingStep !== undefined)
+      rulesByResolvingStep.set(resolvingStep, (rulesByResolvingStep.get(resolvingStep) ?? new Set()).add(rule))
+    else if (lines.length < maxListedFindings)
       lines.push({ label: 'after', kind: severity === 'error' ? 'fails' : 'to check', text: `${rule}: ${message}` })
   }
-  for (const [until, rules] of passing)
+  for (const [resolvingStep, rules] of rulesByResolvingStep)
     lines.push({
       label: 'after',
       kind: 'words',
-      text: `until step ${until} foretell check warns of ${list([...rules], 4)}`,
+      text: `until step ${resolvingStep} foretell check warns of ${formatList([...rules], 4)}`,
     })
   return lines
 }
 
-const mostFindings = 5
+const maxListedFindings = 5
 
 /** Whether a text may be printed: what is filled in later is no secret. */
-export function isOpenText(text: string): boolean {
-  return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !holdsSecret(line))
+export function isSafeToPrint(text: string): boolean {
+  return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !containsSecret(line))
 }

@@ -1,26 +1,30 @@
 /** A plan as the stable JSON of `foretell plan`. What would tell a secret is left out, and said to be. */
-import { rangeOf } from '../source/range-from-one.ts'
-import { isOpenText } from './plan-page.ts'
-import { placeholdersIn } from './plan-verdict.ts'
-import type { Action } from './procedure.ts'
-import { changeOf, type Plan, type PlannedFile, type PlannedStep } from './write-plan.ts'
+import { toOneBasedRange } from '../source/range-from-one.ts'
+import { isSafeToPrint } from './plan-page.ts'
+import { listNewPlaceholders } from './plan-verdict.ts'
+import type { StepAction } from './procedure.ts'
+import { getFileChangeKind, type Plan, type PlannedFile, type PlannedStep } from './write-plan.ts'
 
-export function planReport({ name, cluster, title, why, steps }: Plan) {
-  return { version: 1, name, cluster, title, why, steps: steps.map(reportOfStep) }
+export function buildPlanReport({ name, cluster, title, rationale, steps }: Plan) {
+  return { version: 1, name, cluster, title, why: rationale, steps: steps.map(toStepJson) }
 }
 
-function reportOfStep({ do: title, holds, files, actions, promise, state, outOfOrder }: PlannedStep) {
+function toStepJson({ title, preconditions, files, actions, guarantee, result, outOfOrder }: PlannedStep) {
   return {
     do: title,
-    holds: holds.map(({ says, holds, ask }) => ({ says, holds: holds ?? null, ask: ask ?? null })),
-    files: files.map(reportOfFile),
-    actions: actions.map(reportOfAction),
+    holds: preconditions.map(({ description, isMet, verifyWith }) => ({
+      says: description,
+      holds: isMet ?? null,
+      ask: verifyWith ?? null,
+    })),
+    files: files.map(toFileJson),
+    actions: actions.map(toActionJson),
     after: {
-      promise,
-      kept: state.promise.kept ?? null,
-      because: state.promise.says,
-      says: state.says,
-      rows: state.rows.map(
+      promise: guarantee,
+      kept: result.guarantee.isMet ?? null,
+      because: result.guarantee.reasons,
+      says: result.tolerance,
+      rows: result.rows.map(
         ({ keyspace, operation, level, commitLevel, clientDatacenter, smallestFatal, tolerates }) => ({
           keyspace,
           operation,
@@ -31,12 +35,12 @@ function reportOfStep({ do: title, holds, files, actions, promise, state, outOfO
           tolerates,
         }),
       ),
-      findings: state.findings.map(({ rule, severity, message, span, id }) => ({
+      findings: result.findings.map(({ rule, severity, message, span, id }) => ({
         rule,
         severity,
         message,
         file: span.file.path,
-        range: rangeOf(span),
+        range: toOneBasedRange(span),
         id,
       })),
     },
@@ -44,30 +48,30 @@ function reportOfStep({ do: title, holds, files, actions, promise, state, outOfO
   }
 }
 
-function reportOfFile(file: PlannedFile) {
+function toFileJson(file: PlannedFile) {
   const { path, before, text, edits } = file
-  const change = changeOf(file)
-  const isOpen = before ? edits.every(({ newText }) => isOpenText(newText)) : isOpenText(text ?? '')
+  const change = getFileChangeKind(file)
+  const isPrintable = before ? edits.every(({ newText }) => isSafeToPrint(newText)) : isSafeToPrint(text ?? '')
   return {
     file: path,
     change,
-    fillIn: [...new Set(placeholdersIn(file))],
-    ...(change === 'new' ? { text: isOpen ? text : null } : {}),
+    fillIn: [...new Set(listNewPlaceholders(file))],
+    ...(change === 'new' ? { text: isPrintable ? text : null } : {}),
     ...(change === 'edited'
-      ? { edits: isOpen ? edits.map(({ at, newText }) => ({ range: rangeOf(at), newText })) : null }
+      ? { edits: isPrintable ? edits.map(({ span, newText }) => ({ range: toOneBasedRange(span), newText })) : null }
       : {}),
   }
 }
 
-function reportOfAction(action: Action) {
+function toActionJson(action: StepAction) {
   switch (action.kind) {
     case 'run':
       return { run: action.command, on: action.on }
     case 'cql':
       return { cql: action.statement }
     case 'do':
-      return { do: action.says }
+      return { do: action.instruction }
     case 'restart':
-      return { restart: action.batches, ...(action.says === undefined ? {} : { do: action.says }) }
+      return { restart: action.batches, ...(action.instruction === undefined ? {} : { do: action.instruction }) }
   }
 }

@@ -1,6 +1,6 @@
 /** What an operator says of a change, in the words of the command line: the editor asks for the same ones. */
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { readAddress } from '../ip/ip-network.ts'
+import { parseIpAddress } from '../ip/ip-network.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
 /** The options of `foretell plan` that say what the change is. */
@@ -12,10 +12,10 @@ interface PlanOptions {
   readonly new?: readonly string[] | undefined
 }
 
-export function planRequestOf({ to, dc, node, keyspace, new: coming = [] }: PlanOptions): Result<PlanRequest> {
+export function toPlanRequest({ to, dc, node, keyspace, new: newHosts = [] }: PlanOptions): Result<PlanRequest> {
   const hosts: NewHost[] = []
-  for (const text of coming) {
-    const host = newHost(text)
+  for (const text of newHosts) {
+    const host = parseNewHost(text)
     if (!host)
       return err(`--new takes NAME=ADDRESS,RACK,ENDPOINT such as db7=10.20.3.11,r1,198.51.100.71, not "${text}"`)
     hosts.push(host)
@@ -29,27 +29,27 @@ export function planRequestOf({ to, dc, node, keyspace, new: coming = [] }: Plan
   })
 }
 
-const name = /^\w[\w.-]*$/
+const namePattern = /^\w[\w.-]*$/
 
 /** `db7=10.20.3.11,r1,198.51.100.71`: the rack and the address outside of the tunnels may be missing. */
-function newHost(text: string): NewHost | undefined {
-  const [first = '', ...others] = text.split('=')
-  const [address = '', rack = '', endpoint = '', ...more] = others.join('=').split(',')
-  const isRight = name.test(first) && (rack === '' || name.test(rack)) && more.length === 0
-  if (!isRight || !readAddress(address)) return undefined
-  return { name: first, address, ...(rack === '' ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) }
+function parseNewHost(text: string): NewHost | undefined {
+  const [name = '', ...rest] = text.split('=')
+  const [address = '', rack = '', endpoint = '', ...extra] = rest.join('=').split(',')
+  const isValid = namePattern.test(name) && (rack === '' || namePattern.test(rack)) && extra.length === 0
+  if (!isValid || !parseIpAddress(address)) return undefined
+  return { name, address, ...(rack === '' ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) }
 }
 /** `--dc madrid --new db7=10.20.3.11` as typed into an input box. */
-export function planRequestIn(typed: string): Result<PlanRequest> {
-  const words = typed.trim().split(/\s+/).filter(Boolean)
+export function parsePlanRequest(input: string): Result<PlanRequest> {
+  const tokens = input.trim().split(/\s+/).filter(Boolean)
   const options: { to?: string; dc?: string; node?: string; keyspace?: string; new: string[] } = { new: [] }
-  for (let at = 0; at < words.length; at += 2) {
-    const [option = '', value] = words.slice(at, at + 2)
+  for (let index = 0; index < tokens.length; index += 2) {
+    const [option = '', value] = tokens.slice(index, index + 2)
     const key = option.replace(/^--/, '')
     if (value === undefined || !option.startsWith('--')) return err(`${option} needs a value: --to all`)
     if (key === 'new') options.new.push(value)
     else if (key === 'to' || key === 'dc' || key === 'node' || key === 'keyspace') options[key] = value
     else return err(`there is no option ${option}: --to, --dc, --node, --keyspace, --new`)
   }
-  return planRequestOf(options)
+  return toPlanRequest(options)
 }

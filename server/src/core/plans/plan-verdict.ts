@@ -1,63 +1,72 @@
 /** What a person reads first of a plan: whether clients notice it, what it costs, what is still to be said. */
-import { say } from '../format/say.ts'
-import { list } from '../format/words.ts'
+import { msg } from '../format/say.ts'
+import { formatList } from '../format/words.ts'
 import type { Plan, PlannedFile, PlannedStep } from './write-plan.ts'
 
-export interface VerdictLine {
+export interface PlanSummaryLine {
   readonly kind: 'good' | 'bad' | 'unknown' | 'to do'
   readonly text: string
 }
 
-export function verdictOf({ steps }: Plan): readonly VerdictLine[] {
-  const numbered = steps.map((step, at) => ({ ...step, number: at + 1 }))
-  const bad = numbered.flatMap(({ number, state }): readonly VerdictLine[] => {
-    const fault = state.findings.find(({ severity }) => severity === 'error')
+export function summarizePlan({ steps }: Plan): readonly PlanSummaryLine[] {
+  const numbered = steps.map((step, index) => ({ ...step, number: index + 1 }))
+  const problems = numbered.flatMap(({ number, result }): readonly PlanSummaryLine[] => {
+    const error = result.findings.find(({ severity }) => severity === 'error')
     return [
-      ...(state.promise.kept === false
-        ? [{ kind: 'bad' as const, text: `Step ${number} costs: ${list(state.promise.says, 3)}.` }]
+      ...(result.guarantee.isMet === false
+        ? [{ kind: 'bad' as const, text: `Step ${number} costs: ${formatList(result.guarantee.reasons, 3)}.` }]
         : []),
-      ...(fault
-        ? [{ kind: 'bad' as const, text: `After step ${number} the files have a fault: ${fault.message}` }]
+      ...(error
+        ? [{ kind: 'bad' as const, text: `After step ${number} the files have a fault: ${error.message}` }]
         : []),
     ]
   })
-  const open = numbered
-    .filter(({ state }) => state.promise.kept === undefined)
-    .map(({ number, state }) => ({
+  const undecided = numbered
+    .filter(({ result }) => result.guarantee.isMet === undefined)
+    .map(({ number, result }) => ({
       kind: 'unknown' as const,
-      text: `After step ${number} it cannot be told ${list(state.promise.says, 3)}.`,
+      text: `After step ${number} it cannot be told ${formatList(result.guarantee.reasons, 3)}.`,
     }))
-  return [...bad, ...open, ...(bad.length + open.length === 0 ? [goodLine(steps)] : []), ...toDo(steps)]
+  return [
+    ...problems,
+    ...undecided,
+    ...(problems.length + undecided.length === 0 ? [buildSuccessLine(steps)] : []),
+    ...buildToDoLines(steps),
+  ]
 }
 
-function goodLine(steps: readonly PlannedStep[]): VerdictLine {
+function buildSuccessLine(steps: readonly PlannedStep[]): PlanSummaryLine {
   const [first] = steps
-  if (!first || steps.every(({ state }) => state.rows.length === 0))
+  if (!first || steps.every(({ result }) => result.rows.length === 0))
     return { kind: 'unknown', text: 'No keyspace is described here: what clients notice cannot be told.' }
-  const each = steps.length === 1 ? 'After the step' : `After each of the ${steps.length} steps`
-  const text = steps.every(({ state }) => state.isSame)
-    ? `${each} clients are served as now: ${list(first.state.says, 2)}.`
-    : `${each} clients are served, and what survives the loss of any one node now still does.`
+  const prefix = steps.length === 1 ? 'After the step' : `After each of the ${steps.length} steps`
+  const text = steps.every(({ result }) => result.isUnchanged)
+    ? `${prefix} clients are served as now: ${formatList(first.result.tolerance, 2)}.`
+    : `${prefix} clients are served, and what survives the loss of any one node now still does.`
   return { kind: 'good', text }
 }
 
-function toDo(steps: readonly PlannedStep[]): readonly VerdictLine[] {
-  const unready = steps.flatMap(({ holds }, at) => (holds.some(({ holds }) => holds === false) ? [String(at + 1)] : []))
-  const missing = [...new Set(steps.flatMap(({ files }) => files.flatMap(placeholdersIn)))].sort()
-  const next = steps.findIndex(({ files }) => files.length > 0)
-  const written = steps.slice(0, next < 0 ? undefined : next).findLastIndex(({ isWritten }) => isWritten) + 1
+function buildToDoLines(steps: readonly PlannedStep[]): readonly PlanSummaryLine[] {
+  const blockedSteps = steps.flatMap(({ preconditions }, index) =>
+    preconditions.some(({ isMet }) => isMet === false) ? [String(index + 1)] : [],
+  )
+  const placeholders = [...new Set(steps.flatMap(({ files }) => files.flatMap(listNewPlaceholders)))].sort()
+  const nextIndex = steps.findIndex(({ files }) => files.length > 0)
+  const lastApplied =
+    steps.slice(0, nextIndex < 0 ? undefined : nextIndex).findLastIndex(({ isApplied }) => isApplied) + 1
   const texts = [
-    written > 0 && next > 0 && `The files are as after step ${written}: go on with step ${next + 1}.`,
-    written > 0 && next < 0 && 'The files are as after the last step: only what is run may be left.',
-    unready.length > 0 && say`[Step|Steps] ${unready} [needs|need] something before [it|them] that is not so yet.`,
-    missing.length > 0 && `Fill in: ${list(missing, 12)}.`,
+    lastApplied > 0 && nextIndex > 0 && `The files are as after step ${lastApplied}: go on with step ${nextIndex + 1}.`,
+    lastApplied > 0 && nextIndex < 0 && 'The files are as after the last step: only what is run may be left.',
+    blockedSteps.length > 0 &&
+      msg`[Step|Steps] ${blockedSteps} [needs|need] something before [it|them] that is not so yet.`,
+    placeholders.length > 0 && `Fill in: ${formatList(placeholders, 12)}.`,
   ]
   return texts.filter(text => text !== false).map(text => ({ kind: 'to do', text }))
 }
 
 /** Names in the places that only the operator can fill. */
-export function placeholdersIn({ before, text }: PlannedFile): readonly string[] {
-  const there = before?.text ?? ''
+export function listNewPlaceholders({ before, text }: PlannedFile): readonly string[] {
+  const oldText = before?.text ?? ''
   const names = text?.match(/\$\{[A-Z][A-Z0-9_]*\}/g) ?? []
-  return names.filter(name => !there.includes(name))
+  return names.filter(name => !oldText.includes(name))
 }

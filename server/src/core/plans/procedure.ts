@@ -8,56 +8,56 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 /** The cluster as it is before a step, or after it. */
-export interface Situation {
+export interface ClusterState {
   readonly snapshot: Snapshot
   readonly cluster: Cluster
 }
 
 /** Texts by path; a file without one is taken away. */
-export type Texts = ReadonlyMap<string, string | undefined>
+export type FileContents = ReadonlyMap<string, string | undefined>
 
 /**
  * - `as before`: no request survives less than before the step.
  * - `any one node`: what survived the loss of any one node still does.
  */
-export type StepPromise = 'as before' | 'any one node'
+export type StepGuarantee = 'as before' | 'any one node'
 
-export interface Condition {
-  readonly says: string
+export interface Precondition {
+  readonly description: string
   /** Undefined: no file tells, the running cluster does. */
-  readonly holds?: boolean
+  readonly isMet?: boolean
   /** How to find out. */
-  readonly ask?: string
+  readonly verifyWith?: string
 }
 
-export type Action =
+export type StepAction =
   /** A command line; `on` says where, in words: `each of db7 and db8`. */
   | { readonly kind: 'run'; readonly on: string; readonly command: string }
   | { readonly kind: 'cql'; readonly statement: string }
-  | { readonly kind: 'do'; readonly says: string }
+  | { readonly kind: 'do'; readonly instruction: string }
   /** Nodes that may be down together, batch after batch. */
-  | { readonly kind: 'restart'; readonly batches: readonly (readonly string[])[]; readonly says?: string }
+  | { readonly kind: 'restart'; readonly batches: readonly (readonly string[])[]; readonly instruction?: string }
 
 export interface Step {
   /** Imperative; tells the step from all others of its procedure. */
-  readonly do: string
-  readonly holds?: (before: Situation) => readonly Condition[]
-  readonly edit?: (before: Situation) => Texts
+  readonly title: string
+  readonly preconditions?: (before: ClusterState) => readonly Precondition[]
+  readonly edit?: (before: ClusterState) => FileContents
   /** In order, with the files of the step in place. */
-  readonly actions?: (after: Situation) => readonly Action[]
-  readonly promise: StepPromise
+  readonly actions?: (after: ClusterState) => readonly StepAction[]
+  readonly guarantee: StepGuarantee
   /** What happens where it is left out, or done before the steps above it. */
   readonly outOfOrder: string
   /** Nodes are restarted in it: what that needs is a condition, too, and worked out for plans alone. */
-  readonly restarts?: boolean
+  readonly restartsNodes?: boolean
   /** It does for some nodes what its neighbours do for others: one edit may hold them all, rolled out one by one. */
-  readonly isPart?: boolean
+  readonly isCombinable?: boolean
 }
 
-export interface Procedure {
+export interface PlanOutline {
   readonly title: string
   /** What it is for and what it rests on, in a sentence. */
-  readonly why: string
+  readonly rationale: string
   readonly steps: readonly Step[]
 }
 
@@ -79,12 +79,12 @@ export interface PlanRequest {
   readonly hosts: readonly NewHost[]
 }
 
-export interface ProcedureKind {
+export interface Procedure {
   /** `add-datacenter` */
   readonly name: string
   /** For the list of procedures. */
   readonly summary: string
   /** How it is asked for: `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly usage: string
-  readonly plan: (request: PlanRequest, now: Situation) => Result<Procedure>
+  readonly plan: (request: PlanRequest, state: ClusterState) => Result<PlanOutline>
 }

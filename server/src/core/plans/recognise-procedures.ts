@@ -4,127 +4,139 @@
  */
 
 import type { ChangedCluster, Comparison } from '../changes/comparison.ts'
-import { sentences } from '../format/say.ts'
-import { list } from '../format/words.ts'
-import { filesBehind } from '../source/rendered-file.ts'
+import { joinSentences } from '../format/say.ts'
+import { formatList } from '../format/words.ts'
+import { listOriginFiles } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { aimsOf, type RecognisedAim } from './aims-of-changes.ts'
+import { type CandidateProcedure, listCandidateProcedures } from './aims-of-changes.ts'
 import { allProcedures } from './all-procedures.ts'
-import type { Situation, Step } from './procedure.ts'
-import { requestRows, survivalLines } from './simulated-state.ts'
+import type { ClusterState, Step } from './procedure.ts'
+import { describeClientTolerance, getClientResilienceRows } from './simulated-state.ts'
 
-export interface RecognisedProcedure {
+export interface RecognizedProcedure {
   readonly name: string
   readonly title: string
   /** What the edit is in it, and what it leaves out. */
-  readonly why: string
+  readonly explanation: string
   /** Steps that the edit skips, or takes together with later ones. */
   readonly isOutOfOrder: boolean
-  readonly steps: readonly RecognisedStep[]
+  readonly steps: readonly RecognizedStep[]
 }
 
-export interface RecognisedStep {
-  readonly do: string
+export interface RecognizedStep {
+  readonly title: string
   /** `before`: it was so already, or leaves no trace. `missing`: a later one is done. `later`: it follows. */
   readonly state: 'before' | 'done' | 'missing' | 'later'
   /** That it would still write. */
   readonly files: readonly string[]
-  readonly holds: readonly string[]
+  readonly preconditions: readonly string[]
   /** What clients survive with the edit; only of what is done. */
-  readonly survives: readonly string[]
+  readonly tolerance: readonly string[]
 }
 
-export function recogniseProcedures(
+export function recognizeProcedures(
   before: Snapshot,
   after: Snapshot,
   { clusters }: Pick<Comparison, 'clusters'>,
-): readonly RecognisedProcedure[] {
-  return clusters.flatMap(change => aimsOf(change).flatMap(aim => recognised(aim, change, before, after) ?? []))
+): readonly RecognizedProcedure[] {
+  return clusters.flatMap(change =>
+    listCandidateProcedures(change).flatMap(candidate => matchProcedure(candidate, change, before, after) ?? []),
+  )
 }
 
-function recognised(
-  { name, request }: RecognisedAim,
+function matchProcedure(
+  { name, request }: CandidateProcedure,
   change: ChangedCluster,
   before: Snapshot,
   after: Snapshot,
-): RecognisedProcedure | undefined {
-  const was: Situation = { snapshot: before, cluster: change.before }
-  const is: Situation = { snapshot: after, cluster: change.after }
-  const result = allProcedures.find(kind => kind.name === name)?.plan(request, was)
+): RecognizedProcedure | undefined {
+  const oldState: ClusterState = { snapshot: before, cluster: change.before }
+  const newState: ClusterState = { snapshot: after, cluster: change.after }
+  const result = allProcedures.find(procedure => procedure.name === name)?.plan(request, oldState)
   if (!result?.ok) return undefined
-  const procedure = result.value
-  const traces = procedure.steps.map(step => ({ was: filesLeft(step, was), is: filesLeft(step, is) }))
-  const isDone = traces.map(trace => trace.was.length > 0 && trace.is.length === 0)
-  const stages = stagesOf(procedure.steps)
-  const done = new Set(stages.filter((_, at) => isDone[at]))
+  const outline = result.value
+  const traces = outline.steps.map(step => ({
+    pendingBefore: listPendingFiles(step, oldState),
+    pendingAfter: listPendingFiles(step, newState),
+  }))
+  const isDone = traces.map(trace => trace.pendingBefore.length > 0 && trace.pendingAfter.length === 0)
+  const stages = assignStages(outline.steps)
+  const done = new Set(stages.filter((_, index) => isDone[index]))
   if (done.size === 0) return undefined
-  const steps = procedure.steps.map((step, at): RecognisedStep => {
-    const files = traces[at]!.is
-    const state = isDone[at] ? 'done' : stateOf(stages[at]!, done, files.length > 0)
+  const steps = outline.steps.map((step, index): RecognizedStep => {
+    const files = traces[index]!.pendingAfter
+    const state = isDone[index] ? 'done' : getStepStatus(stages[index]!, done, files.length > 0)
     return {
-      do: step.do,
+      title: step.title,
       state,
       files,
-      holds: state === 'before' ? [] : (step.holds?.(is) ?? []).map(({ says }) => says),
-      survives: state === 'done' ? survivalLines(requestRows(is.cluster)) : [],
+      preconditions:
+        state === 'before' ? [] : (step.preconditions?.(newState) ?? []).map(({ description }) => description),
+      tolerance: state === 'done' ? describeClientTolerance(getClientResilienceRows(newState.cluster)) : [],
     }
   })
   const isOutOfOrder = done.size > 1 || steps.some(({ state }) => state === 'missing')
-  return { name, title: procedure.title, why: whyOf(steps, procedure.steps, isOutOfOrder), isOutOfOrder, steps }
+  return {
+    name,
+    title: outline.title,
+    explanation: explainMatch(steps, outline.steps, isOutOfOrder),
+    isOutOfOrder,
+    steps,
+  }
 }
 
 /** The number of each step's stage: parts of one change are one stage. */
-function stagesOf(steps: readonly Step[]): readonly number[] {
+function assignStages(steps: readonly Step[]): readonly number[] {
   let stage = 0
-  return steps.map(({ isPart }, at) => {
-    if (!(isPart && steps[at - 1]?.isPart)) stage++
+  return steps.map(({ isCombinable }, index) => {
+    if (!(isCombinable && steps[index - 1]?.isCombinable)) stage++
     return stage
   })
 }
 
 /** Of a step that the edit does not do; `done` are the stages that it does. */
-function stateOf(stage: number, done: ReadonlySet<number>, isOpen: boolean): RecognisedStep['state'] {
+function getStepStatus(stage: number, done: ReadonlySet<number>, hasPendingEdits: boolean): RecognizedStep['state'] {
   if (stage >= Math.max(...done) || done.has(stage)) return 'later'
   // What is run between two steps cannot have been run when one edit does both.
-  return isOpen || stage > Math.min(...done) ? 'missing' : 'before'
+  return hasPendingEdits || stage > Math.min(...done) ? 'missing' : 'before'
 }
 
 /** Paths that a step would write in a situation. */
-function filesLeft({ edit }: Step, now: Situation): readonly string[] {
-  const paths = [...(edit?.(now) ?? [])].flatMap(([path, text]) => {
-    const file = now.snapshot.fileAt(path)?.file
+function listPendingFiles({ edit }: Step, state: ClusterState): readonly string[] {
+  const paths = [...(edit?.(state) ?? [])].flatMap(([path, text]) => {
+    const file = state.snapshot.findFile(path)?.file
     if (file?.text === text) return []
-    return file ? filesBehind(file).map(behind => behind.path) : [path]
+    return file ? listOriginFiles(file).map(source => source.path) : [path]
   })
   return [...new Set(paths)]
 }
 
-function whyOf(steps: readonly RecognisedStep[], all: readonly Step[], isOutOfOrder: boolean): string {
-  const numbered = steps.map(({ state }, at) => ({ state, number: String(at + 1), step: all[at]! }))
-  const of = (wanted: RecognisedStep['state']) => numbered.filter(({ state }) => state === wanted)
-  const [done, missing, [next]] = [of('done'), of('missing'), of('later')]
-  const number = sayNumbers(done)
+function explainMatch(steps: readonly RecognizedStep[], definitions: readonly Step[], isOutOfOrder: boolean): string {
+  const numbered = steps.map(({ state }, index) => ({ state, number: String(index + 1), step: definitions[index]! }))
+  const filterByStatus = (status: RecognizedStep['state']) => numbered.filter(({ state }) => state === status)
+  const [done, missing, [next]] = [filterByStatus('done'), filterByStatus('missing'), filterByStatus('later')]
+  const doneSteps = formatStepNumbers(done)
   const total = String(steps.length)
   if (missing.length > 0)
-    return sentences(
-      `This edit does ${number} of ${total} without ${sayNumbers(missing)}:`,
-      `${missing[0]!.step.do}. ${missing[0]!.step.outOfOrder}`,
+    return joinSentences(
+      `This edit does ${doneSteps} of ${total} without ${formatStepNumbers(missing)}:`,
+      `${missing[0]!.step.title}. ${missing[0]!.step.outOfOrder}`,
     )
   if (isOutOfOrder)
-    return sentences(
-      `This edit does ${number} of ${total} at once, and each needs the one before it.`,
+    return joinSentences(
+      `This edit does ${doneSteps} of ${total} at once, and each needs the one before it.`,
       done[0]!.step.outOfOrder,
     )
-  const follows = next && `Next: ${next.step.do}.`
+  const nextHint = next && `Next: ${next.step.title}.`
   if (steps.length === 1) return 'This edit is its only step.'
-  return sentences(`This edit is ${number} of ${total}: ${done[0]!.step.do}.`, follows)
+  return joinSentences(`This edit is ${doneSteps} of ${total}: ${done[0]!.step.title}.`, nextHint)
 }
 
 /** `step 2`, `steps 2 and 3`, `steps 2 to 7`. */
-function sayNumbers(steps: readonly { readonly number: string }[]): string {
+function formatStepNumbers(steps: readonly { readonly number: string }[]): string {
   const numbers = steps.map(({ number }) => number)
   const [first = '', last] = [numbers[0], numbers.at(-1)]
   if (numbers.length === 1) return `step ${first}`
-  const isRow = numbers.length > 3 && Number(last) - Number(first) === numbers.length - 1
-  return `steps ${isRow ? `${first} to ${last}` : list(numbers, 6)}`
+  const isRange = numbers.length > 3 && Number(last) - Number(first) === numbers.length - 1
+  return `steps ${isRange ? `${first} to ${last}` : formatList(numbers, 6)}`
 }

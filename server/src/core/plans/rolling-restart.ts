@@ -1,57 +1,67 @@
 /** Restarts that clients do not notice: which nodes may be down together, and how it is done. */
 
-import { list } from '../format/words.ts'
+import { formatList } from '../format/words.ts'
 import type { Node } from '../model/node/node.ts'
-import { restartPlanOf } from '../reports/restart-plan.ts'
-import { type Drafts, draftsOf } from './file-drafts.ts'
+import { getRestartPlan } from '../reports/restart-plan.ts'
+import { createFileDrafts, type FileDrafts } from './file-drafts.ts'
 import { nodetool } from './operator-commands.ts'
-import type { Action, Condition, Situation, Step } from './procedure.ts'
+import type { ClusterState, Precondition, Step, StepAction } from './procedure.ts'
 
 /** Batches of the cluster as it is in this situation, with these nodes alone; none without any. */
-export function batchesOf({ cluster }: Situation, nodes: readonly Node[]): readonly (readonly string[])[] {
+export function listRestartBatches({ cluster }: ClusterState, nodes: readonly Node[]): readonly (readonly string[])[] {
   const names = new Set<string>(nodes.map(({ name }) => name))
-  return restartPlanOf(cluster)
+  return getRestartPlan(cluster)
     .batches.map(batch => batch.filter(name => names.has(name)))
     .filter(batch => batch.length > 0)
 }
 
-export function restartOf(now: Situation, nodes: readonly Node[], says?: string): readonly Action[] {
-  const batches = batchesOf(now, nodes)
-  return batches.length === 0 ? [] : [{ kind: 'restart', batches, ...(says === undefined ? {} : { says }) }]
+export function buildRestartActions(
+  state: ClusterState,
+  nodes: readonly Node[],
+  instruction?: string,
+): readonly StepAction[] {
+  const batches = listRestartBatches(state, nodes)
+  return batches.length === 0
+    ? []
+    : [{ kind: 'restart', batches, ...(instruction === undefined ? {} : { instruction }) }]
 }
 
 /** What must be so before nodes go down one after another. */
-export function restartConditions({ cluster }: Situation): readonly Condition[] {
-  const { unserved } = restartPlanOf(cluster)
-  const stated = unserved.filter(({ login }) => login !== 'assumed')
-  const hit = [...new Set(stated.map(({ keyspace, level, login }) => (login ? 'logins' : `${keyspace} at ${level}`)))]
-  const logins = { says: 'system_auth has enough replicas for logins while a node is down; no file states them' }
+export function listRestartPreconditions({ cluster }: ClusterState): readonly Precondition[] {
+  const { interruptedWorkloads } = getRestartPlan(cluster)
+  const stated = interruptedWorkloads.filter(({ login }) => login !== 'assumed')
+  const affected = [
+    ...new Set(stated.map(({ keyspace, level, login }) => (login ? 'logins' : `${keyspace} at ${level}`))),
+  ]
+  const loginCheck = {
+    description: 'system_auth has enough replicas for logins while a node is down; no file states them',
+  }
   return [
-    { says: 'every node is up: UN in the first column', ask: nodetool.status },
-    hit.length === 0
-      ? { says: 'clients go on while any one batch is down', holds: true }
-      : { says: `clients go on while a node is down, but for ${list(hit, 4)}`, holds: false },
-    ...(stated.length < unserved.length ? [logins] : []),
+    { description: 'every node is up: UN in the first column', verifyWith: nodetool.status },
+    affected.length === 0
+      ? { description: 'clients go on while any one batch is down', isMet: true }
+      : { description: `clients go on while a node is down, but for ${formatList(affected, 4)}`, isMet: false },
+    ...(stated.length < interruptedWorkloads.length ? [loginCheck] : []),
   ]
 }
 
 /** What differs between steps that write settings of nodes and restart them batch by batch. */
-export interface RollingChange extends Pick<Step, 'do' | 'outOfOrder' | 'isPart'> {
-  readonly holds?: readonly Condition[]
-  readonly write: (drafts: Drafts, now: Situation) => void
+export interface RollingChange extends Pick<Step, 'title' | 'outOfOrder' | 'isCombinable'> {
+  readonly preconditions?: readonly Precondition[]
+  readonly write: (drafts: FileDrafts, state: ClusterState) => void
   /** After the restarts. */
-  readonly afterwards?: readonly Action[]
+  readonly finalActions?: readonly StepAction[]
 }
 
-export const rollingStep = ({ holds = [], write, afterwards = [], ...step }: RollingChange): Step => ({
+export const createRollingStep = ({ preconditions = [], write, finalActions = [], ...step }: RollingChange): Step => ({
   ...step,
-  promise: 'as before',
-  restarts: true,
-  holds: () => holds,
-  edit(now) {
-    const drafts = draftsOf(now)
-    write(drafts, now)
-    return drafts.texts
+  guarantee: 'as before',
+  restartsNodes: true,
+  preconditions: () => preconditions,
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    write(drafts, state)
+    return drafts.contents
   },
-  actions: now => [...restartOf(now, now.cluster.nodes), ...afterwards],
+  actions: state => [...buildRestartActions(state, state.cluster.nodes), ...finalActions],
 })

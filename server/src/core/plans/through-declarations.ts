@@ -4,64 +4,65 @@
  */
 
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { say, sentences } from '../format/say.ts'
-import { editsTo } from '../source/changed-lines.ts'
-import { filesBehind, writtenAt, writtenEdit } from '../source/rendered-file.ts'
+import { joinSentences, msg } from '../format/say.ts'
+import { computeLineEdits } from '../source/changed-lines.ts'
+import { listOriginFiles, mapEditToSource, resolveOrigin } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
-import { spanOf, textAt } from '../source/span.ts'
+import { createSpan, getSpanText } from '../source/span.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { Texts } from './procedure.ts'
+import type { FileContents } from './procedure.ts'
 
 /** Translates edits of rendered files into edits of the workspace files that they are rendered from. */
-export function throughDeclarations(snapshot: Snapshot, wanted: Texts): Result<Texts> {
-  const made = snapshot.rendered.flatMap(({ file }) => (wanted.has(file.path) ? [file] : []))
-  if (made.length === 0) return ok(wanted)
-  const all = made.flatMap(file => editsTo(file, wanted.get(file.path) ?? '')).map(whereWritten)
+export function mapContentsToSources(snapshot: Snapshot, desired: FileContents): Result<FileContents> {
+  const renderedFiles = snapshot.renderedFiles.flatMap(({ file }) => (desired.has(file.path) ? [file] : []))
+  if (renderedFiles.length === 0) return ok(desired)
+  const allEdits = renderedFiles.flatMap(file => computeLineEdits(file, desired.get(file.path) ?? '')).map(toSourceEdit)
   // Many hosts have one template.
-  const edits = [...new Map(all.map(edit => [`${edit.at.start} ${edit.at.file.path}`, edit])).values()]
-  const texts = new Map(wanted)
-  for (const { path } of made) texts.delete(path)
-  for (const path of new Set(edits.map(({ at }) => at.file.path))) {
+  const edits = [...new Map(allEdits.map(edit => [`${edit.span.start} ${edit.span.file.path}`, edit])).values()]
+  const contents = new Map(desired)
+  for (const { path } of renderedFiles) contents.delete(path)
+  for (const path of new Set(edits.map(({ span }) => span.file.path))) {
     const file = snapshot.parsed.get(path)?.file
-    if (file) texts.set(path, applyEdits(file, edits))
+    if (file) contents.set(path, applyEdits(file, edits))
   }
-  const after = snapshot.withTexts(texts)
-  const isAstray = snapshot.rendered.some(
-    ({ file: { path, text } }) => after.fileAt(path)?.file.text !== (wanted.has(path) ? wanted.get(path) : text),
+  const after = snapshot.withTexts(contents)
+  const hasMismatch = snapshot.renderedFiles.some(
+    ({ file: { path, text } }) => after.findFile(path)?.file.text !== (desired.has(path) ? desired.get(path) : text),
   )
-  if (!isAstray) return ok(texts)
-  const behind = filesBehind(made[0]!).map(({ path }) => path)
+  if (!hasMismatch) return ok(contents)
+  const sourcePaths = listOriginFiles(renderedFiles[0]!).map(({ path }) => path)
   return err(
-    sentences(
-      say`${baseName(made[0]!.path)} is made from ${behind}, and no edit there is known that does just this.`,
+    joinSentences(
+      msg`${baseName(renderedFiles[0]!.path)} is made from ${sourcePaths}, and no edit there is known that does just this.`,
       'Make the edit by hand, and let foretell diff judge it.',
     ),
   )
 }
 
-function whereWritten(lines: TextEdit): TextEdit {
-  const edit = lines.at.start === lines.at.end ? behindLineBefore(lines) : ofWordsAlone(lines)
-  return writtenEdit(edit) ?? { at: writtenAt(edit.at), newText: edit.newText }
+function toSourceEdit(lineEdit: TextEdit): TextEdit {
+  const edit =
+    lineEdit.span.start === lineEdit.span.end ? anchorToPreviousLine(lineEdit) : trimUnchangedTokens(lineEdit)
+  return mapEditToSource(edit) ?? { span: resolveOrigin(edit.span), newText: edit.newText }
 }
 
 /** New lines stand as deep as the one before them, wherever that is written. */
-function behindLineBefore({ at, newText }: TextEdit): TextEdit {
-  if (at.start === 0) return { at, newText }
-  return { at: spanOf(at.file, at.start - 1, at.start - 1), newText: `\n${newText.slice(0, -1)}` }
+function anchorToPreviousLine({ span, newText }: TextEdit): TextEdit {
+  if (span.start === 0) return { span, newText }
+  return { span: createSpan(span.file, span.start - 1, span.start - 1), newText: `\n${newText.slice(0, -1)}` }
 }
 
 /** Without the words at both ends that stay: what is left may be the value of one variable. */
-function ofWordsAlone({ at, newText }: TextEdit): TextEdit {
-  const wordsOf = (text: string) => text.match(/[\w.]+|[^\w.]/g) ?? []
-  const [was, is] = [wordsOf(textAt(at)), wordsOf(newText)]
-  const shorter = Math.min(was.length, is.length)
+function trimUnchangedTokens({ span, newText }: TextEdit): TextEdit {
+  const tokenize = (text: string) => text.match(/[\w.]+|[^\w.]/g) ?? []
+  const [oldTokens, newTokens] = [tokenize(getSpanText(span)), tokenize(newText)]
+  const minLength = Math.min(oldTokens.length, newTokens.length)
   let [head, tail] = [0, 0]
-  while (head < shorter && was[head] === is[head]) head++
-  while (head + tail < shorter && was.at(-1 - tail) === is.at(-1 - tail)) tail++
-  const offsetOf = (words: number) => at.start + was.slice(0, words).join('').length
+  while (head < minLength && oldTokens[head] === newTokens[head]) head++
+  while (head + tail < minLength && oldTokens.at(-1 - tail) === newTokens.at(-1 - tail)) tail++
+  const getOffset = (tokenCount: number) => span.start + oldTokens.slice(0, tokenCount).join('').length
   return {
-    at: spanOf(at.file, offsetOf(head), offsetOf(was.length - tail)),
-    newText: is.slice(head, is.length - tail).join(''),
+    span: createSpan(span.file, getOffset(head), getOffset(oldTokens.length - tail)),
+    newText: newTokens.slice(head, newTokens.length - tail).join(''),
   }
 }

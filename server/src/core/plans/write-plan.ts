@@ -6,35 +6,40 @@
 import type { ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
-import { editsTo } from '../source/changed-lines.ts'
+import { computeLineEdits } from '../source/changed-lines.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { Action, Condition, PlanRequest, ProcedureKind, Situation, Step } from './procedure.ts'
-import { restartConditions } from './rolling-restart.ts'
-import { type PromiseAnswer, promiseKept, requestRows, survivalLines } from './simulated-state.ts'
-import { throughDeclarations } from './through-declarations.ts'
+import type { ClusterState, PlanRequest, Precondition, Procedure, Step, StepAction } from './procedure.ts'
+import { listRestartPreconditions } from './rolling-restart.ts'
+import {
+  describeClientTolerance,
+  evaluateGuarantee,
+  type GuaranteeResult,
+  getClientResilienceRows,
+} from './simulated-state.ts'
+import { mapContentsToSources } from './through-declarations.ts'
 
 export interface Plan {
   readonly name: string
   readonly cluster: string
   readonly title: string
-  readonly why: string
+  readonly rationale: string
   readonly steps: readonly PlannedStep[]
 }
 
 export interface PlannedStep {
-  readonly do: string
-  readonly holds: readonly Condition[]
+  readonly title: string
+  readonly preconditions: readonly Precondition[]
   readonly files: readonly PlannedFile[]
   /** It writes files, and they are so already. */
-  readonly isWritten: boolean
-  readonly actions: readonly Action[]
-  readonly promise: Step['promise']
+  readonly isApplied: boolean
+  readonly actions: readonly StepAction[]
+  readonly guarantee: Step['guarantee']
   readonly outOfOrder: string
-  readonly state: StateAfter
+  readonly result: StepResult
   /** The workspace with the files of this step and of all before it. */
-  readonly after: Situation
+  readonly after: ClusterState
 }
 
 /** A file that a step writes; `before` is missing of a new one, `text` of one that goes. */
@@ -46,78 +51,89 @@ export interface PlannedFile {
   readonly edits: readonly TextEdit[]
 }
 
-export function changeOf({ before, text }: PlannedFile): 'new' | 'edited' | 'removed' {
+export function getFileChangeKind({ before, text }: PlannedFile): 'new' | 'edited' | 'removed' {
   if (!before) return 'new'
   return text === undefined ? 'removed' : 'edited'
 }
 
-export interface StateAfter {
+export interface StepResult {
   readonly rows: readonly ResilienceRow[]
   /** What clients' requests survive. */
-  readonly says: readonly string[]
+  readonly tolerance: readonly string[]
   /** As after the step before. */
-  readonly isSame: boolean
-  readonly promise: PromiseAnswer
+  readonly isUnchanged: boolean
+  readonly guarantee: GuaranteeResult
   /** Errors and warnings that the cluster's files did not have before the procedure. */
   readonly findings: readonly Finding[]
 }
 
-export function planOf(kind: ProcedureKind, request: PlanRequest, start: Situation): Result<Plan> {
-  const result = kind.plan(request, start)
+export function generatePlan(procedure: Procedure, request: PlanRequest, start: ClusterState): Result<Plan> {
+  const result = procedure.plan(request, start)
   if (!result.ok) return result
-  const procedure = result.value
+  const outline = result.value
   const steps: PlannedStep[] = []
-  let now = start
-  for (const step of procedure.steps) {
-    const planned = carriedOut(step, now, start)
+  let state = start
+  for (const step of outline.steps) {
+    const planned = applyStep(step, state, start)
     if (!planned.ok) return planned
     steps.push(planned.value)
-    now = planned.value.after
+    state = planned.value.after
   }
-  return ok({ name: kind.name, cluster: start.cluster.name, title: procedure.title, why: procedure.why, steps })
+  return ok({
+    name: procedure.name,
+    cluster: start.cluster.name,
+    title: outline.title,
+    rationale: outline.rationale,
+    steps,
+  })
 }
 
-function carriedOut(step: Step, before: Situation, start: Situation): Result<PlannedStep> {
-  const written = throughDeclarations(before.snapshot, step.edit?.(before) ?? new Map())
-  if (!written.ok) return err(`the step "${step.do}" cannot be written: ${written.error}`)
-  const texts = written.value
-  const files = [...texts].flatMap(([path, text]): readonly PlannedFile[] => {
+function applyStep(step: Step, before: ClusterState, start: ClusterState): Result<PlannedStep> {
+  const written = mapContentsToSources(before.snapshot, step.edit?.(before) ?? new Map())
+  if (!written.ok) return err(`the step "${step.title}" cannot be written: ${written.error}`)
+  const contents = written.value
+  const files = [...contents].flatMap(([path, text]): readonly PlannedFile[] => {
     const file = before.snapshot.parsed.get(path)?.file
     if (file?.text === text) return []
-    return [{ path, before: file, text, edits: file && text !== undefined ? editsTo(file, text) : [] }]
+    return [{ path, before: file, text, edits: file && text !== undefined ? computeLineEdits(file, text) : [] }]
   })
-  const snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(texts)
-  const cluster = clusterAfter(before, snapshot)
-  if (!cluster) return err(`the files of the step "${step.do}" would describe no cluster ${before.cluster.name}`)
+  const snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(contents)
+  const cluster = findSameCluster(before, snapshot)
+  if (!cluster) return err(`the files of the step "${step.title}" would describe no cluster ${before.cluster.name}`)
   const after = { snapshot, cluster }
-  const [was, is] = [requestRows(before.cluster), requestRows(cluster)]
-  const says = survivalLines(is)
+  const [oldRows, newRows] = [getClientResilienceRows(before.cluster), getClientResilienceRows(cluster)]
+  const tolerance = describeClientTolerance(newRows)
   return ok({
-    do: step.do,
-    holds: [...(step.holds?.(before) ?? []), ...(step.restarts ? restartConditions(before) : [])],
+    title: step.title,
+    preconditions: [
+      ...(step.preconditions?.(before) ?? []),
+      ...(step.restartsNodes ? listRestartPreconditions(before) : []),
+    ],
     files,
-    isWritten: step.edit !== undefined && files.length === 0,
+    isApplied: step.edit !== undefined && files.length === 0,
     actions: step.actions?.(after) ?? [],
-    promise: step.promise,
+    guarantee: step.guarantee,
     outOfOrder: step.outOfOrder,
-    state: {
-      rows: is,
-      says,
-      isSame: says.join('\n') === survivalLines(was).join('\n'),
-      promise: promiseKept(step.promise, was, is),
-      findings: newFindings(start.snapshot, snapshot),
+    result: {
+      rows: newRows,
+      tolerance,
+      isUnchanged: tolerance.join('\n') === describeClientTolerance(oldRows).join('\n'),
+      guarantee: evaluateGuarantee(step.guarantee, oldRows, newRows),
+      findings: listNewFindings(start.snapshot, snapshot),
     },
     after,
   })
 }
 
-function clusterAfter({ cluster }: Situation, { clusters }: Snapshot) {
+function findSameCluster({ cluster }: ClusterState, { clusters }: Snapshot) {
   return clusters.find(({ name }) => name === cluster.name) ?? (clusters.length === 1 ? clusters[0] : undefined)
 }
 
 /** By identity: moved lines and other words are the same finding. */
-function newFindings(before: Snapshot, after: Snapshot): readonly Finding[] {
+function listNewFindings(before: Snapshot, after: Snapshot): readonly Finding[] {
   if (before === after) return []
-  const known = new Set(before.findings.map(({ id }) => id))
-  return after.findings.filter(({ id, severity }) => (severity === 'error' || severity === 'warning') && !known.has(id))
+  const oldIds = new Set(before.findings.map(({ id }) => id))
+  return after.findings.filter(
+    ({ id, severity }) => (severity === 'error' || severity === 'warning') && !oldIds.has(id),
+  )
 }

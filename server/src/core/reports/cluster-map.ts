@@ -2,13 +2,19 @@
  * What a map of a cluster shows: datacenters with their racks and nodes, and between them the tunnels of the mesh,
  * those of each pair of sites together.
  */
-import { gatewaysOf, type Network, tunnelEnds, tunnelName, tunnelsOf } from '../analysis/network/reachability.ts'
-import { usedWays } from '../analysis/network/routes.ts'
+import {
+  formatTunnelName,
+  getTunnelEnds,
+  listGateways,
+  listUsedTunnels,
+  type Network,
+} from '../analysis/network/reachability.ts'
+import { filterUsedRoutes } from '../analysis/network/routes.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
-import { compareTexts } from '../strings/text-order.ts'
+import { compareStrings } from '../strings/text-order.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ClusterMap {
@@ -48,103 +54,109 @@ export interface MapLink {
   readonly tunnels: readonly string[]
 }
 
-const mostNamed = 1500
+const maxNamedTunnels = 1500
 
-export function clusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
-  return snapshot.clusters.map(mapOfCluster)
+export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
+  return snapshot.clusters.map(buildClusterMap)
 }
 
-function mapOfCluster(cluster: Cluster): ClusterMap {
-  const { shape, network, keyspaces } = projectCluster(cluster)
-  const gateways = new Set(network ? gatewaysOf(network).map(host => network.hosts[host]!) : [])
-  const siteOfHost = network ? sitesOfHosts(network, shape.nodes) : []
-  const lonely = (site: string) =>
+function buildClusterMap(cluster: Cluster): ClusterMap {
+  const { topology, network, keyspaces } = projectCluster(cluster)
+  const gateways = new Set(network ? listGateways(network).map(host => network.hosts[host]!) : [])
+  const siteByHost = network ? assignHostsToSites(network, topology.nodes) : []
+  const listDedicatedGateways = (site: string) =>
     network
-      ? network.hosts.filter((name, i) => i >= shape.nodes.length && gateways.has(name) && siteOfHost[i] === site)
+      ? network.hosts.filter((name, i) => i >= topology.nodes.length && gateways.has(name) && siteByHost[i] === site)
       : []
-  const places = new Map<string, Map<string, Node[]>>()
+  const racksByDatacenter = new Map<string, Map<string, Node[]>>()
   for (const node of cluster.nodes) {
     const datacenter = knownValue(node.location.datacenter) ?? ''
     const rack = knownValue(node.location.rack) ?? ''
-    const racks = places.get(datacenter) ?? new Map<string, Node[]>()
-    places.set(datacenter, racks.set(rack, [...(racks.get(rack) ?? []), node]))
+    const racks = racksByDatacenter.get(datacenter) ?? new Map<string, Node[]>()
+    racksByDatacenter.set(datacenter, racks.set(rack, [...(racks.get(rack) ?? []), node]))
   }
-  const sites = new Set([...places.keys(), ...siteOfHost.filter((_, i) => gateways.has(network?.hosts[i] ?? ''))])
+  const sites = new Set([
+    ...racksByDatacenter.keys(),
+    ...siteByHost.filter((_, i) => gateways.has(network?.hosts[i] ?? '')),
+  ])
   return {
     cluster: cluster.name,
-    sites: [...sites].sort(byNumber).map(name => ({
+    sites: [...sites].sort(compareNaturally).map(name => ({
       name,
-      racks: [...(places.get(name) ?? [])]
-        .sort(([a], [b]) => byNumber(a, b))
-        .map(([rack, nodes]) => ({ name: rack, nodes: nodes.map(node => nodeOnMap(node, gateways)).sort(byName) })),
-      gateways: lonely(name),
+      racks: [...(racksByDatacenter.get(name) ?? [])]
+        .sort(([a], [b]) => compareNaturally(a, b))
+        .map(([rack, nodes]) => ({ name: rack, nodes: nodes.map(node => toMapNode(node, gateways)).sort(byName) })),
+      gateways: listDedicatedGateways(name),
     })),
-    links: withDeclaredLinks(cluster, network ? linksOf(network, siteOfHost) : []),
+    links: addConfiguredLinks(cluster, network ? groupTunnelsIntoLinks(network, siteByHost) : []),
     keyspaces: cluster.keyspaces
-      .filter(({ name, isSystem }) => !isSystem && keyspaces.some(known => known.name === name))
+      .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
       .map(({ name }) => name),
   }
 }
 
-function nodeOnMap({ name, addresses }: Node, gateways: ReadonlySet<string>): MapNode {
+function toMapNode({ name, addresses }: Node, gateways: ReadonlySet<string>): MapNode {
   return { name, address: knownValue(addresses.effectiveBroadcast) ?? '', isGateway: gateways.has(name) }
 }
 
 /** `db2` before `db10`: as people count. */
-function byNumber(a: string, b: string): number {
-  const parts = (text: string) => text.split(/(\d+)/)
-  const [left, right] = [parts(a), parts(b)]
+function compareNaturally(a: string, b: string): number {
+  const splitDigits = (text: string) => text.split(/(\d+)/)
+  const [left, right] = [splitDigits(a), splitDigits(b)]
   for (let i = 0; i < Math.min(left.length, right.length); i++) {
-    const [one, other] = [left[i]!, right[i]!]
-    if (one === other) continue
-    const difference = i % 2 === 1 ? Number(one) - Number(other) : 0
-    return difference || compareTexts(one, other)
+    const [leftPart, rightPart] = [left[i]!, right[i]!]
+    if (leftPart === rightPart) continue
+    const difference = i % 2 === 1 ? Number(leftPart) - Number(rightPart) : 0
+    return difference || compareStrings(leftPart, rightPart)
   }
   return left.length - right.length
 }
 
-const byName = (a: MapNode, b: MapNode) => byNumber(a.name, b.name)
+const byName = (a: MapNode, b: MapNode) => compareNaturally(a.name, b.name)
 
 /**
  * The datacenter of each host by index. One without Cassandra is where the nodes are that send to it, or get from it,
  * without a tunnel; empty where none does.
  */
-function sitesOfHosts({ hosts, routes, chains }: Network, nodes: readonly { readonly datacenter: string }[]): string[] {
+function assignHostsToSites(
+  { hosts, routes, chains }: Network,
+  nodes: readonly { readonly datacenter: string }[],
+): string[] {
   const sites = hosts.map((_, i) => nodes[i]?.datacenter ?? '')
-  const seen = new Uint8Array(chains.length)
-  for (const { from, to, way } of usedWays(routes, way => seen[way] === 0)) {
-    seen[way] = 1
-    const { via, tunnels } = chains[way]!
+  const visited = new Uint8Array(chains.length)
+  for (const { from, to, route } of filterUsedRoutes(routes, way => visited[way] === 0)) {
+    visited[route] = 1
+    const { via, tunnels } = chains[route]!
     if (!tunnels[0]) sites[via[0]!] ||= nodes[from[0]!]!.datacenter
     if (!tunnels.at(-1)) sites[via.at(-1)!] ||= nodes[to[0]!]!.datacenter
   }
   return sites
 }
 
-function linksOf(network: Network, siteOfHost: readonly string[]): readonly MapLink[] {
+function groupTunnelsIntoLinks(network: Network, siteByHost: readonly string[]): readonly MapLink[] {
   const links = new Map<string, { between: [string, string]; keys: number[] }>()
-  for (const key of tunnelsOf(network)) {
-    const [a, b] = tunnelEnds(network.hosts.length, key)
-      .map(host => siteOfHost[host]!)
-      .sort(byNumber) as [string, string]
+  for (const key of listUsedTunnels(network)) {
+    const [a, b] = getTunnelEnds(network.hosts.length, key)
+      .map(host => siteByHost[host]!)
+      .sort(compareNaturally) as [string, string]
     const pair = JSON.stringify([a, b])
-    const there = links.get(pair)
-    if (there) there.keys.push(key)
+    const link = links.get(pair)
+    if (link) link.keys.push(key)
     else links.set(pair, { between: [a, b], keys: [key] })
   }
   return [...links.values()].map(({ between, keys }) => ({
     between,
     count: keys.length,
-    tunnels: keys.slice(0, mostNamed).map(key => tunnelName(network.hosts, key)),
+    tunnels: keys.slice(0, maxNamedTunnels).map(key => formatTunnelName(network.hosts, key)),
   }))
 }
 
-function withDeclaredLinks({ declared, datacenters }: Cluster, tunnelled: readonly MapLink[]): readonly MapLink[] {
-  const links = new Map(tunnelled.map(link => [JSON.stringify(link.between), link]))
-  for (const link of declared.links) {
-    const between = [...link.between].sort(byNumber) as [string, string]
-    const isHere = datacenters.filter(({ name }) => between.includes(name)).length === 2
-    if (isHere && !links.has(JSON.stringify(between)))
+function addConfiguredLinks({ config, datacenters }: Cluster, tunnelLinks: readonly MapLink[]): readonly MapLink[] {
+  const links = new Map(tunnelLinks.map(link => [JSON.stringify(link.between), link]))
+  for (const link of config.links) {
+    const between = [...link.between].sort(compareNaturally) as [string, string]
+    const isInCluster = datacenters.filter(({ name }) => between.includes(name)).length === 2
+    if (isInCluster && !links.has(JSON.stringify(between)))
       links.set(JSON.stringify(between), { between, count: 0, tunnels: [] })
   }
   return [...links.values()]

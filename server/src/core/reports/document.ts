@@ -3,7 +3,7 @@
  * command or a setting; everything else is plain text that may come from the user's files.
  */
 
-import { markdownCode, markdownWords } from '../format/names-as-data.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../format/names-as-data.ts'
 import { type Status, statuses } from '../simulation/summary-lines.ts'
 
 export type { Status }
@@ -31,17 +31,17 @@ export type Block =
   | { readonly kind: 'list'; readonly heading: string; readonly items: readonly string[] }
   | { readonly kind: 'footnote'; readonly text: string }
 
-export const cellText = (cell: Cell): string => (typeof cell === 'string' ? cell : cell.text)
+export const getCellText = (cell: Cell): string => (typeof cell === 'string' ? cell : cell.text)
 
 /** No block for an empty list. */
-export function listBlock(heading: string, items: readonly string[]): readonly Block[] {
+export function buildListBlock(heading: string, items: readonly string[]): readonly Block[] {
   return items.length > 0 ? [{ kind: 'list', heading, items }] : []
 }
 
 /** Failures first, with at most `maxPerStatus` lines of each status. No block without lines. */
-export function statusBlock(all: readonly StatusLine[], maxPerStatus: number): readonly Block[] {
+export function buildStatusBlock(allLines: readonly StatusLine[], maxPerStatus: number): readonly Block[] {
   const lines = statuses.flatMap(status => {
-    const matching = all.filter(line => line.status === status)
+    const matching = allLines.filter(line => line.status === status)
     if (matching.length <= maxPerStatus) return matching
     const text = `${matching.length - maxPerStatus + 1} more. Use \`--verbose\` to see all.`
     return [...matching.slice(0, maxPerStatus - 1), { status, text }]
@@ -56,40 +56,40 @@ export function renderMarkdown(blocks: readonly Block[]): string {
 }
 
 function renderBlock(block: Block): string {
-  const bullets = (items: readonly string[]) => items.map(item => `- ${renderText(item)}`).join('\n')
+  const renderBullets = (items: readonly string[]) => items.map(item => `- ${renderText(item)}`).join('\n')
   switch (block.kind) {
     case 'title':
       return `## ${renderText(block.text)}`
     case 'statuses':
       return block.lines.map(({ status, text }) => `- **${status}** ${renderText(text)}`).join('\n')
     case 'list':
-      return `### ${renderText(block.heading)}\n\n${bullets(block.items)}`
+      return `### ${renderText(block.heading)}\n\n${renderBullets(block.items)}`
     case 'footnote':
       return renderText(block.text)
     case 'table': {
-      const table = markdownTable(
+      const table = renderMarkdownTable(
         block.columns.map(renderText),
         block.rows.map(row => row.map(renderCell)),
       )
-      return [`### ${renderText(block.heading)}`, table, bullets(block.notes ?? [])].filter(Boolean).join('\n\n')
+      return [`### ${renderText(block.heading)}`, table, renderBullets(block.notes ?? [])].filter(Boolean).join('\n\n')
     }
   }
 }
 
 function renderCell(cell: Cell): string {
-  const text = renderText(cellText(cell))
+  const text = renderText(getCellText(cell))
   return typeof cell !== 'string' && cell.status === 'FAIL' ? `**${text}**` : text
 }
 
 function renderText(text: string): string {
   const parts = text.split('`')
-  if (parts.length % 2 === 0) return markdownWords(text)
+  if (parts.length % 2 === 0) return escapeMarkdownText(text)
   return parts
-    .map((part, index) => (index % 2 === 0 || part === '' ? markdownWords(part) : markdownCode(part)))
+    .map((part, index) => (index % 2 === 0 || part === '' ? escapeMarkdownText(part) : formatCodeSpan(part)))
     .join('')
 }
 
 /** The cells must be escaped already. */
-export function markdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
+export function renderMarkdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   return [columns, columns.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
 }

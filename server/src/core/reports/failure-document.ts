@@ -2,12 +2,12 @@
  * The report of `simulate` for people: results with failures first, tables, what to do, the timeline, the assumptions.
  */
 import { formatDuration } from '../format/duration.ts'
-import { sayTold } from '../format/told-number.ts'
-import { count, list } from '../format/words.ts'
-import { type Block, listBlock, noClusterText, statusBlock } from './document.ts'
+import { formatEstimate } from '../format/told-number.ts'
+import { formatList, pluralize } from '../format/words.ts'
+import { type Block, buildListBlock, buildStatusBlock, noClusterText } from './document.ts'
 import type { ClusterFailure, FailurePage, FailureReport } from './failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
-import { describeCluster, describeMissingFacts, largestFirst } from './scenario-lines.ts'
+import { describeCluster, describeMissingFacts, sortLargestClusterFirst } from './scenario-lines.ts'
 import { buildFootnote } from './table-selection.ts'
 
 /** Limits that keep a cluster with dozens of keyspaces on about one screen. `--verbose` lifts them. */
@@ -19,28 +19,30 @@ export function buildFailureDocument(
   verbose: boolean,
 ): readonly Block[] {
   if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
-  return largestFirst(pages).flatMap(page => buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose))
+  return sortLargestClusterFirst(pages).flatMap(page =>
+    buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, verbose),
+  )
 }
 
 function buildClusterBlocks(failure: ClusterFailure, page: FailurePage, verbose: boolean): readonly Block[] {
   const lines = failure.says.map(({ status, says }) => ({ status, text: says }))
   const tables = buildOutcomeTables(page, verbose)
   const shown = verbose ? tables : tables.slice(0, maxTables)
-  const hidden = tables.length > shown.length ? ` and ${count(tables.length - shown.length, 'more table')}` : ''
+  const hidden = tables.length > shown.length ? ` and ${pluralize(tables.length - shown.length, 'more table')}` : ''
   const hasLevelInUse = shown.some(table => table.hasLevelInUse)
   return [
-    { kind: 'title', text: `${describeCluster(page.scenario.cluster)}: ${describeFailure(failure, page)}` },
-    ...statusBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
+    { kind: 'title', text: `${describeCluster(page.scenario.cluster)}: ${describeOutage(failure, page)}` },
+    ...buildStatusBlock(lines, verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus),
     ...shown.map(({ block }) => block),
     ...buildFootnote(page.scenario, hasLevelInUse, verbose || shown.length === 0 ? undefined : `all levels${hidden}`),
-    ...listBlock('What to do', page.toDo),
-    ...listBlock('Load and recovery time', page.times),
+    ...buildListBlock('What to do', page.advice),
+    ...buildListBlock('Load and recovery time', page.costNotes),
     ...buildTimeline(page.timeline),
-    ...listBlock(
+    ...buildListBlock(
       'Assumptions',
       failure.assuming.filter(text => !page.scenario.notices.includes(text)),
     ),
-    ...listBlock('Not known', describeMissingFacts(failure.unknown)),
+    ...buildListBlock('Not known', describeMissingFacts(failure.unknown)),
   ]
 }
 
@@ -53,16 +55,16 @@ const targetNouns: Readonly<Record<string, string>> = {
 }
 
 /** `datacenter amsterdam is down for 6 h (db1, db2, db3)`. */
-function describeFailure({ lost }: ClusterFailure, { targets, forSeconds }: FailurePage): string {
+function describeOutage({ lost }: ClusterFailure, { targets, forSeconds }: FailurePage): string {
   if (targets.length === 0) return 'all nodes are up'
   const parts = Object.entries(targetNouns).flatMap(([kind, noun]) => {
     const names = targets.filter(target => target.startsWith(`${kind}:`)).map(target => target.slice(kind.length + 1))
-    return names.length > 0 ? `${noun}${names.length > 1 ? 's' : ''} ${list(names, 6)}` : []
+    return names.length > 0 ? `${noun}${names.length > 1 ? 's' : ''} ${formatList(names, 6)}` : []
   })
   const duration = forSeconds === undefined ? '' : ` for ${formatDuration(forSeconds * 1000, 'rounded')}`
-  const namesNodes = lost.nodes.length === 0 || targets.every(target => target.startsWith('node:'))
-  const nodes = lost.nodes.length > 4 ? count(lost.nodes.length, 'node') : lost.nodes.join(', ')
-  return `${list(parts, 5)} ${targets.length === 1 ? 'is' : 'are'} down${duration}${namesNodes ? '' : ` (${nodes})`}`
+  const omitsNodeList = lost.nodes.length === 0 || targets.every(target => target.startsWith('node:'))
+  const nodes = lost.nodes.length > 4 ? pluralize(lost.nodes.length, 'node') : lost.nodes.join(', ')
+  return `${formatList(parts, 5)} ${targets.length === 1 ? 'is' : 'are'} down${duration}${omitsNodeList ? '' : ` (${nodes})`}`
 }
 
 function buildTimeline(timeline: ClusterFailure['timeline']): readonly Block[] {
@@ -70,14 +72,14 @@ function buildTimeline(timeline: ClusterFailure['timeline']): readonly Block[] {
   const lastStored = Math.max(0, ...timeline.filter(({ event }) => event === 'hints-stop').map(({ after }) => after))
   const rows = timeline
     .filter(({ event, after }) => event !== 'hints-expire' || after < lastStored)
-    .map(({ event, after, text }) => [formatMoment(event, after), text])
+    .map(({ event, after, text }) => [formatEventTime(event, after), text])
   return rows.length > 0
     ? [{ kind: 'table', heading: 'Timeline', columns: ['After', 'Event'], hideHeader: true, rows }]
     : []
 }
 
-function formatMoment(event: ClusterFailure['timeline'][number]['event'], after: number): string {
-  if (event === 'hints-full') return sayTold({ value: after, unit: 's', relation: 'about' })
-  if (event === 'hints-delivered') return sayTold({ value: after, unit: 's', relation: 'atLeast' })
+function formatEventTime(event: ClusterFailure['timeline'][number]['event'], after: number): string {
+  if (event === 'hints-full') return formatEstimate({ value: after, unit: 's', relation: 'about' })
+  if (event === 'hints-delivered') return formatEstimate({ value: after, unit: 's', relation: 'atLeast' })
   return formatDuration(Math.round(after) * 1000, 'rounded')
 }

@@ -3,34 +3,39 @@
  * is built from. A name that does not exist is reported, never guessed.
  */
 
-import { coordinatorsAfter } from '../analysis/failure/coordinators-after-loss.ts'
+import { getLiveCoordinators } from '../analysis/failure/coordinators-after-loss.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import type { Verdict } from '../analysis/failure/outcome.ts'
-import type { Loss } from '../analysis/network/reachability.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
 import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
-import { once } from '../cache/memo.ts'
-import { type Slices, withoutPause } from '../control-flow/in-slices.ts'
+import { lazy } from '../cache/memo.ts'
+import { runToCompletion, type Task } from '../control-flow/in-slices.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { say } from '../format/say.ts'
+import { msg } from '../format/say.ts'
 import { type ClusterProjection, type MissingFact, projectCluster } from '../simulation/cluster-projection.ts'
 import {
   describeUnknownTarget,
-  losableWords,
-  type NamedLoss,
-  readLoss,
+  listTargetNames,
+  type NamedFailure,
+  parseFailure,
   resolveTarget,
 } from '../simulation/loss-names.ts'
-import { lossTimeline, type TimelineEntry } from '../simulation/loss-timeline.ts'
-import { ofEveryKeyspace, type PlacedAs } from '../simulation/placed-alike.ts'
+import { buildFailureTimeline, type TimelineEntry } from '../simulation/loss-timeline.ts'
+import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/placed-alike.ts'
 import { adviseRecovery } from '../simulation/recovery-advice.ts'
 import type { Scenario } from '../simulation/scenario.ts'
 import type { Outcome } from '../simulation/simulated-loss.ts'
-import { simulateInSlices } from '../simulation/simulated-slices.ts'
+import { simulateScenario } from '../simulation/simulated-slices.ts'
 import { type SummaryLine, statuses, summarizeWorkloads } from '../simulation/summary-lines.ts'
-import type { ForetoldNumber } from '../simulation/time/foretold-number.ts'
-import { type LinkUse, linkUse } from '../simulation/time/link-use.ts'
-import { lossTimes } from '../simulation/time/loss-times.ts'
-import { evaluateLogins, evaluateWorkloads, findVerdictsAtRest, keyOf } from '../simulation/workload-fates.ts'
+import type { ClusterEstimate } from '../simulation/time/foretold-number.ts'
+import { estimateLinkUtilization, type LinkUtilization } from '../simulation/time/link-use.ts'
+import { estimateFailureCost } from '../simulation/time/loss-times.ts'
+import {
+  computeHealthyVerdicts,
+  evaluateLogins,
+  evaluateWorkloads,
+  getOutcomeKey,
+} from '../simulation/workload-fates.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { noClusterText } from './document.ts'
 import { describeScenario } from './scenario-lines.ts'
@@ -58,10 +63,10 @@ export interface ClusterFailure {
   /** Every assumption behind the outcomes, the workloads and the numbers. */
   readonly assuming: readonly string[]
   /** The workloads that foretell.yaml declares, and logins if authentication is enabled. */
-  readonly workloads: readonly WorkloadAnswer[]
+  readonly workloads: readonly WorkloadReport[]
   /** Latencies, hint backlog and extra load. Empty unless foretell.yaml declares the inputs. */
-  readonly numbers: readonly ForetoldNumber[]
-  readonly links: readonly LinkUse[]
+  readonly numbers: readonly ClusterEstimate[]
+  readonly links: readonly LinkUtilization[]
 }
 
 export interface ComparedOutcome extends Outcome {
@@ -72,7 +77,7 @@ export interface ComparedOutcome extends Outcome {
 }
 
 /** A workload with all nodes up (`before`), and during the failure after any declared failover (`after`). */
-export interface WorkloadAnswer {
+export interface WorkloadReport {
   readonly keyspace: string
   readonly operation: Operation
   readonly level: ConsistencyLevel
@@ -93,20 +98,20 @@ export interface FailurePage {
   readonly filter: SimulationFilter
   /** The failed entities that exist in this cluster, spelled out: `node:db1`. */
   readonly targets: readonly string[]
-  readonly loss: Loss
+  readonly failure: Failure
   readonly forSeconds: number | undefined
   /** Some nodes are up but cannot reach each other. */
   readonly isPartitioned: boolean
   readonly lines: readonly SummaryLine[]
   /** The most urgent first. */
-  readonly toDo: readonly string[]
+  readonly advice: readonly string[]
   /** Recovery times and extra load. */
-  readonly times: readonly string[]
+  readonly costNotes: readonly string[]
   /** Unlike the JSON, it continues past `forSeconds`, to show the deadlines. */
   readonly timeline: readonly TimelineEntry[]
   /** Only for the first keyspace of each replication. */
   readonly outcomes: readonly ComparedOutcome[]
-  readonly placedAs: PlacedAs
+  readonly representatives: KeyspaceRepresentatives
 }
 
 export interface FailureReport {
@@ -114,38 +119,43 @@ export interface FailureReport {
   readonly clusters: readonly ClusterFailure[]
 }
 
-export interface FailureAnswer {
+export interface FailureReportResult {
   readonly report: FailureReport
   readonly pages: readonly FailurePage[]
 }
 
-export function failureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureAnswer> {
-  return withoutPause(failureInSlices(snapshot, request))
+export function buildFailureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureReportResult> {
+  return runToCompletion(buildFailureReportInSlices(snapshot, request))
 }
 
 /** Like `failureReport`, for a caller that has other requests to answer meanwhile. */
-export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): Slices<Result<FailureAnswer>> {
+export function* buildFailureReportInSlices(
+  snapshot: Snapshot,
+  request: FailureRequest,
+): Task<Result<FailureReportResult>> {
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const { selected, filter } = selection.value
   if (selected.length === 0 && request.lose.length > 0) return err(noClusterText)
-  const knownTargets = once(() => selected.flatMap(({ scenario }) => losableWords(projectCluster(scenario.cluster))))
+  const getKnownTargets = lazy(() =>
+    selected.flatMap(({ scenario }) => listTargetNames(projectCluster(scenario.cluster))),
+  )
   const targets: string[] = []
-  for (const word of request.lose) {
-    const target = resolveTarget(word, knownTargets)
+  for (const text of request.lose) {
+    const target = resolveTarget(text, getKnownTargets)
     if (!target.ok) return target
     if (!targets.includes(target.value)) targets.push(target.value)
   }
   const candidates = selected.map(({ scenario, unassigned }) => {
-    const { named, unknownWords } = readLoss(targets, projectCluster(scenario.cluster))
-    const own = targets.filter(target => !unknownWords.includes(target))
-    return { scenario, unassigned, filter, named, targets: own, forSeconds: request.forSeconds }
+    const { named: namedFailure, unknownTargets } = parseFailure(targets, projectCluster(scenario.cluster))
+    const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
+    return { scenario, unassigned, filter, namedFailure, targets: clusterTargets, forSeconds: request.forSeconds }
   })
   const missing = targets.find(target => candidates.every(candidate => !candidate.targets.includes(target)))
-  if (missing !== undefined) return err(describeUnknownTarget(missing, knownTargets()))
+  if (missing !== undefined) return err(describeUnknownTarget(missing, getKnownTargets()))
   const pages: FailurePage[] = []
   const clusters: ClusterFailure[] = []
-  for (const candidate of candidates.filter(each => targets.length === 0 || each.targets.length > 0)) {
+  for (const candidate of candidates.filter(entry => targets.length === 0 || entry.targets.length > 0)) {
     const { failure, page } = yield* simulateCluster(candidate)
     clusters.push(failure)
     pages.push(page)
@@ -156,68 +166,81 @@ export function* failureInSlices(snapshot: Snapshot, request: FailureRequest): S
 interface ClusterRequest
   extends Pick<FailurePage, 'scenario' | 'filter' | 'targets' | 'forSeconds'>,
     Pick<SelectedScenario, 'unassigned'> {
-  readonly named: NamedLoss
+  readonly namedFailure: NamedFailure
 }
 
 function* simulateCluster(
   request: ClusterRequest,
-): Slices<{ readonly failure: ClusterFailure; readonly page: FailurePage }> {
-  const { scenario, filter, named, targets, forSeconds } = request
+): Task<{ readonly failure: ClusterFailure; readonly page: FailurePage }> {
+  const { scenario, filter, namedFailure, targets, forSeconds } = request
   const { cluster } = scenario
-  const { loss } = named
+  const { failure } = namedFailure
   const projection = projectCluster(cluster)
-  const simulation = yield* simulateInSlices(scenario, loss, filter)
-  const { placedAs } = simulation
-  const atRest = yield* findVerdictsAtRest(scenario, loss, simulation.outcomes)
-  const simulated = { scenario, loss, filter, outcomes: simulation.outcomes, placedAs, atRest }
+  const simulation = yield* simulateScenario(scenario, failure, filter)
+  const { representatives } = simulation
+  const healthyVerdicts = yield* computeHealthyVerdicts(scenario, failure, simulation.outcomes)
+  const simulated = { scenario, failure, filter, outcomes: simulation.outcomes, representatives, healthyVerdicts }
   const requests = yield* evaluateWorkloads(simulated)
   const results = [...requests, ...(yield* evaluateLogins(simulated, requests))]
-  const isPartitioned = hasPartition(projection, loss)
+  const isPartitioned = hasPartition(projection, failure)
   const lines = addScenarioLines(request, summarizeWorkloads(results, { scenario, isPartitioned }))
   const assuming = [...scenario.notices, ...projection.assuming]
   const outcomes = simulation.outcomes.map((outcome): ComparedOutcome => {
-    const before = outcome.verdict === 'survives' ? undefined : atRest.get(keyOf(outcome))
+    const before = outcome.verdict === 'survives' ? undefined : healthyVerdicts.get(getOutcomeKey(outcome))
     return { ...outcome, ...(before ? { before } : {}), assuming: [...outcome.assuming, ...assuming] }
   })
   // Only programs read the outcomes of every keyspace.
-  const allOutcomes = once(() => ofEveryKeyspace(outcomes, placedAs))
-  const times = lossTimes(cluster, loss, forSeconds)
+  const getAllOutcomes = lazy(() => expandToAllKeyspaces(outcomes, representatives))
+  const cost = estimateFailureCost(cluster, failure, forSeconds)
   const workloads = listWorkloads(lines, scenario)
-  const timeline = lossTimeline(cluster, loss, filter.keyspaces, forSeconds)
-  const later = lossTimeline(cluster, loss, filter.keyspaces, undefined).filter(
+  const timeline = buildFailureTimeline(cluster, failure, filter.keyspaces, forSeconds)
+  const later = buildFailureTimeline(cluster, failure, filter.keyspaces, undefined).filter(
     ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
   )
-  const failure: ClusterFailure = {
+  const clusterFailure: ClusterFailure = {
     cluster: cluster.name,
-    lost: { nodes: named.nodes, tunnels: named.tunnels, gateways: named.gateways },
+    lost: { nodes: namedFailure.nodes, tunnels: namedFailure.tunnels, gateways: namedFailure.gateways },
     get outcomes() {
-      return allOutcomes()
+      return getAllOutcomes()
     },
     says: lines.filter(line => !isRedundant(line, lines)).map(({ kind, status, says }) => ({ kind, status, says })),
     timeline,
-    unknown: [...simulation.unknown, ...projection.unknown, ...times.unknown],
-    assuming: [...new Set([...outcomes, ...workloads, ...times.numbers].flatMap(each => each.assuming))],
+    unknown: [...simulation.unknown, ...projection.unknown, ...cost.unknown],
+    assuming: [...new Set([...outcomes, ...workloads, ...cost.estimates].flatMap(item => item.assuming))],
     workloads,
-    numbers: times.numbers,
-    links: linkUse(cluster, loss),
+    numbers: cost.estimates,
+    links: estimateLinkUtilization(cluster, failure),
   }
-  const toDo = adviseRecovery(scenario, loss, filter.keyspaces, forSeconds)
-  const page = { scenario, filter, targets, loss, forSeconds, isPartitioned, lines, toDo, outcomes, placedAs }
+  const advice = adviseRecovery(scenario, failure, filter.keyspaces, forSeconds)
+  const page = {
+    scenario,
+    filter,
+    targets,
+    failure,
+    forSeconds,
+    isPartitioned,
+    lines,
+    advice,
+    outcomes,
+    representatives,
+  }
   const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)
-  return { failure, page: { ...page, times: times.says, timeline: fullTimeline } }
+  return { failure: clusterFailure, page: { ...page, costNotes: cost.messages, timeline: fullTimeline } }
 }
 
-function hasPartition({ view, shape, network }: ClusterProjection, loss: Loss): boolean {
+function hasPartition({ simulated, topology, network }: ClusterProjection, failure: Failure): boolean {
   if (!network) return false
-  return shape.datacenters.some(name =>
-    coordinatorsAfter(view, loss, name).some(({ reaches }) =>
-      shape.nodes.some((node, index) => reaches[index] === 0 && !loss.hosts.has(index) && node.coordinates !== false),
+  return topology.datacenters.some(name =>
+    getLiveCoordinators(simulated, failure, name).some(({ reaches }) =>
+      topology.nodes.some(
+        (node, index) => reaches[index] === 0 && !failure.hosts.has(index) && node.coordinates !== false,
+      ),
     ),
   )
 }
 
 function addScenarioLines(request: ClusterRequest, summary: readonly SummaryLine[]): readonly SummaryLine[] {
-  const { idleTunnels } = request.named
+  const { idleTunnels } = request.namedFailure
   const lines: SummaryLine[] = [
     ...describeScenario(request, request.filter).map(
       ({ status, text }): SummaryLine => ({ kind: 'unknown', status, says: text, results: [] }),
@@ -225,7 +248,7 @@ function addScenarioLines(request: ClusterRequest, summary: readonly SummaryLine
     ...summary,
   ]
   if (idleTunnels.length > 0) {
-    const says = say`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`
+    const says = msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`
     lines.unshift({ kind: 'goes on', status: 'OK', says, results: [] })
   }
   if (lines.every(({ status }) => status === 'NOTE'))
@@ -237,27 +260,39 @@ function addScenarioLines(request: ClusterRequest, summary: readonly SummaryLine
 function isRedundant({ results }: SummaryLine, lines: readonly SummaryLine[]): boolean {
   const isCovered = (client: string) =>
     lines.some(line => line.results.some(other => !other.login && other.hasNoCoordinator && other.client === client))
-  return results.length > 0 && results.every(each => each.login && each.hasNoCoordinator && isCovered(each.client))
+  return (
+    results.length > 0 && results.every(result => result.login && result.hasNoCoordinator && isCovered(result.client))
+  )
 }
 
 /** Clients in several datacenters with the same result share an entry. */
-function listWorkloads(lines: readonly SummaryLine[], scenario: Scenario): readonly WorkloadAnswer[] {
-  const answers = new Map<string, WorkloadAnswer>()
+function listWorkloads(lines: readonly SummaryLine[], scenario: Scenario): readonly WorkloadReport[] {
+  const entries = new Map<string, WorkloadReport>()
   for (const { says, results } of lines)
-    for (const { isDeclared, login, client, keyspace, operation, level, failover, before, outcome } of results) {
+    for (const {
+      isDeclared,
+      login,
+      client,
+      keyspace,
+      operation,
+      level,
+      failover,
+      healthyVerdict,
+      outcome,
+    } of results) {
       if (!isDeclared && !login) continue
       const assuming = [...scenario.notices, ...((login && scenario.logins?.assuming) || [])]
       const request = { keyspace, operation, level, clients: [], failover }
-      const answer = {
+      const entry = {
         ...request,
-        before,
+        before: healthyVerdict,
         after: outcome.verdict,
         says,
         ...(login && { login: true as const }),
         assuming,
       }
-      const key = JSON.stringify(answer)
-      answers.set(key, { ...answer, clients: [...(answers.get(key)?.clients ?? []), client] })
+      const key = JSON.stringify(entry)
+      entries.set(key, { ...entry, clients: [...(entries.get(key)?.clients ?? []), client] })
     }
-  return [...answers.values()]
+  return [...entries.values()]
 }

@@ -1,19 +1,19 @@
 /** What a cluster can lose, as a pick list shows it and as `simulate --lose` names it. */
-import { gatewaysOf, hostNames, tunnelName, tunnelsOf } from '../analysis/network/reachability.ts'
-import { count } from '../format/words.ts'
+import { formatTunnelName, getHostNames, listGateways, listUsedTunnels } from '../analysis/network/reachability.ts'
+import { pluralize } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
-import { compareTexts } from '../strings/text-order.ts'
+import { compareStrings } from '../strings/text-order.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 /**
  * A thing that may be lost, as a pick list shows it. `id` is what `simulate --lose` takes: `node:db1`, `rack:dc1/r1`,
  * `dc:dc1`, `tunnel:db1/db2`.
  */
-export interface LosableThing {
+export interface FailureTarget {
   readonly id: string
   readonly kind: 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
   readonly name: string
@@ -23,25 +23,25 @@ export interface LosableThing {
 }
 
 /** Datacenters first, then racks, then nodes and gateways; per cluster, by name. */
-export function losableThingsOf(snapshot: Snapshot): readonly LosableThing[] {
-  return snapshot.clusters.flatMap(losableThingsOfCluster)
+export function listFailureTargets(snapshot: Snapshot): readonly FailureTarget[] {
+  return snapshot.clusters.flatMap(listClusterFailureTargets)
 }
 
-export function losableThingsOfCluster(cluster: Cluster): readonly LosableThing[] {
-  const things: LosableThing[] = []
-  const byName = <T extends { readonly name: string }>(list: readonly T[]): readonly T[] =>
-    [...list].sort((a, b) => compareTexts(a.name, b.name))
-  for (const datacenter of byName(cluster.datacenters)) {
+export function listClusterFailureTargets(cluster: Cluster): readonly FailureTarget[] {
+  const targets: FailureTarget[] = []
+  const sortByName = <T extends { readonly name: string }>(items: readonly T[]): readonly T[] =>
+    [...items].sort((a, b) => compareStrings(a.name, b.name))
+  for (const datacenter of sortByName(cluster.datacenters)) {
     const { name, nodes, racks, span } = datacenter
-    const detail = [count(nodes.length, 'node'), racks.length > 0 ? count(racks.length, 'rack') : '']
+    const detail = [pluralize(nodes.length, 'node'), racks.length > 0 ? pluralize(racks.length, 'rack') : '']
       .filter(Boolean)
       .join(', ')
-    things.push({ id: `dc:${name}`, kind: 'datacenter', name, detail, cluster: cluster.name, span })
+    targets.push({ id: `dc:${name}`, kind: 'datacenter', name, detail, cluster: cluster.name, span })
   }
-  for (const datacenter of byName(cluster.datacenters)) {
+  for (const datacenter of sortByName(cluster.datacenters)) {
     if (datacenter.racks.length < 2) continue
-    for (const rack of byName(datacenter.racks)) {
-      things.push({
+    for (const rack of sortByName(datacenter.racks)) {
+      targets.push({
         id: `rack:${datacenter.name}/${rack.name}`,
         kind: 'rack',
         name: `${datacenter.name}/${rack.name}`,
@@ -51,35 +51,35 @@ export function losableThingsOfCluster(cluster: Cluster): readonly LosableThing[
       })
     }
   }
-  for (const node of byName(cluster.nodes)) {
-    things.push({
+  for (const node of sortByName(cluster.nodes)) {
+    targets.push({
       id: `node:${node.name}`,
       kind: 'node',
       name: node.name,
-      detail: whereabouts(node),
+      detail: describeNodeLocation(node),
       cluster: cluster.name,
       span: node.span,
     })
   }
-  const { shape, network } = projectCluster(cluster)
-  if (!network) return things
-  const hosts = hostNames(shape, network)
-  const spanOfHost = (name: string) => (cluster.nodes.find(node => node.name === name) ?? cluster.nodes[0])?.span
-  const others = (id: string, kind: 'tunnel' | 'gateway', name: string, detail: string) => {
-    const span = spanOfHost(name.split('/')[0]!)
-    if (span) things.push({ id, kind, name, detail, cluster: cluster.name, span })
+  const { topology, network } = projectCluster(cluster)
+  if (!network) return targets
+  const hosts = getHostNames(topology, network)
+  const findHostSpan = (name: string) => (cluster.nodes.find(node => node.name === name) ?? cluster.nodes[0])?.span
+  const addNetworkTarget = (id: string, kind: 'tunnel' | 'gateway', name: string, detail: string) => {
+    const span = findHostSpan(name.split('/')[0]!)
+    if (span) targets.push({ id, kind, name, detail, cluster: cluster.name, span })
   }
-  const tunnels = tunnelsOf(network).map(key => tunnelName(network.hosts, key))
+  const tunnels = listUsedTunnels(network).map(key => formatTunnelName(network.hosts, key))
   for (const name of [...tunnels].sort())
-    others(`tunnel:${name}`, 'tunnel', name, 'the WireGuard tunnel, in both directions')
-  for (const name of gatewaysOf(network)
+    addNetworkTarget(`tunnel:${name}`, 'tunnel', name, 'the WireGuard tunnel, in both directions')
+  for (const name of listGateways(network)
     .map(host => hosts[host]!)
     .sort())
-    others(`gateway:${name}`, 'gateway', name, 'its tunnels, and its Cassandra node if it has one')
-  return things
+    addNetworkTarget(`gateway:${name}`, 'gateway', name, 'its tunnels, and its Cassandra node if it has one')
+  return targets
 }
 
-function placeOf({ location }: Node): string {
+function formatLocation({ location }: Node): string {
   const datacenter = knownValue(location.datacenter)
   const rack = knownValue(location.rack)
   if (datacenter === undefined) return 'datacenter unknown'
@@ -87,11 +87,11 @@ function placeOf({ location }: Node): string {
 }
 
 /** `dc1/r1 · 10.0.0.1`, as far as it is known. */
-export function whereabouts(node: Node): string {
-  const place = placeOf(node)
+export function describeNodeLocation(node: Node): string {
+  const location = formatLocation(node)
   const address = knownValue(node.addresses.effectiveBroadcast)
-  return address === undefined ? place : `${place} · ${address}`
+  return address === undefined ? location : `${location} · ${address}`
 }
 
 /** Under its old name for names/mention-hover.ts alone. */
-export const counted = count
+export const formatCount = pluralize

@@ -4,11 +4,11 @@
  */
 
 import { groupBy } from '../collections/groups.ts'
-import { capitalize, count, list } from '../format/words.ts'
-import type { LeftOutFile } from '../model/left-out.ts'
-import { folderOf } from '../source/source-file.ts'
-import { type Block, listBlock } from './document.ts'
-import type { NodesReport, Shown, ShownCluster, ShownNode, UnknownFact } from './nodes-report.ts'
+import { capitalize, formatList, pluralize } from '../format/words.ts'
+import type { OmittedFile } from '../model/left-out.ts'
+import { dirName } from '../source/source-file.ts'
+import { type Block, buildListBlock } from './document.ts'
+import type { NodesReport, ReportedCluster, ReportedFact, ReportedNode, UnknownFact } from './nodes-report.ts'
 
 export interface NodesDocumentOptions {
   /** Lists every file of a node, and every file that was left out. */
@@ -22,35 +22,36 @@ export function buildNodesDocument(
   report: NodesReport,
   { verbose, wireguardFileCount }: NodesDocumentOptions,
 ): readonly Block[] {
-  const onlyWireGuard = wireguardFileCount > 0 ? `, only ${count(wireguardFileCount, 'WireGuard file')}` : ''
-  const leftOut = (heading: string, files: readonly (LeftOutFile & { readonly name?: string })[]) => {
+  const onlyWireGuard = wireguardFileCount > 0 ? `, only ${pluralize(wireguardFileCount, 'WireGuard file')}` : ''
+  const buildLeftOutBlock = (heading: string, files: readonly (OmittedFile & { readonly name?: string })[]) => {
     const shown = verbose ? files : files.slice(0, maxLeftOutFiles)
     // A file that declares several things names the one that was left out.
     const items = shown.map(({ file, why, name = '' }) => `${file}${file.includes(name) ? '' : ` (${name})`}: ${why}`)
-    const more = files.length - shown.length
-    return listBlock(heading, more > 0 ? [...items, `${more} more. Use \`--verbose\` to see all.`] : items)
+    const omitted = files.length - shown.length
+    return buildListBlock(heading, omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items)
   }
   return [
     ...(report.clusters.length === 0
       ? [{ kind: 'title', text: `No Cassandra nodes were found${onlyWireGuard}.` } as const]
       : report.clusters.flatMap(cluster => buildClusterBlocks(cluster, verbose))),
-    ...leftOut('Templates for an unknown number of nodes', report.templates),
-    ...leftOut('Not counted as nodes', report.notNodes),
-    ...leftOut('Not used', report.skipped),
+    ...buildLeftOutBlock('Templates for an unknown number of nodes', report.templates),
+    ...buildLeftOutBlock('Not counted as nodes', report.notNodes),
+    ...buildLeftOutBlock('Not used', report.skipped),
   ]
 }
 
-function buildClusterBlocks(cluster: ShownCluster, verbose: boolean): readonly Block[] {
+function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonly Block[] {
   const { release, datacenters, keyspaces } = cluster
-  const position = ({ datacenter }: ShownNode) =>
+  const getSortIndex = ({ datacenter }: ReportedNode) =>
     typeof datacenter === 'string' ? datacenters.indexOf(datacenter) : datacenters.length
-  const nodes = cluster.nodes.toSorted((a, b) => position(a) - position(b))
+  const nodes = cluster.nodes.toSorted((a, b) => getSortIndex(a) - getSortIndex(b))
   const seeds = new Set(nodes.flatMap(({ seedNodes }) => (Array.isArray(seedNodes) ? seedNodes : [])))
   const size =
-    count(nodes.length, 'node') + (datacenters.length > 0 ? ` in ${count(datacenters.length, 'datacenter')}` : '')
+    pluralize(nodes.length, 'node') +
+    (datacenters.length > 0 ? ` in ${pluralize(datacenters.length, 'datacenter')}` : '')
   const rows = nodes.flatMap(node => {
     const roles = [seeds.has(node.name) && 'seed', node.state].filter(Boolean).join(', ')
-    const address = [node.addresses.broadcast, node.addresses.listen].find(each => typeof each === 'string')
+    const address = [node.addresses.broadcast, node.addresses.listen].find(candidate => typeof candidate === 'string')
     const [source = '', ...moreFiles] = verbose ? node.files : [describeSource(node)]
     return [
       [
@@ -89,40 +90,40 @@ function buildClusterBlocks(cluster: ShownCluster, verbose: boolean): readonly B
 }
 
 /** The folder of a node that has files of its own, or the line that declares it. */
-function describeSource({ form, files, declaredAt }: ShownNode): string {
+function describeSource({ form, files, declaredAt }: ReportedNode): string {
   if (form !== 'files') return `${declaredAt.file}:${declaredAt.line}`
   if (files.length === 1) return files[0]!
-  const folder = folderOf(declaredAt.file)
-  return folder !== '' && files.every(file => folderOf(file) === folder)
+  const folder = dirName(declaredAt.file)
+  return folder !== '' && files.every(file => dirName(file) === folder)
     ? `${folder}/ (${files.length} files)`
     : `${declaredAt.file} and ${files.length - 1} more`
 }
 
-function buildSettingTable(name: string, nodes: readonly ShownNode[]): Block {
+function buildSettingTable(name: string, nodes: readonly ReportedNode[]): Block {
   const rows = nodes.map(node => {
     const { value, from } = node.settings[name]!
     const location = from.at(-1)
-    const text = formatValue(value as Shown<unknown>)
+    const text = formatValue(value as ReportedFact<unknown>)
     if (isUnknown(value)) return [node.name, text, value.unknown]
     return [node.name, text, location ? `${location.file}:${location.line}` : 'default']
   })
   return { kind: 'table', heading: `Setting ${name}`, columns: ['Node', 'Value', 'Source'], rows }
 }
 
-function explainUnknownLocations(nodes: readonly ShownNode[]): readonly string[] {
+function explainUnknownLocations(nodes: readonly ReportedNode[]): readonly string[] {
   const unknown = nodes.flatMap(({ name, datacenter, rack }) => {
-    if (isUnknown(datacenter)) return { name, what: 'datacenter', why: datacenter.unknown }
-    return isUnknown(rack) ? { name, what: 'rack', why: rack.unknown } : []
+    if (isUnknown(datacenter)) return { name, field: 'datacenter', reason: datacenter.unknown }
+    return isUnknown(rack) ? { name, field: 'rack', reason: rack.unknown } : []
   })
-  return [...groupBy(unknown, ({ what, why }) => `${what} ${why}`).values()].map(
-    same => `${capitalize(same[0]!.what)} of ${list(same.map(({ name }) => name))}: ${same[0]!.why}.`,
+  return [...groupBy(unknown, ({ field, reason }) => `${field} ${reason}`).values()].map(
+    group => `${capitalize(group[0]!.field)} of ${formatList(group.map(({ name }) => name))}: ${group[0]!.reason}.`,
   )
 }
 
 const isUnknown = (value: unknown): value is UnknownFact =>
   typeof value === 'object' && value !== null && 'unknown' in value
 
-function formatValue(value: Shown<unknown>): string {
+function formatValue(value: ReportedFact<unknown>): string {
   if (value === null) return 'not set'
   if (isUnknown(value)) return 'unknown'
   return typeof value === 'object' ? JSON.stringify(value) : String(value)
@@ -130,11 +131,10 @@ function formatValue(value: Shown<unknown>): string {
 
 /** `RF east: 3, west: 2` for NetworkTopologyStrategy. Any other strategy is named. */
 function formatReplicationMap(replication: unknown): string {
-  const { class: strategy, replication_factor: factor, ...factors } = replication as Record<string, Shown<unknown>>
-  if (strategy === 'SimpleStrategy') return `SimpleStrategy, RF ${formatValue(factor)}`
+  const { class: strategy, replication_factor: rf, ...factors } = replication as Record<string, ReportedFact<unknown>>
+  if (strategy === 'SimpleStrategy') return `SimpleStrategy, RF ${formatValue(rf)}`
   if (strategy !== 'NetworkTopologyStrategy') return String(strategy) || 'unknown'
   const entries = Object.entries(factors).map(([name, value]) => `${name}: ${formatValue(value)}`)
-  if (factor !== undefined)
-    entries.push(`${formatValue(factor)} in each${entries.length > 0 ? ' other' : ''} datacenter`)
+  if (rf !== undefined) entries.push(`${formatValue(rf)} in each${entries.length > 0 ? ' other' : ''} datacenter`)
   return `RF ${entries.join(', ') || 0}`
 }

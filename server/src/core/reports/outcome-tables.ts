@@ -1,9 +1,9 @@
 /**
  * The tables of `simulate`: for each keyspace and coordinator, the replicas that each consistency level needs and has.
  */
-import { isWhollyLost } from '../analysis/failure/lost-things.ts'
+import { isDatacenterDown } from '../analysis/failure/lost-things.ts'
 import { isLikelyPartial } from '../analysis/failure/outcome.ts'
-import { type PlacedReplication, totalFactor } from '../analysis/ring/cluster-shape.ts'
+import { getTotalRf, type RingReplication } from '../analysis/ring/cluster-shape.ts'
 import { groupBy } from '../collections/groups.ts'
 import { formatUnavailableShare } from '../format/percent.ts'
 import { capitalize } from '../format/words.ts'
@@ -11,7 +11,13 @@ import { projectCluster } from '../simulation/cluster-projection.ts'
 import { findTightestRequirement } from '../simulation/tightest-requirement.ts'
 import type { Block, Cell, StatusLine } from './document.ts'
 import type { ComparedOutcome, FailurePage } from './failure-report.ts'
-import { type KeyspaceRows, listAlternatives, mergeOperations, selectRows, type TableLine } from './table-selection.ts'
+import {
+  formatAlternatives,
+  type KeyspaceRows,
+  mergeOperations,
+  selectTableRows,
+  type TableLine,
+} from './table-selection.ts'
 
 export interface OutcomeTable {
   readonly block: Block
@@ -20,9 +26,11 @@ export interface OutcomeTable {
 
 /** The tables with the most failing rows come first. A datacenter that is down has no coordinator, and no table. */
 export function buildOutcomeTables(page: FailurePage, verbose: boolean): readonly OutcomeTable[] {
-  const { shape } = projectCluster(page.scenario.cluster)
-  const outcomes = page.outcomes.filter(({ clientDatacenter }) => !isWhollyLost(shape, page.loss, clientDatacenter))
-  return selectRows(outcomes, { ...page, verbose })
+  const { topology } = projectCluster(page.scenario.cluster)
+  const outcomes = page.outcomes.filter(
+    ({ clientDatacenter }) => !isDatacenterDown(topology, page.failure, clientDatacenter),
+  )
+  return selectTableRows(outcomes, { ...page, verbose })
     .flatMap(keyspaces => buildKeyspaceTables(keyspaces, page, verbose))
     .sort((a, b) => b.failures - a.failures)
 }
@@ -32,27 +40,30 @@ function buildKeyspaceTables(
   { scenario, isPartitioned }: FailurePage,
   verbose: boolean,
 ): readonly (OutcomeTable & { readonly failures: number })[] {
-  const linesOf = (outcomes: readonly ComparedOutcome[], local: string) =>
+  const buildLines = (outcomes: readonly ComparedOutcome[], local: string) =>
     mergeOperations(outcomes, levelsInUse, outcome => formatCells(outcome, replication, local))
   const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)]
-  const alike = groupBy(byClient, ([, outcomes]) =>
-    JSON.stringify(linesOf(outcomes, '').map(({ label, cells }) => [label, cells])),
+  const groups = groupBy(byClient, ([, outcomes]) =>
+    JSON.stringify(buildLines(outcomes, '').map(({ label, cells }) => [label, cells])),
   )
   const hasSeveralDatacenters = scenario.cluster.datacenters.length > 1
-  return [...alike.values()].map(same => {
-    const clients = same.map(([client]) => client)
-    const lines = linesOf(same[0]![1], hasSeveralDatacenters ? ` in ${same.length > 1 ? 'local DC' : clients[0]}` : '')
+  return [...groups.values()].map(group => {
+    const clients = group.map(([client]) => client)
+    const lines = buildLines(
+      group[0]![1],
+      hasSeveralDatacenters ? ` in ${group.length > 1 ? 'local DC' : clients[0]}` : '',
+    )
     const failing = lines.filter(
       ({ rows: [outcome] }) => outcome!.verdict !== 'survives' || outcome!.dependsOnCoordinator,
     )
     return {
       block: {
         kind: 'table',
-        heading: `${heading}${hasSeveralDatacenters ? `, coordinator in ${listAlternatives(clients)}` : ''}`,
+        heading: `${heading}${hasSeveralDatacenters ? `, coordinator in ${formatAlternatives(clients)}` : ''}`,
         columns: ['Consistency level', 'Replicas needed', isPartitioned ? 'Reachable' : 'Up', 'Result'],
         rows: lines.map(({ label, cells }) => [label, ...cells]),
         // Where nodes are only down, the numbers are the explanation.
-        notes: explain(verbose ? failing : failing.slice(0, isPartitioned ? 1 : 0), clients.length > 1),
+        notes: explainFailures(verbose ? failing : failing.slice(0, isPartitioned ? 1 : 0), clients.length > 1),
       },
       hasLevelInUse: lines.some(({ rows: [outcome] }) => levelsInUse.has(outcome!.level)),
       failures: failing.filter(({ rows: [outcome] }) => outcome!.before !== 'fails').length,
@@ -60,24 +71,25 @@ function buildKeyspaceTables(
   })
 }
 
-function explain(lines: readonly TableLine<ComparedOutcome>[], namesClient: boolean): readonly string[] {
+function explainFailures(lines: readonly TableLine<ComparedOutcome>[], includeClient: boolean): readonly string[] {
   const notes = lines.map(({ rows: [outcome] }) => {
     const { because, level, clientDatacenter } = outcome!
     const sentence = because.includes(level) ? because : `at ${level}, ${because}`
-    return `${namesClient ? `From ${clientDatacenter}, ${sentence}` : capitalize(sentence)}.`
+    return `${includeClient ? `From ${clientDatacenter}, ${sentence}` : capitalize(sentence)}.`
   })
   return [...new Set(notes)]
 }
 
 /** `local` names the coordinator's datacenter, with its preposition. */
-function formatCells(outcome: ComparedOutcome, replication: PlacedReplication, local: string): readonly Cell[] {
+function formatCells(outcome: ComparedOutcome, replication: RingReplication, local: string): readonly Cell[] {
   const { required, clientDatacenter } = outcome
   const { needed, alive, datacenter, full, batchlog, joining } = findTightestRequirement(required)
-  const perDatacenter = required.filter(each => !each.full)
+  const perDatacenter = required.filter(requirement => !requirement.full)
   const isSameEverywhere =
-    perDatacenter.length > 1 && perDatacenter.every(each => each.needed === needed && each.alive === alive)
+    perDatacenter.length > 1 &&
+    perDatacenter.every(requirement => requirement.needed === needed && requirement.alive === alive)
   let scope = datacenter === clientDatacenter && perDatacenter.length === 1 ? local : ` in ${datacenter}`
-  if (datacenter === null) scope = full || needed === 0 ? '' : ` of ${totalFactor(replication)}`
+  if (datacenter === null) scope = full || needed === 0 ? '' : ` of ${getTotalRf(replication)}`
   else if (isSameEverywhere) scope = ' in each DC'
   const kind = (batchlog && ' batchlog nodes') || (full && ' full') || ''
   return [`${needed}${kind}${scope}`, joining ? 'empty' : String(alive), formatResult(outcome)]

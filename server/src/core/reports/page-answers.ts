@@ -3,18 +3,18 @@
  * single thing lost, as far as there is room. Answers share their outcomes: most of them are alike.
  */
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { type ClusterFailure, type ComparedOutcome, failureReport } from './failure-report.ts'
-import { losableThingsOfCluster } from './losable-things.ts'
-import { type OutageAdvice, outageAdvice } from './outage-advice.ts'
+import { buildFailureReport, type ClusterFailure, type ComparedOutcome } from './failure-report.ts'
+import { listClusterFailureTargets } from './losable-things.ts'
+import { listOutageAdvice, type OutageAdvice } from './outage-advice.ts'
 
-export interface PageAnswers {
+export interface PrecomputedSimulations {
   readonly outcomes: readonly ComparedOutcome[]
-  readonly answers: readonly PageAnswer[]
+  readonly answers: readonly PrecomputedSimulation[]
   /** Things that there was no room for. */
   readonly leftOut: number
 }
 
-export interface PageAnswer {
+export interface PrecomputedSimulation {
   readonly lose: readonly string[]
   readonly failure: Omit<ClusterFailure, 'outcomes'> & {
     /** Indexes into the outcomes that all share. */
@@ -24,32 +24,32 @@ export interface PageAnswer {
 }
 
 /** Datacenters and racks come first; `most` things of each cluster are answered. */
-export function pageAnswers(snapshot: Snapshot, most: number): PageAnswers {
+export function precomputeSimulations(snapshot: Snapshot, maxTargets: number): PrecomputedSimulations {
   const indexes = new Map<string, number>()
   const outcomes: ComparedOutcome[] = []
-  const indexOf = (outcome: ComparedOutcome) => {
+  const internOutcome = (outcome: ComparedOutcome) => {
     const key = JSON.stringify(outcome)
-    const known = indexes.get(key) ?? outcomes.push(outcome) - 1
-    indexes.set(key, known)
-    return known
+    const index = indexes.get(key) ?? outcomes.push(outcome) - 1
+    indexes.set(key, index)
+    return index
   }
-  const answers: PageAnswer[] = []
+  const simulations: PrecomputedSimulation[] = []
   let leftOut = 0
   for (const cluster of snapshot.clusters) {
-    const things = losableThingsOfCluster(cluster).map(({ id }) => [id])
-    leftOut += Math.max(things.length - most, 0)
-    for (const lose of [[], ...things.slice(0, most)]) {
-      const result = failureReport(snapshot, { lose, cluster: cluster.name })
+    const targets = listClusterFailureTargets(cluster).map(({ id }) => [id])
+    leftOut += Math.max(targets.length - maxTargets, 0)
+    for (const lose of [[], ...targets.slice(0, maxTargets)]) {
+      const result = buildFailureReport(snapshot, { lose, cluster: cluster.name })
       if (!result.ok) continue
       const { report, pages } = result.value
       const failure = report.clusters[0]
       if (failure)
-        answers.push({
+        simulations.push({
           lose,
-          failure: { ...failure, outcomes: failure.outcomes.map(indexOf) },
-          advice: outageAdvice(pages[0]!),
+          failure: { ...failure, outcomes: failure.outcomes.map(internOutcome) },
+          advice: listOutageAdvice(pages[0]!),
         })
     }
   }
-  return { outcomes, answers, leftOut }
+  return { outcomes, answers: simulations, leftOut }
 }

@@ -1,12 +1,12 @@
 /** Every promise of foretell.yaml, and whether it is kept now. */
 
-import { judgeAssertion } from '../assertions/promise-kept.ts'
+import { evaluateAssertion } from '../assertions/promise-kept.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { parseAssertion } from '../model/project-config/assertion.ts'
 import type { Located } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
-export interface PromiseLine {
+export interface AssertionReportEntry {
   readonly cluster: string
   /** As it is written. */
   readonly promise: string
@@ -15,25 +15,25 @@ export interface PromiseLine {
   readonly because?: string
 }
 
-export function promiseReport({ clusters }: Snapshot): readonly PromiseLine[] {
-  return clusters.flatMap(cluster => cluster.declared.assertions.flatMap(declared => lineOf(cluster, declared) ?? []))
+export function buildAssertionReport({ clusters }: Snapshot): readonly AssertionReportEntry[] {
+  return clusters.flatMap(cluster => cluster.config.assertions.flatMap(source => buildEntry(cluster, source) ?? []))
 }
 
-function lineOf(cluster: Cluster, declared: Located<string>): PromiseLine | undefined {
-  const promise = parseAssertion(declared)
-  if (promise.kind === 'unreadable') return undefined
-  const line = { cluster: cluster.name, promise: declared.value }
-  const verdict = judgeAssertion(cluster, promise)
-  switch (verdict.kind) {
+function buildEntry(cluster: Cluster, source: Located<string>): AssertionReportEntry | undefined {
+  const assertion = parseAssertion(source)
+  if (assertion.kind === 'unreadable') return undefined
+  const entry = { cluster: cluster.name, promise: source.value }
+  const result = evaluateAssertion(cluster, assertion)
+  switch (result.kind) {
     case 'elsewhere':
       return undefined
     case 'holds':
-      return { ...line, verdict: 'kept' }
+      return { ...entry, verdict: 'kept' }
     case 'failed':
-      return { ...line, verdict: 'broken', because: verdict.because }
+      return { ...entry, verdict: 'broken', because: result.reason }
     case 'unrefuted':
-      return { ...line, verdict: 'unknown', because: `${verdict.as}, which is only a lower bound` }
+      return { ...entry, verdict: 'unknown', because: `${result.detail}, which is only a lower bound` }
     case 'undecidable':
-      return { ...line, verdict: 'unknown', because: verdict.missing }
+      return { ...entry, verdict: 'unknown', because: result.missing }
   }
 }

@@ -3,15 +3,15 @@
  * of hundreds of differences. Levels and clients with one answer share a line.
  */
 import type { ResilienceChange } from '../changes/resilience-changes.ts'
-import { list } from '../format/words.ts'
+import { formatList } from '../format/words.ts'
 
-export interface ToleranceLine {
+export interface ToleranceChange {
   readonly keyspaces: readonly string[]
   readonly levels: readonly string[]
   readonly clients: readonly string[]
-  readonly isLoss: boolean
+  readonly isRegression: boolean
   /** Reads that fail with nothing lost, or did so before: no number of things says more. */
-  readonly isAll: boolean
+  readonly changesAvailability: boolean
   /** `nodes`, `racks` …; empty where `isAll`. */
   readonly unit: string
   /** How many of them may be lost: `2`, `any number`. */
@@ -20,68 +20,70 @@ export interface ToleranceLine {
 }
 
 /** The others tolerate more or less alike, and few ask at them. */
-const usualLevels: ReadonlySet<string> = new Set(['LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM'])
+const reportedLevels: ReadonlySet<string> = new Set(['LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM'])
 
 /** Losses first. Reads stand for writes, which need as many. */
-export function toleranceLines(changes: readonly ResilienceChange[]): readonly ToleranceLine[] {
-  const telling = changes.filter(
-    change => change.operation === 'read' && usualLevels.has(change.level) && isTelling(change),
+export function summarizeToleranceChanges(changes: readonly ResilienceChange[]): readonly ToleranceChange[] {
+  const significant = changes.filter(
+    change => change.operation === 'read' && reportedLevels.has(change.level) && isSignificant(change),
   )
-  const single = telling.map(({ keyspace, level, clientDatacenter, unit, before, after }): ToleranceLine => {
-    const isAll = before === 0 || after === 0
+  const unmerged = significant.map(({ keyspace, level, clientDatacenter, unit, before, after }): ToleranceChange => {
+    const changesAvailability = before === 0 || after === 0
     return {
       keyspaces: [keyspace],
       levels: [level],
       clients: [clientDatacenter],
-      isLoss: strength(after) < strength(before),
-      isAll,
-      unit: isAll ? '' : unit,
-      before: isAll ? '' : tolerated(before),
-      after: isAll ? '' : tolerated(after),
+      isRegression: toComparableSize(after) < toComparableSize(before),
+      changesAvailability,
+      unit: changesAvailability ? '' : unit,
+      before: changesAvailability ? '' : formatTolerance(before),
+      after: changesAvailability ? '' : formatTolerance(after),
     }
   })
-  const merged = (['clients', 'levels', 'keyspaces'] as const).reduce(withOneField, single)
-  const weight = ({ isLoss, isAll }: ToleranceLine) => (isLoss ? 0 : 2) + (isAll ? 0 : 1)
-  return [...merged].sort((a, b) => weight(a) - weight(b))
+  const merged = (['clients', 'levels', 'keyspaces'] as const).reduce(mergeByField, unmerged)
+  const getRank = ({ isRegression, changesAvailability }: ToleranceChange) =>
+    (isRegression ? 0 : 2) + (changesAvailability ? 0 : 1)
+  return [...merged].sort((a, b) => getRank(a) - getRank(b))
 }
 
 /** Lines that differ in one field only are one line, which is true of all that it names. */
-function withOneField(
-  lines: readonly ToleranceLine[],
+function mergeByField(
+  lines: readonly ToleranceChange[],
   field: 'clients' | 'levels' | 'keyspaces',
-): readonly ToleranceLine[] {
-  const groups = new Map<string, ToleranceLine>()
+): readonly ToleranceChange[] {
+  const groups = new Map<string, ToleranceChange>()
   for (const line of lines) {
     const key = JSON.stringify({ ...line, [field]: undefined })
-    const known = groups.get(key)
-    groups.set(key, known ? { ...known, [field]: [...new Set([...known[field], ...line[field]])] } : line)
+    const existing = groups.get(key)
+    groups.set(key, existing ? { ...existing, [field]: [...new Set([...existing[field], ...line[field]])] } : line)
   }
   return [...groups.values()]
 }
 
 /** `shop at QUORUM from east: nodes that may be lost 2 → 1`. */
-export function toleranceText({
+export function describeToleranceChange({
   keyspaces,
   levels,
   clients,
-  isLoss,
-  isAll,
+  isRegression,
+  changesAvailability,
   unit,
   before,
   after,
-}: ToleranceLine): string {
-  const requests = `${list(keyspaces)} at ${list(levels)} from ${list(clients)}`
-  if (isAll) return `reads of ${requests} ${isLoss ? 'fail with nothing lost' : 'are served from now on'}`
+}: ToleranceChange): string {
+  const requests = `${formatList(keyspaces)} at ${formatList(levels)} from ${formatList(clients)}`
+  if (changesAvailability)
+    return `reads of ${requests} ${isRegression ? 'fail with nothing lost' : 'are served from now on'}`
   return `${requests}: ${unit} that may be lost ${before} → ${after}`
 }
 
 /** Of many tunnels two more or less say nothing; that a single one is enough does. */
-function isTelling({ unit, before, after }: ResilienceChange): boolean {
-  return (unit !== 'tunnels' && unit !== 'gateways') || strength(before) > 1 !== strength(after) > 1
+function isSignificant({ unit, before, after }: ResilienceChange): boolean {
+  return (unit !== 'tunnels' && unit !== 'gateways') || toComparableSize(before) > 1 !== toComparableSize(after) > 1
 }
 
-const strength = (smallestFatal: number | null) => smallestFatal ?? Number.POSITIVE_INFINITY
+const toComparableSize = (cutSize: number | null) => cutSize ?? Number.POSITIVE_INFINITY
 
-function tolerated(smallestFatal: number | null): string {
-  return smallestFatal === null ? 'any number' : String(smallestFatal - 1)
+function formatTolerance(cutSize: number | null): string {
+  return cutSize === null ? 'any number' : String(cutSize - 1)
 }

@@ -3,32 +3,36 @@
  * nodes that can be restarted together.
  */
 
-import { type ResilienceRow, resilienceRows } from '../analysis/cut-sets/smallest-fatal-set.ts'
+import { computeResilienceRows, type ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
-import { once } from '../cache/memo.ts'
+import { lazy } from '../cache/memo.ts'
 import { ok, type Result } from '../control-flow/result.ts'
-import type { ToldAmount } from '../format/told-number.ts'
+import type { Estimate } from '../format/told-number.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import { placedReplication } from '../model/keyspace/workload.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
-import { ofEveryKeyspace, type PlacedAs, placedAsOf } from '../simulation/placed-alike.ts'
+import {
+  chooseRepresentatives,
+  expandToAllKeyspaces,
+  type KeyspaceRepresentatives,
+} from '../simulation/placed-alike.ts'
 import { requestFloor } from '../simulation/time/request-floors.ts'
-import { timedRequest } from '../simulation/time/slower-requests.ts'
+import { toTimedRequest } from '../simulation/time/slower-requests.ts'
 import { listLoginRequests } from '../simulation/workloads-in-use.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { type ClusterRestartPlan, restartPlanOf } from './restart-plan.ts'
+import { type ClusterRestartPlan, getRestartPlan } from './restart-plan.ts'
 import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
 
-export interface TimedRow extends ResilienceRow {
+export interface RowWithLatency extends ResilienceRow {
   /** The minimum latency from cross-datacenter round trips, if foretell.yaml declares them. */
-  readonly latencyFloor?: ToldAmount
+  readonly latencyFloor?: Estimate
 }
 
 export interface ClusterResilience {
   readonly cluster: string
-  readonly rows: readonly TimedRow[]
+  readonly rows: readonly RowWithLatency[]
   /** With authentication enabled, the read of `system_auth` behind a login, for each datacenter that has clients. */
   readonly workloads: readonly ResilienceRow[]
   /** Always for the keyspaces in the files, never for an assumed or requested replication. */
@@ -40,8 +44,8 @@ export interface ClusterResilience {
 export interface ResiliencePage extends Pick<ClusterResilience, 'workloads' | 'assuming'>, SelectedScenario {
   readonly filter: SimulationFilter
   /** Only for the first keyspace of each replication. */
-  readonly rows: readonly TimedRow[]
-  readonly placedAs: PlacedAs
+  readonly rows: readonly RowWithLatency[]
+  readonly representatives: KeyspaceRepresentatives
   readonly restartPlan: ClusterRestartPlan
 }
 
@@ -52,29 +56,31 @@ export interface ResilienceReport {
 
 export type ResilienceRequest = ScenarioRequest
 
-export interface ResilienceAnswer {
+export interface ResilienceReportResult {
   readonly report: ResilienceReport
   readonly pages: readonly ResiliencePage[]
 }
 
-export function resilienceReport(snapshot: Snapshot, request: ResilienceRequest): Result<ResilienceAnswer> {
+export function buildResilienceReport(snapshot: Snapshot, request: ResilienceRequest): Result<ResilienceReportResult> {
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const { selected, filter } = selection.value
   const pages = selected.map(scenario => analyzeCluster(scenario, filter))
-  const clusters = pages.map(({ scenario, rows, placedAs, workloads, restartPlan, assuming }): ClusterResilience => {
-    // Only programs read the rows of every keyspace.
-    const allRows = once(() => ofEveryKeyspace(rows, placedAs))
-    return {
-      cluster: scenario.cluster.name,
-      get rows() {
-        return allRows()
-      },
-      workloads,
-      restartBatches: restartPlan.batches,
-      assuming,
-    }
-  })
+  const clusters = pages.map(
+    ({ scenario, rows, representatives, workloads, restartPlan, assuming }): ClusterResilience => {
+      // Only programs read the rows of every keyspace.
+      const getAllRows = lazy(() => expandToAllKeyspaces(rows, representatives))
+      return {
+        cluster: scenario.cluster.name,
+        get rows() {
+          return getAllRows()
+        },
+        workloads,
+        restartBatches: restartPlan.batches,
+        assuming,
+      }
+    },
+  )
   return ok({ report: { version: 1, clusters }, pages })
 }
 
@@ -83,39 +89,39 @@ function analyzeCluster(selected: SelectedScenario, filter: SimulationFilter): R
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = projectCluster(cluster)
   const keyspaces = projection.keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
-  const placedAs = placedAsOf(keyspaces)
-  const representatives = keyspaces.filter(({ name }) => placedAs.get(name) === name)
-  const rows = resilienceRows(projection.view, representatives, filter)
+  const representatives = chooseRepresentatives(keyspaces)
+  const representativeKeyspaces = keyspaces.filter(({ name }) => representatives.get(name) === name)
+  const rows = computeResilienceRows(projection.simulated, representativeKeyspaces, filter)
     .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
-    .map(row => addLatencyFloor(cluster, row))
+    .map(row => addMinLatency(cluster, row))
   const workloads = logins
-    ? resilienceRows(projection.view, [{ name: authKeyspaceName, replication: logins.replication }], {
+    ? computeResilienceRows(projection.simulated, [{ name: authKeyspaceName, replication: logins.replication }], {
         operations: ['read'],
         levels: [logins.level],
         clientDatacenters: listLoginRequests(cluster, logins.level, filter).map(({ client }) => client),
       })
     : []
-  const assuming = [notices, projection.network?.assuming ?? [], projection.assuming, logins?.assuming ?? []].flat()
+  const assuming = [notices, projection.network?.assumptions ?? [], projection.assuming, logins?.assuming ?? []].flat()
   return {
     ...selected,
     filter,
     rows,
-    placedAs,
+    representatives,
     workloads,
-    restartPlan: restartPlanOf(original),
+    restartPlan: getRestartPlan(original),
     assuming: [...new Set(assuming)],
   }
 }
 
-function addLatencyFloor(cluster: Cluster, row: ResilienceRow): TimedRow {
+function addMinLatency(cluster: Cluster, row: ResilienceRow): RowWithLatency {
   const { operation, level, commitLevel, clientDatacenter: client } = row
-  if (!cluster.declared.links.some(({ roundTripMillis }) => roundTripMillis)) return row
+  if (!cluster.config.links.some(({ roundTripMillis }) => roundTripMillis)) return row
   const keyspace = cluster.keyspaces.find(({ name }) => name === row.keyspace)
-  const replication = keyspace && placedReplication(keyspace)
-  const { paxos = 'v1' } = projectCluster(cluster).view
+  const replication = keyspace && getRingReplication(keyspace)
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
   const request = { operation, level, client, failover: [], ...(commitLevel ? { commitLevel } : {}) }
-  const timed = timedRequest(request, paxos)
-  const floor = replication && timed && requestFloor(cluster, replication, timed)
-  if (floor?.kind !== 'floor') return row
-  return { ...row, latencyFloor: { value: floor.time.floorMillis, unit: 'ms', relation: 'atLeast' } }
+  const timed = toTimedRequest(request, paxos)
+  const latency = replication && timed && requestFloor(cluster, replication, timed)
+  if (latency?.kind !== 'floor') return row
+  return { ...row, latencyFloor: { value: latency.time.minMillis, unit: 'ms', relation: 'atLeast' } }
 }

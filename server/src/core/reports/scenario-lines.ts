@@ -1,9 +1,9 @@
 /** What a report has to say about its scenario: the assumptions it rests on, and what it could not simulate. */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { groupBy } from '../collections/groups.ts'
-import { capitalize, count } from '../format/words.ts'
-import { isComplete } from '../model/cluster/cluster.ts'
-import { keyspaceSettingsOfNode } from '../model/keyspace/keyspace-settings.ts'
+import { capitalize, pluralize } from '../format/words.ts'
+import { isClusterComplete } from '../model/cluster/cluster.ts'
+import { getNodeKeyspaceSettings } from '../model/keyspace/keyspace-settings.ts'
 import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'
 import type { MissingFact } from '../simulation/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario.ts'
@@ -12,13 +12,13 @@ import type { StatusLine } from './document.ts'
 import type { SelectedScenario } from './select-scenarios.ts'
 
 /** The production cluster should not scroll away behind a one-node development cluster. */
-export function largestFirst<T extends { readonly scenario: Scenario }>(pages: readonly T[]): readonly T[] {
+export function sortLargestClusterFirst<T extends { readonly scenario: Scenario }>(pages: readonly T[]): readonly T[] {
   return pages.toSorted((a, b) => b.scenario.cluster.nodes.length - a.scenario.cluster.nodes.length)
 }
 
 /** `Cluster orders (Cassandra 5.0)`. */
-export function describeCluster({ name, release }: Scenario['cluster']): string {
-  return `Cluster ${name} (Cassandra ${release.line}${release.stated ? '' : ' assumed'})`
+export function describeCluster({ name, version }: Scenario['cluster']): string {
+  return `Cluster ${name} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
 
 export function describeScenario(
@@ -30,16 +30,18 @@ export function describeScenario(
     name === authKeyspaceName
       ? findLogins(cluster) !== undefined
       : (filter.keyspaces?.includes(name) ??
-        !cluster.keyspaces.some(each => each.name === name && (each.isSystem || each.replication.kind === 'local')))
-  const unfitting = unassigned
+        !cluster.keyspaces.some(
+          keyspace => keyspace.name === name && (keyspace.isSystem || keyspace.replication.kind === 'local'),
+        ))
+  const unmatched = unassigned
     .filter(({ name }) => !cluster.keyspaces.some(keyspace => keyspace.name === name))
     .map(({ name, file }) => [name, `${file} fits no cluster (see \`foretell nodes\`)`] as const)
   const skipped = groupBy(
-    [...[...skippedKeyspaces].filter(([name]) => isRelevant(name)), ...unfitting],
+    [...[...skippedKeyspaces].filter(([name]) => isRelevant(name)), ...unmatched],
     ([, reason]) => reason,
   )
-  const mayHaveMoreNodes = !isComplete({ ...cluster, nodesWithoutDatacenter: [] })
-  const nodes = count(cluster.nodes.length, 'node')
+  const mayHaveMoreNodes = !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })
+  const nodes = pluralize(cluster.nodes.length, 'node')
   return [
     ...notices.map((text): StatusLine => ({ status: 'NOTE', text })),
     ...(mayHaveMoreNodes
@@ -58,7 +60,7 @@ export function describeScenario(
 function isAuthenticationUnknown(cluster: Scenario['cluster']): boolean {
   return (
     findLogins(cluster) === undefined &&
-    cluster.nodes.some(node => node.yaml?.root && keyspaceSettingsOfNode(node).loginRequired.kind === 'unknown')
+    cluster.nodes.some(node => node.yaml?.root && getNodeKeyspaceSettings(node).authEnabled.kind === 'unknown')
   )
 }
 

@@ -6,7 +6,7 @@ import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts
 import { consistencyLevels, isConsistencyLevel, operations } from '../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import { type Err, err, ok, type Result } from '../control-flow/result.ts'
-import { unknownNameText } from '../help/unknown-name.ts'
+import { formatUnknownName } from '../help/unknown-name.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { UnassignedKeyspace } from '../model/keyspace/schemas-of-clusters.ts'
@@ -39,16 +39,16 @@ export function selectScenarios(
   const named = snapshot.clusters.filter(({ name }) => request.cluster === undefined || name === request.cluster)
   if (named.length === 0 && request.cluster !== undefined) {
     const names = snapshot.clusters.map(({ name }) => name)
-    return err(unknownNameText('cluster', request.cluster, names))
+    return err(formatUnknownName('cluster', request.cluster, names))
   }
   const matching = request.replication === undefined ? ok(named) : selectByReplication(named, request.replication)
   if (!matching.ok) return matching
   const clusters = matching.value
-  const keyspace = checkKeyspace(clusters, request)
-  if (keyspace) return keyspace
+  const keyspaceError = checkKeyspace(clusters, request)
+  if (keyspaceError) return keyspaceError
   const unassigned = request.keyspace === undefined ? snapshot.unassignedKeyspaces : []
   const selected = clusters.map(original => ({ original, scenario: buildScenario(original, request), unassigned }))
-  const filter = readFilter(request, selected)
+  const filter = parseFilter(request, selected)
   return filter.ok ? ok({ selected, filter: filter.value }) : filter
 }
 
@@ -59,14 +59,14 @@ function selectByReplication(clusters: readonly Cluster[], text: string): Result
   const replication = parsed.value
   if (replication.kind !== 'networkTopology' || clusters.length === 0) return ok(clusters)
   const findMissing = ({ datacenters, nodesWithoutDatacenter }: Cluster) =>
-    [...replication.factors.keys()].find(
+    [...replication.rfByDatacenter.keys()].find(
       name => nodesWithoutDatacenter.length === 0 && !datacenters.some(datacenter => datacenter.name === name),
     )
-  const fitting = clusters.filter(cluster => findMissing(cluster) === undefined)
-  if (fitting.length > 0) return ok(fitting)
+  const matching = clusters.filter(cluster => findMissing(cluster) === undefined)
+  if (matching.length > 0) return ok(matching)
   const largest = clusters.reduce((a, b) => (b.datacenters.length > a.datacenters.length ? b : a))
   const names = largest.datacenters.map(({ name }) => name)
-  return err(unknownNameText('datacenter', findMissing(largest)!, names))
+  return err(formatUnknownName('datacenter', findMissing(largest)!, names))
 }
 
 function checkKeyspace(clusters: readonly Cluster[], { keyspace, replication }: ScenarioRequest): Err | undefined {
@@ -81,18 +81,18 @@ function checkKeyspace(clusters: readonly Cluster[], { keyspace, replication }: 
   )
   // Without a schema there is nothing to misspell, and the name is only a label for the replication.
   const isLabel = replication !== undefined && scenarios.every(({ assumedKeyspaces }) => assumedKeyspaces.size > 0)
-  return names.has(keyspace) || isLabel ? undefined : err(unknownNameText('keyspace', keyspace, names))
+  return names.has(keyspace) || isLabel ? undefined : err(formatUnknownName('keyspace', keyspace, names))
 }
 
-function readFilter(request: ScenarioRequest, selected: readonly SelectedScenario[]): Result<SimulationFilter> {
+function parseFilter(request: ScenarioRequest, selected: readonly SelectedScenario[]): Result<SimulationFilter> {
   const { clientDatacenter, keyspace } = request
   const level = request.level?.toUpperCase()
   if (level !== undefined && !isConsistencyLevel(level))
-    return err(unknownNameText('consistency level', request.level!, consistencyLevels))
+    return err(formatUnknownName('consistency level', request.level!, consistencyLevels))
   const operation = operations.find(name => name === request.operation?.toLowerCase())
   if (request.operation !== undefined && !operation) {
     const names = operations.filter(name => name !== 'truncate')
-    return err(unknownNameText('operation', request.operation, names))
+    return err(formatUnknownName('operation', request.operation, names))
   }
   const datacenters = new Set<string>(
     selected.flatMap(({ scenario: { cluster, hasUnplacedNodes } }) =>
@@ -100,7 +100,7 @@ function readFilter(request: ScenarioRequest, selected: readonly SelectedScenari
     ),
   )
   if (clientDatacenter !== undefined && !datacenters.has(clientDatacenter))
-    return err(unknownNameText('datacenter', clientDatacenter, datacenters))
+    return err(formatUnknownName('datacenter', clientDatacenter, datacenters))
   return ok({
     ...(level === undefined ? {} : { levels: [level] }),
     ...(operation === undefined ? {} : { operations: [operation] }),

@@ -7,27 +7,27 @@
  */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
-import { commonLevels, levelOrder } from '../analysis/requests/level-order.ts'
-import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
+import { levelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
+import type { RingReplication } from '../analysis/ring/cluster-shape.ts'
 import { groupBy } from '../collections/groups.ts'
-import { sentences } from '../format/say.ts'
+import { joinSentences } from '../format/say.ts'
 import { projectCluster } from '../simulation/cluster-projection.ts'
 import { operationNouns } from '../simulation/operation-words.ts'
-import { keyspacesLike, type PlacedAs } from '../simulation/placed-alike.ts'
+import { type KeyspaceRepresentatives, listRepresentedKeyspaces } from '../simulation/placed-alike.ts'
 import { formatReplication } from '../simulation/replication-option.ts'
 import type { Scenario } from '../simulation/scenario.ts'
 import type { Outcome } from '../simulation/simulated-loss.ts'
 import { describeKeyspaces } from '../simulation/summary-lines.ts'
-import { commitLevelOf } from '../simulation/workload-requests.ts'
+import { getDefaultCommitLevel } from '../simulation/workload-requests.ts'
 import { listWorkloadRequests } from '../simulation/workloads-in-use.ts'
 import type { Block, Cell } from './document.ts'
 
 export type RequestRow = Pick<Outcome, 'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'>
 
-export interface Selection {
+export interface RowSelectionOptions {
   readonly scenario: Scenario
   readonly filter: SimulationFilter
-  readonly placedAs: PlacedAs
+  readonly representatives: KeyspaceRepresentatives
   readonly verbose: boolean
 }
 
@@ -35,37 +35,39 @@ export interface Selection {
 export interface KeyspaceRows<R> {
   /** `Keyspace shop (RF east: 3, west: 3)`. */
   readonly heading: string
-  readonly replication: PlacedReplication
+  readonly replication: RingReplication
   readonly rows: readonly R[]
   /** Declared in foretell.yaml for one of the keyspaces. */
   readonly levelsInUse: ReadonlySet<ConsistencyLevel>
 }
 
 /** `rows` cover the first keyspace of each replication. */
-export function selectRows<R extends RequestRow>(
+export function selectTableRows<R extends RequestRow>(
   rows: readonly R[],
-  { scenario: { cluster }, filter, placedAs, verbose }: Selection,
+  { scenario: { cluster }, filter, representatives, verbose }: RowSelectionOptions,
 ): readonly KeyspaceRows<R>[] {
   const requestsByKeyspace = groupBy(listWorkloadRequests(cluster, filter), ({ keyspace }) => keyspace)
-  const common = commonLevels(cluster.datacenters.length)
-  return [...groupBy(rows, ({ keyspace }) => keyspace)].flatMap(([first, keyspaceRows]) => {
-    const keyspaces = keyspacesLike(placedAs, new Set([first])).filter(name => verbose || requestsByKeyspace.has(name))
+  const common = listCommonLevels(cluster.datacenters.length)
+  return [...groupBy(rows, ({ keyspace }) => keyspace)].flatMap(([representative, keyspaceRows]) => {
+    const keyspaces = listRepresentedKeyspaces(representatives, new Set([representative])).filter(
+      name => verbose || requestsByKeyspace.has(name),
+    )
     if (keyspaces.length === 0) return []
     const requests = keyspaces.flatMap(name => requestsByKeyspace.get(name) ?? [])
     const isShown = ({ operation, level, commitLevel, clientDatacenter }: R) => {
-      if (commitLevel !== commitLevelOf(operation, level).commitLevel) return false
+      if (commitLevel !== getDefaultCommitLevel(operation, level).commitLevel) return false
       if (verbose) return true
-      const fromHere = requests.filter(({ client, failover }) => [client, ...failover].includes(clientDatacenter))
+      const localRequests = requests.filter(({ client, failover }) => [client, ...failover].includes(clientDatacenter))
       const isCommon = operation === 'lwt' ? filter.operations !== undefined : common.includes(level)
       return (
-        fromHere.some(request => request.level === level && request.operation === operation) ||
-        (fromHere.length > 0 && (isCommon || filter.levels !== undefined))
+        localRequests.some(request => request.level === level && request.operation === operation) ||
+        (localRequests.length > 0 && (isCommon || filter.levels !== undefined))
       )
     }
-    const { replication } = projectCluster(cluster).keyspaces.find(({ name }) => name === first)!
+    const { replication } = projectCluster(cluster).keyspaces.find(({ name }) => name === representative)!
     return {
-      heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as PlacedReplication)})`,
-      replication: replication as PlacedReplication,
+      heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as RingReplication)})`,
+      replication: replication as RingReplication,
       rows: keyspaceRows.filter(isShown),
       levelsInUse: new Set(requests.filter(({ isDeclared }) => isDeclared).map(({ level }) => level)),
     }
@@ -88,17 +90,17 @@ export function mergeOperations<R extends RequestRow>(
   return levelOrder.flatMap(level => {
     const atLevel = rows.filter(row => row.level === level)
     const variants = [...groupBy(atLevel, row => JSON.stringify(formatCells(row))).values()]
-    return variants.map(same => {
+    return variants.map(group => {
       const isPartial = variants.length > 1 || level === 'ANY'
-      const nouns = same.map(({ operation }) => (operation === 'lwt' ? 'LWT' : operationNouns[operation]))
+      const nouns = group.map(({ operation }) => (operation === 'lwt' ? 'LWT' : operationNouns[operation]))
       const label = `${level}${isPartial ? ` (${nouns.join(', ')})` : ''}${levelsInUse.has(level) ? ' *' : ''}`
-      return { label, cells: formatCells(same[0]!), rows: same }
+      return { label, cells: formatCells(group[0]!), rows: group }
     })
   })
 }
 
 /** `east`, `east or west`, `east, north or west`. */
-export function listAlternatives(names: readonly string[]): string {
+export function formatAlternatives(names: readonly string[]): string {
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names.join('')
 }
 
@@ -108,7 +110,7 @@ export function buildFootnote(
   hasLevelInUse: boolean,
   hiddenDetail: string | undefined,
 ): readonly Block[] {
-  const text = sentences(
+  const text = joinSentences(
     hasLevelInUse && '* used by your clients (foretell.yaml).',
     hiddenDetail && `Use \`--verbose\` for ${hiddenDetail}.`,
     scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.',

@@ -2,15 +2,15 @@
  * A ring that is planned: tokens as Cassandra gives them to nodes that join one after another, and how even the shares
  * will be.
  */
-import { splitMix64 } from '../analysis/ring/drawn-rings.ts'
-import { allocateTokens, evenness, plannedNodes } from '../analysis/ring/token-allocation.ts'
+import { createSplitMix64 } from '../analysis/ring/drawn-rings.ts'
+import { allocateTokens, listAllocatedNodes, measureRingBalance } from '../analysis/ring/token-allocation.ts'
 
 export interface TokenPlanRequest {
   readonly nodes: number
   readonly racks: number
   readonly numTokens: number
   /** Copies in the datacenter: allocate_tokens_for_local_replication_factor. */
-  readonly factor: number
+  readonly replicationFactor: number
   /** Draws the first token of each allocation; the same seed gives the same plan. */
   readonly seed: number
   readonly datacenter: string
@@ -35,18 +35,30 @@ export interface TokenPlan {
 }
 
 /** Nodes join in turn over the racks, as is advised. */
-export function tokenPlan({ nodes, racks, numTokens, factor, seed, datacenter }: TokenPlanRequest): TokenPlan {
-  const next = splitMix64(BigInt(seed))
-  const starts = Array.from({ length: nodes }, next)
+export function buildTokenPlan({
+  nodes,
+  racks,
+  numTokens,
+  replicationFactor,
+  seed,
+  datacenter,
+}: TokenPlanRequest): TokenPlan {
+  const nextRandom = createSplitMix64(BigInt(seed))
+  const starts = Array.from({ length: nodes }, nextRandom)
   const joining = Array.from({ length: nodes }, (_, i) => ({
     name: `node${i + 1}`,
     datacenter,
     rack: `rack${(i % racks) + 1}`,
   }))
-  const plan = allocateTokens(joining, { localReplicationFactor: factor, numTokens, starts, mode: 'bootstrap' })
-  const placed = plannedNodes(plan)
-  const even = placed.length > 0 ? evenness(placed, datacenter, factor) : undefined
-  const shares = new Map(even?.shares.map(({ name, share }) => [name, share] as const))
+  const plan = allocateTokens(joining, {
+    localReplicationFactor: replicationFactor,
+    numTokens,
+    starts,
+    mode: 'bootstrap',
+  })
+  const allocated = listAllocatedNodes(plan)
+  const balance = allocated.length > 0 ? measureRingBalance(allocated, datacenter, replicationFactor) : undefined
+  const shares = new Map(balance?.shares.map(({ name, share }) => [name, share] as const))
   return {
     version: 1,
     datacenter,
@@ -55,9 +67,9 @@ export function tokenPlan({ nodes, racks, numTokens, factor, seed, datacenter }:
       rack: node.rack,
       tokens: node.kind === 'allocated' ? node.tokens.map(String) : [],
       share: shares.get(node.name) ?? null,
-      ...(node.kind === 'refused' ? { refused: node.why } : {}),
+      ...(node.kind === 'refused' ? { refused: node.reason } : {}),
     })),
-    busiest: even?.busiest ?? null,
-    idlest: even?.idlest ?? null,
+    busiest: balance?.maxRatio ?? null,
+    idlest: balance?.minRatio ?? null,
   }
 }

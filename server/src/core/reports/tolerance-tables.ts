@@ -2,29 +2,29 @@
  * The tables of `resilience`: for each keyspace and consistency level, how many failures it tolerates in the worst
  * case.
  */
-import { type ResilienceRow, type UnitKind, unitKinds } from '../analysis/cut-sets/smallest-fatal-set.ts'
+import { type FailureUnitKind, failureUnitKinds, type ResilienceRow } from '../analysis/cut-sets/smallest-fatal-set.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import { groupBy } from '../collections/groups.ts'
-import { sayTold } from '../format/told-number.ts'
-import { count } from '../format/words.ts'
+import { formatEstimate } from '../format/told-number.ts'
+import { pluralize } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Block, Cell } from './document.ts'
-import type { TimedRow } from './resilience-report.ts'
-import { listAlternatives, mergeOperations } from './table-selection.ts'
+import type { RowWithLatency } from './resilience-report.ts'
+import { formatAlternatives, mergeOperations } from './table-selection.ts'
 
 export interface ToleranceRows {
   readonly heading: string
-  readonly rows: readonly TimedRow[]
+  readonly rows: readonly RowWithLatency[]
   readonly levelsInUse: ReadonlySet<ConsistencyLevel>
 }
 
 interface Column {
   readonly name: string
-  readonly format: (row: TimedRow) => Cell
+  readonly format: (row: RowWithLatency) => Cell
 }
 
-const smallestFirst: readonly UnitKind[] = ['nodes', 'tunnels', 'gateways', 'racks', 'datacenters']
+const unitsBySize: readonly FailureUnitKind[] = ['nodes', 'tunnels', 'gateways', 'racks', 'datacenters']
 
 /** One table for all client datacenters that have the same numbers. */
 export function buildToleranceTables(
@@ -35,25 +35,28 @@ export function buildToleranceTables(
   const columns = chooseColumns(rows, cluster, verbose)
   // A rack that is unknown, or that is the whole datacenter, says nothing about where to look.
   const hasRacks = cluster.datacenters.every(({ racks, racksUnknown }) => !racksUnknown && racks.length > 1)
-  const units = smallestFirst.filter(unit => unit !== 'racks' || hasRacks)
-  const linesOf = (own: readonly TimedRow[]) =>
-    mergeOperations(own, levelsInUse, row => [...columns.map(({ format }) => format(row)), describeSize(row, units)])
-  const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)].map(([client, own]) => ({
+  const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
+  const buildLines = (clientRows: readonly RowWithLatency[]) =>
+    mergeOperations(clientRows, levelsInUse, row => [
+      ...columns.map(({ format }) => format(row)),
+      describeSize(row, units),
+    ])
+  const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)].map(([client, clientRows]) => ({
     client,
-    lines: linesOf(own),
+    lines: buildLines(clientRows),
   }))
-  const alike = groupBy(byClient, ({ lines }) => JSON.stringify(lines.map(({ label, cells }) => [label, cells])))
-  return [...alike.values()].map(same => {
-    const clients = `, clients in ${listAlternatives(same.map(({ client }) => client))}`
+  const groups = groupBy(byClient, ({ lines }) => JSON.stringify(lines.map(({ label, cells }) => [label, cells])))
+  return [...groups.values()].map(group => {
+    const clients = `, clients in ${formatAlternatives(group.map(({ client }) => client))}`
     return {
       kind: 'table',
       heading: `${heading}${cluster.datacenters.length > 1 ? clients : ''}`,
       columns: ['Consistency level', ...columns.map(({ name }) => name), 'Smallest failing set'],
-      rows: same[0]!.lines.map(({ label, cells }, index) => [
+      rows: group[0]!.lines.map(({ label, cells }, index) => [
         label,
         ...cells.slice(0, -1),
         describeSmallestFailure(
-          same.flatMap(({ lines }) => lines[index]!.rows),
+          group.flatMap(({ lines }) => lines[index]!.rows),
           units,
         ),
       ]),
@@ -61,25 +64,28 @@ export function buildToleranceTables(
   })
 }
 
-function chooseColumns(rows: readonly TimedRow[], { datacenters }: Cluster, verbose: boolean): readonly Column[] {
-  const tolerated = (name: string, unit: UnitKind): Column => ({ name, format: row => formatTolerated(row, unit) })
-  const placed = datacenters.filter(({ name }) => name !== unknownDatacenter)
+function chooseColumns(rows: readonly RowWithLatency[], { datacenters }: Cluster, verbose: boolean): readonly Column[] {
+  const createColumn = (name: string, unit: FailureUnitKind): Column => ({
+    name,
+    format: row => formatTolerated(row, unit),
+  })
+  const knownDatacenters = datacenters.filter(({ name }) => name !== unknownDatacenter)
   const units = listRelevantUnits(rows)
   const columns = [
-    tolerated('Nodes', 'nodes'),
-    datacenters.every(({ racksUnknown }) => !racksUnknown) && tolerated('Racks', 'racks'),
-    placed.length === 2 && { name: 'Remote DC down', format: formatRemoteDatacenter },
-    placed.length > 2 && tolerated('Remote DCs', 'datacenters'),
-    verbose && units.includes('tunnels') && tolerated('Tunnels', 'tunnels'),
-    verbose && units.includes('gateways') && tolerated('Gateways', 'gateways'),
+    createColumn('Nodes', 'nodes'),
+    datacenters.every(({ racksUnknown }) => !racksUnknown) && createColumn('Racks', 'racks'),
+    knownDatacenters.length === 2 && { name: 'Remote DC down', format: formatRemoteDatacenter },
+    knownDatacenters.length > 2 && createColumn('Remote DCs', 'datacenters'),
+    verbose && units.includes('tunnels') && createColumn('Tunnels', 'tunnels'),
+    verbose && units.includes('gateways') && createColumn('Gateways', 'gateways'),
     verbose && rows.some(({ latencyFloor }) => latencyFloor) && { name: 'Cross-DC latency', format: formatLatency },
   ]
   return columns.filter(column => column !== false)
 }
 
 /** Tunnels and gateways count only if their failure can break something. */
-export function listRelevantUnits(rows: readonly ResilienceRow[]): readonly UnitKind[] {
-  return unitKinds.filter(
+export function listRelevantUnits(rows: readonly ResilienceRow[]): readonly FailureUnitKind[] {
+  return failureUnitKinds.filter(
     unit =>
       (unit !== 'tunnels' && unit !== 'gateways') ||
       rows.some(({ smallestFatal }) => (smallestFatal[unit].size ?? smallestFatal[unit].atLeast ?? 0) > 0),
@@ -87,7 +93,7 @@ export function listRelevantUnits(rows: readonly ResilienceRow[]): readonly Unit
 }
 
 /** `2`; `6+` if the search stopped there; `any` if no number breaks it; `?` if it may fail with all nodes up. */
-export function formatTolerated({ smallestFatal, tolerates }: ResilienceRow, unit: UnitKind): string {
+export function formatTolerated({ smallestFatal, tolerates }: ResilienceRow, unit: FailureUnitKind): string {
   const { size, atLeast } = smallestFatal[unit]
   if (atLeast === 0) return '?'
   if (atLeast !== undefined) return `${tolerates[unit]}+`
@@ -101,31 +107,31 @@ function formatRemoteDatacenter({ smallestFatal: { datacenters } }: ResilienceRo
   return { status: 'FAIL', text: basis === 'exact' ? 'fails' : 'may fail' }
 }
 
-function formatLatency({ latencyFloor }: TimedRow): string {
+function formatLatency({ latencyFloor }: RowWithLatency): string {
   if (!latencyFloor) return '–'
-  return latencyFloor.value === 0 ? 'none' : sayTold(latencyFloor)
+  return latencyFloor.value === 0 ? 'none' : formatEstimate(latencyFloor)
 }
 
 /** The kind of entity of which the fewest have to fail. Among equal counts, the smallest kind. */
-function findSmallestUnit({ smallestFatal }: ResilienceRow, units: readonly UnitKind[]): UnitKind {
-  const size = (unit: UnitKind) => smallestFatal[unit].size ?? Number.POSITIVE_INFINITY
-  return units.reduce((a, b) => (size(b) < size(a) ? b : a))
+function findSmallestUnit({ smallestFatal }: ResilienceRow, units: readonly FailureUnitKind[]): FailureUnitKind {
+  const getSize = (unit: FailureUnitKind) => smallestFatal[unit].size ?? Number.POSITIVE_INFINITY
+  return units.reduce((a, b) => (getSize(b) < getSize(a) ? b : a))
 }
 
-function describeSize(row: ResilienceRow, units: readonly UnitKind[]): string {
+function describeSize(row: ResilienceRow, units: readonly FailureUnitKind[]): string {
   const unit = findSmallestUnit(row, units)
   const { size, atLeast, basis } = row.smallestFatal[unit]
   if (atLeast === 0 || (size === 0 && basis !== 'exact')) return 'may fail with all nodes up'
   if (size === 0) return 'fails with all nodes up'
   if (size === null) return atLeast === undefined ? 'needs only a coordinator' : `${atLeast} or more ${unit}`
-  return count(size, unit.slice(0, -1))
+  return pluralize(size, unit.slice(0, -1))
 }
 
 /** Longer examples are replaced by their size. */
 const maxExampleLength = 30
 
 /** Names the failing set if it is known, as an example if there are others. `rows` all have the same size. */
-function describeSmallestFailure(rows: readonly ResilienceRow[], units: readonly UnitKind[]): Cell {
+function describeSmallestFailure(rows: readonly ResilienceRow[], units: readonly FailureUnitKind[]): Cell {
   const first = rows[0]!
   const unit = findSmallestUnit(first, units)
   const { size, sets, count: setCount } = first.smallestFatal[unit]

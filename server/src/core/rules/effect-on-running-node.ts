@@ -2,6 +2,6 @@
 import type { Effect } from './rule.ts'
 
 /** Settings that are read, and with which a node does not come up: one that runs is refused its next start. */
-export function effectOnRunningNode(finding: { readonly rule: string; readonly effect: Effect }): Effect {
+export function getEffectOnRunningNode(finding: { readonly rule: string; readonly effect: Effect }): Effect {
   return finding.effect === 'never-works' && finding.rule.startsWith('settings/') ? 'refuses' : finding.effect
 }

@@ -1,44 +1,44 @@
 /** Edits of WireGuard [Peer] sections that leave a working tunnel, shared by the mesh and reach rules. */
 
 import { chooseEndpoint } from '../model/mesh/endpoint-choice.ts'
-import type { Mesh, MeshEnd, MeshPeer } from '../model/mesh/mesh.ts'
-import { formatPeerBlock } from '../model/mesh/mesh-facts.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
+import { formatPeerSection } from '../model/mesh/mesh-facts.ts'
 import { knownValue } from '../source/fact.ts'
 import type { TextEdit } from '../source/text-edit.ts'
-import { appendLines, insertBelow, replace } from './line-edits.ts'
+import { appendLines, insertBelow, replaceSpan } from './line-edits.ts'
 
 const maxKeepaliveSeconds = 25
 
 /** PersistentKeepalive is missing, off, or too slow to hold a NAT mapping open. */
-export function needsKeepalive({ peer }: MeshPeer): boolean {
-  const seconds = knownValue(peer.keepalive) ?? 0
-  return peer.keepalive.kind !== 'unknown' && (seconds === 0 || seconds > maxKeepaliveSeconds)
+export function needsKeepalive({ section }: MeshPeer): boolean {
+  const seconds = knownValue(section.keepalive) ?? 0
+  return section.keepalive.kind !== 'unknown' && (seconds === 0 || seconds > maxKeepaliveSeconds)
 }
 
 /** Appends lines to a [Peer] section, and sets PersistentKeepalive if the section needs it. */
 export function addWithKeepalive(meshPeer: MeshPeer, lines: readonly string[]): readonly TextEdit[] {
-  const { settings, header } = meshPeer.peer
+  const { settings, header } = meshPeer.section
   const append = (added: readonly string[]) =>
     added.length > 0 ? [insertBelow(settings.at(-1)?.lineSpan ?? header, ...added)] : []
   if (!needsKeepalive(meshPeer)) return append(lines)
   const setting = settings.findLast(({ key }) => key === 'PersistentKeepalive')
-  if (setting) return [replace(setting.valueSpan, String(maxKeepaliveSeconds)), ...append(lines)]
+  if (setting) return [replaceSpan(setting.valueSpan, String(maxKeepaliveSeconds)), ...append(lines)]
   return append([...lines, `PersistentKeepalive = ${maxKeepaliveSeconds}`])
 }
 
 /** Adds a [Peer] section to each of two hosts. Returns no edits if neither could dial the other. */
-export function addBothPeers(mesh: Mesh, a: MeshEnd, b: MeshEnd): readonly TextEdit[] {
-  const [toB, toA] = [chooseEndpoint(mesh, a, b), chooseEndpoint(mesh, b, a)]
-  const [sectionForB, sectionForA] = [formatPeerBlock(mesh, b, toB), formatPeerBlock(mesh, a, toA)]
-  if (!sectionForB || !sectionForA || (toB ?? toA) === undefined) return []
+export function addBothPeers(mesh: Mesh, a: MeshInterface, b: MeshInterface): readonly TextEdit[] {
+  const [endpointOfB, endpointOfA] = [chooseEndpoint(mesh, a, b), chooseEndpoint(mesh, b, a)]
+  const [sectionForB, sectionForA] = [formatPeerSection(mesh, b, endpointOfB), formatPeerSection(mesh, a, endpointOfA)]
+  if (!sectionForB || !sectionForA || (endpointOfB ?? endpointOfA) === undefined) return []
   return [appendLines(a.span, ...sectionForB), appendLines(b.span, ...sectionForA)]
 }
 
 /** Adds the [Peer] section that answers `peer` on the other host. Returns no edits if neither could dial the other. */
 export function addReversePeer(mesh: Mesh, peer: MeshPeer): readonly TextEdit[] {
-  const [end, to] = [peer.end, peer.to!]
-  const endpoint = chooseEndpoint(mesh, to, end)
-  const section = formatPeerBlock(mesh, end, endpoint)
-  if (!section || (endpoint === undefined && peer.peer.endpoint.kind === 'absent')) return []
-  return [appendLines(to.span, ...section), ...(endpoint === undefined ? addWithKeepalive(peer, []) : [])]
+  const [iface, remote] = [peer.iface, peer.remote!]
+  const endpoint = chooseEndpoint(mesh, remote, iface)
+  const section = formatPeerSection(mesh, iface, endpoint)
+  if (!section || (endpoint === undefined && peer.section.endpoint.kind === 'absent')) return []
+  return [appendLines(remote.span, ...section), ...(endpoint === undefined ? addWithKeepalive(peer, []) : [])]
 }

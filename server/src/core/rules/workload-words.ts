@@ -2,107 +2,110 @@
  * How the rules about workloads speak: one finding for each workload, level and cause, whichever datacenters its
  * clients are in.
  */
-import type { SingleLoss } from '../analysis/failure/single-loss.ts'
-import { list, trimNumber } from '../format/words.ts'
+import type { SinglePointOfFailure } from '../analysis/failure/single-loss.ts'
+import { formatDecimal, formatList } from '../format/words.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import type { UseKind, Workload, WorkloadUse } from '../model/keyspace/workload.ts'
-import type { DeclaredLink } from '../model/project-config/declared.ts'
-import { datacenterNamed, type Thing, useOf } from '../model/thing.ts'
-import type { UseFromDatacenter } from '../simulation/workload-losses.ts'
-import type { Fix, Report } from './rule.ts'
+import type { Workload, WorkloadOperation, WorkloadUse } from '../model/keyspace/workload.ts'
+import type { LinkConfig } from '../model/project-config/declared.ts'
+import { datacenterEntity, type Entity, workloadEntity } from '../model/thing.ts'
+import type { UseTolerance } from '../simulation/workload-losses.ts'
+import type { Fix, Violation } from './rule.ts'
 
-const verbs = { read: 'reads', write: 'writes', serial: 'conditional updates' } as const
+const operationNames = { read: 'reads', write: 'writes', serial: 'conditional updates' } as const
 
 /** `reads and writes of shop at LOCAL_QUORUM`. */
-export function sayUse(keyspace: Keyspace, use: WorkloadUse): string {
-  return `${list(use.kinds.map(kind => verbs[kind]))} of ${keyspace.name} at ${use.level}`
+export function describeUse(keyspace: Keyspace, use: WorkloadUse): string {
+  return `${formatList(use.kinds.map(kind => operationNames[kind]))} of ${keyspace.name} at ${use.level}`
 }
 
-export function capital(text: string): string {
+export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-export const assumedNote = '(LOCAL_QUORUM is assumed: foretell.yaml declares no workload for it.)'
+export const assumedLevelNote = '(LOCAL_QUORUM is assumed: foretell.yaml declares no workload for it.)'
 
 /**
  * The workload in foretell.yaml, else the keyspace's statement; the other as related place. `kind` picks the place
  * where several share a level.
  */
-export function placeOfLevel(
-  { keyspace, declared }: Workload,
+export function locateLevel(
+  { keyspace, config }: Workload,
   use: WorkloadUse,
-  kind?: UseKind,
-): Pick<Report, 'at' | 'see'> {
-  if (!declared) return { at: keyspace.statement }
-  const at = (kind && declared.places.get(kind)) ?? use.span ?? declared.places.get('keyspace') ?? declared.span
-  return { at, see: [{ at: keyspace.statement, message: `replication of ${keyspace.name}` }] }
+  kind?: WorkloadOperation,
+): Pick<Violation, 'span' | 'related'> {
+  if (!config) return { span: keyspace.statement }
+  const span = (kind && config.spans.get(kind)) ?? use.span ?? config.spans.get('keyspace') ?? config.span
+  return { span, related: [{ span: keyspace.statement, message: `replication of ${keyspace.name}` }] }
 }
 
-export function placeOfUse({ workload, use }: UseFromDatacenter): Pick<Report, 'at' | 'see'> {
-  return placeOfLevel(workload, use)
+export function locateUse({ workload, use }: UseTolerance): Pick<Violation, 'span' | 'related'> {
+  return locateLevel(workload, use)
 }
 
 /** What a report about losses is about, and which datacenters it touches. */
-export function aboutLosses(
+export function getFailureEntities(
   keyspace: Keyspace,
-  uses: readonly UseFromDatacenter[],
-  losses: readonly SingleLoss[],
-): { readonly about: readonly Thing[]; readonly concerns: readonly Thing[] } {
+  uses: readonly UseTolerance[],
+  failures: readonly SinglePointOfFailure[],
+): { readonly entities: readonly Entity[]; readonly relatedEntities: readonly Entity[] } {
   const { cluster } = keyspace
-  const names = new Set([...uses.flatMap(({ client }) => client ?? []), ...losses.map(({ datacenter }) => datacenter)])
-  const datacenters = cluster ? [...names].map(name => datacenterNamed(cluster, name)) : []
-  return { about: [keyspace], concerns: [useOf(keyspace), ...datacenters] }
+  const names = new Set([
+    ...uses.flatMap(({ client }) => client ?? []),
+    ...failures.map(({ datacenter }) => datacenter),
+  ])
+  const datacenters = cluster ? [...names].map(name => datacenterEntity(cluster, name)) : []
+  return { entities: [keyspace], relatedEntities: [workloadEntity(keyspace), ...datacenters] }
 }
 
 /** `33 %`, `less than 0.1 %`. */
-export function sayShare(share: number): string {
+export function formatShare(share: number): string {
   const percent = share * 100
-  return percent < 0.1 ? 'less than 0.1 %' : `${percent < 10 ? trimNumber(percent) : Math.round(percent)} %`
+  return percent < 0.1 ? 'less than 0.1 %' : `${percent < 10 ? formatDecimal(percent) : Math.round(percent)} %`
 }
 
 /** ` from dc1`; nothing when clients may be anywhere. */
-export function sayFrom(uses: readonly UseFromDatacenter[]): string {
+export function formatClientClause(uses: readonly UseTolerance[]): string {
   const clients = uses.flatMap(({ client }) => client ?? [])
-  return clients.length === 0 ? '' : ` from ${list(clients, 4)}`
+  return clients.length === 0 ? '' : ` from ${formatList(clients, 4)}`
 }
 
 /** Uses whose smallest fatal loss is of a kind, gathered by workload and level. */
-export function bySmallest(
-  uses: readonly UseFromDatacenter[],
-  kind: SingleLoss['kind'],
-): readonly (readonly UseFromDatacenter[])[] {
-  const groups = new Map<WorkloadUse, UseFromDatacenter[]>()
-  for (const each of uses) {
-    if (each.losses[0]?.kind !== kind) continue
-    const there = groups.get(each.use)
-    if (there) there.push(each)
-    else groups.set(each.use, [each])
+export function groupBySmallestFailure(
+  uses: readonly UseTolerance[],
+  kind: SinglePointOfFailure['kind'],
+): readonly (readonly UseTolerance[])[] {
+  const groups = new Map<WorkloadUse, UseTolerance[]>()
+  for (const tolerance of uses) {
+    if (tolerance.failures[0]?.kind !== kind) continue
+    const group = groups.get(tolerance.use)
+    if (group) group.push(tolerance)
+    else groups.set(tolerance.use, [tolerance])
   }
   return [...groups.values()]
 }
 
 /** The level that stays in the clients' datacenter; undefined for one that does. */
-export function localLevel(level: string): string | undefined {
+export function toLocalLevel(level: string): string | undefined {
   if (level === 'ONE') return 'LOCAL_ONE'
   if (level === 'SERIAL') return 'LOCAL_SERIAL'
   return ['TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'].includes(level) ? 'LOCAL_QUORUM' : undefined
 }
 
 /** Replaces a declared use's level in foretell.yaml, for reads, writes and conditional updates alike. */
-export function levelFix(
-  { workload, use }: Pick<UseFromDatacenter, 'workload' | 'use'>,
+export function createLevelFixes(
+  { workload, use }: Pick<UseTolerance, 'workload' | 'use'>,
   level: string | undefined,
 ): readonly Fix[] {
-  const { declared } = workload
-  if (!declared || level === undefined) return []
-  const spans = use.kinds.flatMap(kind => (declared[kind] === use.level ? (declared.places.get(kind) ?? []) : []))
+  const { config } = workload
+  if (!config || level === undefined) return []
+  const spans = use.kinds.flatMap(kind => (config[kind] === use.level ? (config.spans.get(kind) ?? []) : []))
   if (spans.length === 0) return []
-  return [{ title: `Use ${level}`, safe: false, edits: spans.map(at => ({ at, newText: level })) }]
+  return [{ title: `Use ${level}`, safe: false, edits: spans.map(span => ({ span, newText: level })) }]
 }
 
 /** The declared link between two datacenters whose round trip is said. */
-export function roundTripBetween(cluster: Cluster, a: string, b: string): DeclaredLink | undefined {
-  return cluster.declared.links.find(
+export function findLinkWithRoundTrip(cluster: Cluster, a: string, b: string): LinkConfig | undefined {
+  return cluster.config.links.find(
     ({ between, roundTripMillis }) =>
       roundTripMillis !== undefined &&
       ((between[0] === a && between[1] === b) || (between[0] === b && between[1] === a)),

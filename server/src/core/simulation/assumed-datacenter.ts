@@ -5,11 +5,11 @@
  * false all-clear, so they form a placeholder datacenter that holds no NetworkTopologyStrategy replicas, and results
  * are widened by `allowForUnplacedNodes`.
  */
-import type { Loss } from '../analysis/network/reachability.ts'
-import { type ClusterShape, type Replication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
-import { say } from '../format/say.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
+import { type ClusterTopology, type Replication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
+import { msg } from '../format/say.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
-import { datacenterName } from '../model/names.ts'
+import { toDatacenterName } from '../model/names.ts'
 import type { Outcome } from './simulated-loss.ts'
 
 export interface AssumedDatacenters {
@@ -28,27 +28,27 @@ export function assumeDatacenters(
   const { datacenters, nodesWithoutDatacenter: nodes } = cluster
   if (nodes.length === 0) return undefined
   const candidates = [...new Set([...datacenters.map(({ name }) => name), ...namedDatacenters])]
-  const name = datacenterName(candidates.length === 1 ? candidates[0]! : unknownDatacenter)
+  const name = toDatacenterName(candidates.length === 1 ? candidates[0]! : unknownDatacenter)
   const existing = datacenters.find(datacenter => datacenter.name === name)
   const assumed: Datacenter = {
     kind: 'datacenter',
     name,
     cluster,
     racks: [],
-    declared: undefined,
+    config: undefined,
     span: nodes[0]!.span,
     ...existing,
     nodes: [...(existing?.nodes ?? []), ...nodes],
     racksUnknown: true,
   }
   const hasUnplacedNodes = datacenters.length > 0 && !existing
-  const place = name === unknownDatacenter ? 'one datacenter' : `datacenter ${name}`
+  const location = name === unknownDatacenter ? 'one datacenter' : `datacenter ${name}`
   const consequence = hasUnplacedNodes
     ? 'Results that depend on it are reported as unknown.'
-    : say`${nodes.length === 1 ? 'It is' : 'They are'} assumed to be in ${place}.`
+    : msg`${nodes.length === 1 ? 'It is' : 'They are'} assumed to be in ${location}.`
   return {
     datacenters: [...datacenters.filter(datacenter => datacenter !== existing), assumed],
-    assumption: say`The datacenter of ${nodes} is unknown. ${consequence}`,
+    assumption: msg`The datacenter of ${nodes} is unknown. ${consequence}`,
     hasUnplacedNodes,
   }
 }
@@ -60,11 +60,11 @@ export function assumeDatacenters(
 export function allowForUnplacedNodes(
   outcome: Outcome,
   replication: Replication,
-  shape: ClusterShape,
-  loss: Loss,
+  topology: ClusterTopology,
+  failure: Failure,
 ): Outcome {
-  const down = [...loss.hosts].flatMap(host =>
-    shape.nodes[host]?.datacenter === unknownDatacenter ? shape.nodes[host] : [],
+  const down = [...failure.hosts].flatMap(host =>
+    topology.nodes[host]?.datacenter === unknownDatacenter ? topology.nodes[host] : [],
   )
   const hasSpareReplicas = outcome.required.every(({ needed, alive }) => needed === 0 || alive - needed >= down.length)
   if (replication.kind !== 'networkTopology' || outcome.verdict !== 'survives' || hasSpareReplicas) return outcome
@@ -72,6 +72,6 @@ export function allowForUnplacedNodes(
     ...outcome,
     verdict: 'unknown',
     ring: { fraction: null, basis: 'bounds', lower: 0, upper: 1 },
-    because: say`${down} may hold replicas, and [its|their] datacenter is unknown`,
+    because: msg`${down} may hold replicas, and [its|their] datacenter is unknown`,
   }
 }

@@ -12,14 +12,14 @@ export interface JoiningNodes {
   readonly nodes: ReadonlySet<Node>
 }
 
-export function joiningNodes({ datacenters }: Cluster): JoiningNodes {
-  const isJoining = ({ declared, nodes }: Cluster['datacenters'][number]) =>
-    declared?.state !== undefined || (nodes.length > 0 && nodes.every(node => node.declared.state !== undefined))
-  const settled = datacenters.filter(each => !isJoining(each))
+export function findJoiningNodes({ datacenters }: Cluster): JoiningNodes {
+  const isJoining = ({ config, nodes }: Cluster['datacenters'][number]) =>
+    config?.state !== undefined || (nodes.length > 0 && nodes.every(node => node.config.state !== undefined))
+  const established = datacenters.filter(datacenter => !isJoining(datacenter))
   // Where nobody holds data yet, the whole cluster is new, and nothing is missing from it.
-  if (settled.length === 0) return { datacenters: new Set(), nodes: new Set() }
+  if (established.length === 0) return { datacenters: new Set(), nodes: new Set() }
   return {
     datacenters: new Set(datacenters.filter(isJoining).map(({ name }) => name as string)),
-    nodes: new Set(settled.flatMap(({ nodes }) => nodes.filter(node => node.declared.state !== undefined))),
+    nodes: new Set(established.flatMap(({ nodes }) => nodes.filter(node => node.config.state !== undefined))),
   }
 }

@@ -3,17 +3,24 @@
  * `tunnel:a/b`, `gateway:gw1`.
  */
 
-import { hostNames, type Loss, type LossUnit, lossOf, tunnelName, tunnelsOf } from '../analysis/network/reachability.ts'
+import {
+  type Failure,
+  type FailureUnit,
+  formatTunnelName,
+  getHostNames,
+  listUsedTunnels,
+  resolveFailureUnits,
+} from '../analysis/network/reachability.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { listFirst } from '../format/words.ts'
-import { nearestName } from '../strings/nearest-name.ts'
+import { formatTruncatedList } from '../format/words.ts'
+import { findClosestName } from '../strings/nearest-name.ts'
 import type { ClusterProjection } from './cluster-projection.ts'
 
-const kinds = ['node', 'rack', 'dc', 'tunnel', 'gateway'] as const
-type Kind = (typeof kinds)[number]
+const targetKinds = ['node', 'rack', 'dc', 'tunnel', 'gateway'] as const
+type TargetKind = (typeof targetKinds)[number]
 
-export interface NamedLoss {
-  readonly loss: Loss
+export interface NamedFailure {
+  readonly failure: Failure
   /** Names of what is lost, sorted; a gateway's node is among the nodes, too. */
   readonly nodes: readonly string[]
   readonly tunnels: readonly string[]
@@ -22,37 +29,37 @@ export interface NamedLoss {
   readonly idleTunnels: readonly string[]
 }
 
-const hasKind = (word: string): boolean => kinds.some(kind => word.startsWith(`${kind}:`))
+const hasKind = (text: string): boolean => targetKinds.some(kind => text.startsWith(`${kind}:`))
 
 /**
  * Spells out a bare name such as `db1` or `east`, and checks that the target exists. `known` are the `losableWords` of
  * all clusters. A tunnel is left to `readLoss`, because its ends may be written in either order.
  */
-export function resolveTarget(word: string, known: () => readonly string[]): Result<string> {
-  if (word.startsWith('rack:') && !word.includes('/'))
-    return err(`"${word}" is missing the datacenter. Use rack:DC/RACK.`)
-  if (word.startsWith('tunnel:') && !word.includes('/'))
-    return err(`"${word}" is missing the other end of the tunnel. Use tunnel:A/B.`)
-  if (hasKind(word)) return ok(word)
-  const all = new Set(known())
-  const matches = [...all].filter(
-    target => targetName(target) === word || (target.startsWith('rack:') && target.endsWith(`/${word}`)),
+export function resolveTarget(text: string, getKnownTargets: () => readonly string[]): Result<string> {
+  if (text.startsWith('rack:') && !text.includes('/'))
+    return err(`"${text}" is missing the datacenter. Use rack:DC/RACK.`)
+  if (text.startsWith('tunnel:') && !text.includes('/'))
+    return err(`"${text}" is missing the other end of the tunnel. Use tunnel:A/B.`)
+  if (hasKind(text)) return ok(text)
+  const knownTargets = new Set(getKnownTargets())
+  const matches = [...knownTargets].filter(
+    target => getTargetName(target) === text || (target.startsWith('rack:') && target.endsWith(`/${text}`)),
   )
   // Every node is also a host that can fail as a gateway, with the same effect.
-  const distinct = matches.filter(target => target !== `gateway:${word}` || !all.has(`node:${word}`))
+  const distinct = matches.filter(target => target !== `gateway:${text}` || !knownTargets.has(`node:${text}`))
   if (distinct.length === 1) return ok(distinct[0]!)
-  if (distinct.length > 1) return err(`"${word}" is ambiguous. Use one of ${listFirst(distinct, 10)}.`)
-  const nearest = nearestName(word, [...all].map(targetName))
+  if (distinct.length > 1) return err(`"${text}" is ambiguous. Use one of ${formatTruncatedList(distinct, 10)}.`)
+  const nearest = findClosestName(text, [...knownTargets].map(getTargetName))
   const help =
     nearest === undefined
       ? 'Use a name, or node:NAME, rack:DC/RACK, dc:NAME, tunnel:A/B or gateway:NAME.'
       : `Did you mean "${nearest}"?`
-  return err(`Unknown node, rack or datacenter "${word}". ${help}`)
+  return err(`Unknown node, rack or datacenter "${text}". ${help}`)
 }
 
-const targetName = (target: string): string => target.slice(target.indexOf(':') + 1)
+const getTargetName = (target: string): string => target.slice(target.indexOf(':') + 1)
 
-const kindNouns: { readonly [K in Kind]: string } = {
+const kindNouns: { readonly [K in TargetKind]: string } = {
   node: 'node',
   rack: 'rack',
   dc: 'datacenter',
@@ -60,52 +67,52 @@ const kindNouns: { readonly [K in Kind]: string } = {
   gateway: 'gateway',
 }
 
-const kindOf = (target: string): Kind => target.slice(0, target.indexOf(':')) as Kind
+const getTargetKind = (target: string): TargetKind => target.slice(0, target.indexOf(':')) as TargetKind
 
 /** Everything of a cluster that can be lost, by the word that names it. */
-export function losableWords({ shape, network }: ClusterProjection): string[] {
-  const words = new Set<string>()
-  for (const name of shape.datacenters) words.add(`dc:${name}`)
-  for (const rack of shape.racks)
-    if (rack.name !== '') words.add(`rack:${shape.datacenters[rack.datacenter]}/${rack.name}`)
-  for (const node of shape.nodes) words.add(`node:${node.name}`)
-  for (const host of hostNames(shape, network)) words.add(`gateway:${host}`)
-  if (network) for (const key of tunnelsOf(network)) words.add(`tunnel:${tunnelName(network.hosts, key)}`)
-  return [...words]
+export function listTargetNames({ topology, network }: ClusterProjection): string[] {
+  const targets = new Set<string>()
+  for (const name of topology.datacenters) targets.add(`dc:${name}`)
+  for (const rack of topology.racks)
+    if (rack.name !== '') targets.add(`rack:${topology.datacenters[rack.datacenter]}/${rack.name}`)
+  for (const node of topology.nodes) targets.add(`node:${node.name}`)
+  for (const host of getHostNames(topology, network)) targets.add(`gateway:${host}`)
+  if (network) for (const key of listUsedTunnels(network)) targets.add(`tunnel:${formatTunnelName(network.hosts, key)}`)
+  return [...targets]
 }
 
 /** What the words mean in a cluster, and those that mean nothing there. */
-export function readLoss(
-  words: readonly string[],
+export function parseFailure(
+  targets: readonly string[],
   projection: ClusterProjection,
-): { readonly named: NamedLoss; readonly unknownWords: readonly string[] } {
-  const { shape, network } = projection
-  const units: LossUnit[] = []
-  const unknownWords: string[] = []
-  for (const word of words) {
-    const unit = unitOf(word, projection)
-    if (unit && lossOf(shape, network, [unit]).unknownUnits.length === 0) units.push(unit)
-    else unknownWords.push(word)
+): { readonly named: NamedFailure; readonly unknownTargets: readonly string[] } {
+  const { topology, network } = projection
+  const units: FailureUnit[] = []
+  const unknownTargets: string[] = []
+  for (const target of targets) {
+    const unit = parseUnit(target, projection)
+    if (unit && resolveFailureUnits(topology, network, [unit]).unknownUnits.length === 0) units.push(unit)
+    else unknownTargets.push(target)
   }
-  const { loss, idleTunnels } = lossOf(shape, network, units)
-  const names = hostNames(shape, network)
-  const idle = idleTunnels.map(key => tunnelName(names, key))
-  const sorted = (list: readonly string[]) => [...new Set(list)].sort()
+  const { failure, idleTunnels } = resolveFailureUnits(topology, network, units)
+  const names = getHostNames(topology, network)
+  const idle = idleTunnels.map(key => formatTunnelName(names, key))
+  const sortUnique = (list: readonly string[]) => [...new Set(list)].sort()
   return {
     named: {
-      loss,
-      nodes: sorted([...loss.hosts].filter(host => host < shape.nodes.length).map(host => names[host]!)),
-      tunnels: sorted([...[...loss.tunnels].map(key => tunnelName(names, key)), ...idle]),
-      gateways: sorted(units.flatMap(unit => (unit.kind === 'gateway' ? [unit.name] : []))),
-      idleTunnels: sorted(idle),
+      failure,
+      nodes: sortUnique([...failure.hosts].filter(host => host < topology.nodes.length).map(host => names[host]!)),
+      tunnels: sortUnique([...[...failure.tunnels].map(key => formatTunnelName(names, key)), ...idle]),
+      gateways: sortUnique(units.flatMap(unit => (unit.kind === 'gateway' ? [unit.name] : []))),
+      idleTunnels: sortUnique(idle),
     },
-    unknownWords,
+    unknownTargets,
   }
 }
 
-function unitOf(word: string, { shape, network }: ClusterProjection): LossUnit | undefined {
-  const name = targetName(word)
-  switch (kindOf(word)) {
+function parseUnit(target: string, { topology, network }: ClusterProjection): FailureUnit | undefined {
+  const name = getTargetName(target)
+  switch (getTargetKind(target)) {
     case 'node':
       return { kind: 'node', name }
     case 'gateway':
@@ -114,29 +121,31 @@ function unitOf(word: string, { shape, network }: ClusterProjection): LossUnit |
       return { kind: 'datacenter', name }
     case 'rack':
       // Both names may hold a slash: the split that exists is meant.
-      return splits(name)
-        .map(([datacenter, rack]): LossUnit => ({ kind: 'rack', datacenter, rack }))
-        .find(unit => lossOf(shape, network, [unit]).unknownUnits.length === 0)
+      return listSlashSplits(name)
+        .map(([datacenter, rack]): FailureUnit => ({ kind: 'rack', datacenter, rack }))
+        .find(unit => resolveFailureUnits(topology, network, [unit]).unknownUnits.length === 0)
     case 'tunnel':
-      return splits(name)
-        .map((between): LossUnit => ({ kind: 'tunnel', between }))
-        .find(unit => lossOf(shape, network, [unit]).unknownUnits.length === 0)
+      return listSlashSplits(name)
+        .map((between): FailureUnit => ({ kind: 'tunnel', between }))
+        .find(unit => resolveFailureUnits(topology, network, [unit]).unknownUnits.length === 0)
   }
 }
 
-function splits(text: string): [string, string][] {
-  const found: [string, string][] = []
+function listSlashSplits(text: string): [string, string][] {
+  const pairs: [string, string][] = []
   for (let slash = text.indexOf('/'); slash >= 0; slash = text.indexOf('/', slash + 1))
-    found.push([text.slice(0, slash), text.slice(slash + 1)])
-  return found
+    pairs.push([text.slice(0, slash), text.slice(slash + 1)])
+  return pairs
 }
 
 /** `Unknown node "db9". Did you mean "db1"?` */
-export function describeUnknownTarget(target: string, known: readonly string[]): string {
-  const noun = kindNouns[kindOf(target)]
-  const names = known.filter(each => kindOf(each) === kindOf(target)).map(targetName)
-  const nearest = nearestName(targetName(target), names)
-  const start = `Unknown ${noun} "${targetName(target)}".`
+export function describeUnknownTarget(target: string, knownTargets: readonly string[]): string {
+  const noun = kindNouns[getTargetKind(target)]
+  const names = knownTargets.filter(candidate => getTargetKind(candidate) === getTargetKind(target)).map(getTargetName)
+  const nearest = findClosestName(getTargetName(target), names)
+  const start = `Unknown ${noun} "${getTargetName(target)}".`
   if (nearest !== undefined) return `${start} Did you mean "${nearest}"?`
-  return names.length === 0 ? `${start} No ${noun} was found.` : `${start} Known ${noun}s: ${listFirst(names, 10)}.`
+  return names.length === 0
+    ? `${start} No ${noun} was found.`
+    : `${start} Known ${noun}s: ${formatTruncatedList(names, 10)}.`
 }

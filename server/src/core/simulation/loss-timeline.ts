@@ -3,26 +3,26 @@
  * takes them, and what each moment means for an operator.
  */
 
-import { type LostThings, lostThings } from '../analysis/failure/lost-things.ts'
+import { type FailureSummary, summarizeFailure } from '../analysis/failure/lost-things.ts'
 import {
-  type Moment,
+  buildTimeline,
+  defaultHintWindowSeconds,
+  type TimelineEntry as Moment,
   type TimelineEvent,
   type TimelineSettings,
-  timelineOf,
-  usualHintWindow,
 } from '../analysis/failure/timeline.ts'
-import { type Loss, tunnelEnds } from '../analysis/network/reachability.ts'
+import { type Failure, getTunnelEnds } from '../analysis/network/reachability.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
-import { say } from '../format/say.ts'
-import { list } from '../format/words.ts'
+import { msg } from '../format/say.ts'
+import { formatList } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { disabledHintDatacenters } from '../model/node/hint-settings.ts'
-import { jvmFacts } from '../model/node/jvm-facts.ts'
+import { getHintDisabledDatacenters } from '../model/node/hint-settings.ts'
+import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
-import { booleanSetting, numberSetting } from '../model/node/setting.ts'
+import { getBooleanSetting, getNumberSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
 import { type ClusterProjection, projectCluster } from './cluster-projection.ts'
-import { hintForecast } from './time/hint-forecast.ts'
+import { forecastHints } from './time/hint-forecast.ts'
 
 /** A moment as `foretell simulate` tells it: seconds, to a tenth. */
 export interface TimelineEntry {
@@ -32,52 +32,55 @@ export interface TimelineEntry {
 }
 
 /** Settings that the clock of a loss goes by, and why no hints are kept where that is so. */
-export interface LossClock extends TimelineSettings {
+export interface OutageSettings extends TimelineSettings {
   readonly hintsEnabled: boolean
   readonly maxHintWindow: number
   readonly phiConvictThreshold: number
   /** Why hints of some writes, or of all, are not stored. */
-  readonly whyNoHints: string | undefined
+  readonly noHintsReason: string | undefined
 }
 
 /** What happens while the loss lasts, in order; empty when nothing is lost. Up to `until`, in seconds. */
-export function lossTimeline(
+export function buildFailureTimeline(
   cluster: Cluster,
-  loss: Loss,
+  failure: Failure,
   keyspaces: readonly string[] | undefined,
   until: number | undefined,
 ): readonly TimelineEntry[] {
-  if (loss.hosts.size === 0 && loss.tunnels.size === 0) return []
-  const { shape, network } = projectCluster(cluster)
-  const clock = clockOf(cluster, loss, keyspaces)
-  const things = lostThings(shape, network, loss)
-  const entries = timelineOf(clock, until).map(moment => ({
+  if (failure.hosts.size === 0 && failure.tunnels.size === 0) return []
+  const { topology, network } = projectCluster(cluster)
+  const settings = getOutageSettings(cluster, failure, keyspaces)
+  const summary = summarizeFailure(topology, network, failure)
+  const entries = buildTimeline(settings, until).map(moment => ({
     after: moment.after,
     event: moment.event,
-    text: sayMoment(moment, clock, things),
+    text: describeEvent(moment, settings, summary),
   }))
-  return [...entries, ...momentsOfHints({ cluster, loss, clock }, until)]
+  return [...entries, ...listHintEvents({ cluster, failure, settings }, until)]
     .map(entry => ({ ...entry, after: Math.round(entry.after * 10) / 10 }))
     .sort((a, b) => a.after - b.after)
 }
 
-interface ClockedLoss {
+interface OutageContext {
   readonly cluster: Cluster
-  readonly loss: Loss
-  readonly clock: LossClock
+  readonly failure: Failure
+  readonly settings: OutageSettings
 }
 
 /** What only some coordinators do, and what declared writes foretell: when hints are full, and when delivered. */
-function momentsOfHints({ cluster, loss, clock }: ClockedLoss, until: number | undefined): readonly TimelineEntry[] {
-  if (!clock.hintsEnabled) return []
+function listHintEvents(
+  { cluster, failure, settings }: OutageContext,
+  until: number | undefined,
+): readonly TimelineEntry[] {
+  if (!settings.hintsEnabled) return []
   const entries: TimelineEntry[] = []
-  if (clock.whyNoHints !== undefined)
+  if (settings.noHintsReason !== undefined)
     entries.push({
       after: 0,
       event: 'hints-stop',
-      text: `Some writes get no hints, because ${clock.whyNoHints}`,
+      text: `Some writes get no hints, because ${settings.noHintsReason}`,
     })
-  const forecast = hintForecast(cluster, loss, until ?? clock.maxHintWindow)
+  const forecast = forecastHints(cluster, failure, until ?? settings.maxHintWindow)
   if (!forecast.ok || !forecast.value) return entries
   const { capReachedSeconds, rate, deliverySeconds } = forecast.value.backlog
   if (capReachedSeconds !== undefined)
@@ -96,24 +99,28 @@ function momentsOfHints({ cluster, loss, clock }: ClockedLoss, until: number | u
 }
 
 /** Of nodes that differ: all must have convicted, the first that stops storing hints decides. */
-export function clockOf(cluster: Cluster, loss: Loss, keyspaces: readonly string[] | undefined): LossClock {
+export function getOutageSettings(
+  cluster: Cluster,
+  failure: Failure,
+  keyspaces: readonly string[] | undefined,
+): OutageSettings {
   const projection = projectCluster(cluster)
-  const gone = new Set([...loss.hosts].flatMap(host => projection.shape.nodes[host]?.name ?? []))
-  const left = cluster.nodes.filter(node => !gone.has(node.name))
-  const nodes = left.length > 0 ? left : cluster.nodes
-  const numbers = (name: string, otherwise: number) =>
-    nodes.map(node => knownValue(numberSetting(node, name)) ?? otherwise)
-  const hintLives = nodes.flatMap(node => {
-    const value = Number(jvmFacts(node).properties.get('cassandra.maxHintTTL')?.value ?? Number.NaN)
+  const downNames = new Set([...failure.hosts].flatMap(host => projection.topology.nodes[host]?.name ?? []))
+  const remaining = cluster.nodes.filter(node => !downNames.has(node.name))
+  const nodes = remaining.length > 0 ? remaining : cluster.nodes
+  const readNumbers = (name: string, fallback: number) =>
+    nodes.map(node => knownValue(getNumberSetting(node, name)) ?? fallback)
+  const hintTtls = nodes.flatMap(node => {
+    const value = Number(getJvmFacts(node).properties.get('cassandra.maxHintTTL')?.value ?? Number.NaN)
     return Number.isFinite(value) && value >= 0 ? [value] : []
   })
-  const refused = hintsRefused(nodes, datacentersCutOff(projection, loss))
+  const disabled = findDisabledHints(nodes, findUnreachableDatacenters(projection, failure))
   return {
-    phiConvictThreshold: Math.max(...numbers('phi_convict_threshold', 8)),
-    maxHintWindow: Math.min(...numbers('max_hint_window', usualHintWindow * 1000)) / 1000,
-    hintsEnabled: refused?.isEverywhere !== true,
-    whyNoHints: refused?.why,
-    ...(hintLives.length > 0 ? { maxHintTimeToLive: Math.min(...hintLives) } : {}),
+    phiConvictThreshold: Math.max(...readNumbers('phi_convict_threshold', 8)),
+    maxHintWindow: Math.min(...readNumbers('max_hint_window', defaultHintWindowSeconds * 1000)) / 1000,
+    hintsEnabled: disabled?.isEverywhere !== true,
+    noHintsReason: disabled?.reason,
+    ...(hintTtls.length > 0 ? { maxHintTimeToLive: Math.min(...hintTtls) } : {}),
     tables: cluster.keyspaces
       .filter(({ name }) => !keyspaces || keyspaces.includes(name))
       .flatMap(({ name, tables }) =>
@@ -126,50 +133,58 @@ export function clockOf(cluster: Cluster, loss: Loss, keyspaces: readonly string
 }
 
 /** Datacenters with nodes that others cannot write to; behind a gateway that may be any. */
-function datacentersCutOff({ shape, network }: ClusterProjection, loss: Loss): ReadonlySet<string> {
-  const hosts = [...loss.hosts, ...[...loss.tunnels].flatMap(key => tunnelEnds(network?.hosts.length ?? 1, key))]
-  return new Set(hosts.flatMap(host => shape.nodes[host]?.datacenter ?? shape.datacenters))
+function findUnreachableDatacenters({ topology, network }: ClusterProjection, failure: Failure): ReadonlySet<string> {
+  const hosts = [
+    ...failure.hosts,
+    ...[...failure.tunnels].flatMap(key => getTunnelEnds(network?.hosts.length ?? 1, key)),
+  ]
+  return new Set(hosts.flatMap(host => topology.nodes[host]?.datacenter ?? topology.datacenters))
 }
 
-interface RefusedHints {
-  readonly why: string
+interface DisabledHints {
+  readonly reason: string
   /** No coordinator keeps a hint for any of what is lost. */
   readonly isEverywhere: boolean
 }
 
 /** Undefined when all coordinators keep hints for these datacenters. */
-function hintsRefused(coordinators: readonly Node[], datacenters: ReadonlySet<string>): RefusedHints | undefined {
-  const off = coordinators.filter(node => knownValue(booleanSetting(node, 'hinted_handoff_enabled')) === false)
-  const isEverywhere = off.length === coordinators.length
-  if (off.length > 0)
-    return { why: say`hinted_handoff_enabled is false on ${isEverywhere ? 'every node' : off}`, isEverywhere }
-  const disabled = coordinators.map(node =>
-    disabledHintDatacenters(node).flatMap(({ value }) => (datacenters.has(value) ? [value] : [])),
+function findDisabledHints(coordinators: readonly Node[], datacenters: ReadonlySet<string>): DisabledHints | undefined {
+  const withoutHandoff = coordinators.filter(
+    node => knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) === false,
   )
-  const names = [...new Set(disabled.flat())]
+  const isEverywhere = withoutHandoff.length === coordinators.length
+  if (withoutHandoff.length > 0)
+    return {
+      reason: msg`hinted_handoff_enabled is false on ${isEverywhere ? 'every node' : withoutHandoff}`,
+      isEverywhere,
+    }
+  const disabledByNode = coordinators.map(node =>
+    getHintDisabledDatacenters(node).flatMap(({ value }) => (datacenters.has(value) ? [value] : [])),
+  )
+  const names = [...new Set(disabledByNode.flat())]
   if (names.length === 0) return undefined
-  const some = coordinators.filter((_, at) => disabled[at]!.length > 0)
-  const where = some.length < coordinators.length && say` on ${some}`
+  const affected = coordinators.filter((_, index) => disabledByNode[index]!.length > 0)
+  const onNodes = affected.length < coordinators.length && msg` on ${affected}`
   return {
-    why: say`hinted_handoff_disabled_datacenters${where} lists ${names}`,
-    isEverywhere: disabled.every(own => [...datacenters].every(name => own.includes(name))),
+    reason: msg`hinted_handoff_disabled_datacenters${onNodes} lists ${names}`,
+    isEverywhere: disabledByNode.every(excluded => [...datacenters].every(name => excluded.includes(name))),
   }
 }
 
-function sayMoment(moment: Moment, clock: LossClock, { kind, names }: LostThings): string {
-  const tables = moment.tables.length > 0 ? ` of ${list(moment.tables)}` : ''
+function describeEvent(moment: Moment, settings: OutageSettings, { kind, names }: FailureSummary): string {
+  const tables = moment.tables.length > 0 ? ` of ${formatList(moment.tables)}` : ''
   switch (moment.event) {
     case 'convicted': {
-      const who = kind === 'way' ? 'Both sides mark each other' : `Other nodes mark ${list(names)}`
-      return `${who} down (phi_convict_threshold: ${clock.phiConvictThreshold}). Until then, requests can time out`
+      const subject = kind === 'way' ? 'Both sides mark each other' : `Other nodes mark ${formatList(names)}`
+      return `${subject} down (phi_convict_threshold: ${settings.phiConvictThreshold}). Until then, requests can time out`
     }
     case 'hints-stop':
-      return clock.hintsEnabled
+      return settings.hintsEnabled
         ? 'Coordinators stop storing hints (max_hint_window). From here on a repair is needed'
-        : `No hints are stored, because ${clock.whyNoHints}. A repair is needed`
+        : `No hints are stored, because ${settings.noHintsReason}. A repair is needed`
     case 'hints-expire':
       return moment.after === 0
-        ? say`Hints for ${moment.tables} expire at once (gc_grace_seconds: 0). A repair is needed`
+        ? msg`Hints for ${moment.tables} expire at once (gc_grace_seconds: 0). A repair is needed`
         : `The first hints expire${tables && ` (gc_grace_seconds${tables})`}`
     case 'tombstones-expire':
       return `gc_grace_seconds${tables} ends. Finish the repair before this, or deleted data can come back`

@@ -1,223 +1,236 @@
 /** The `because` of an outcome: one sentence, without a final period, that explains the verdict and names the nodes. */
 
-import type { ClusterView } from '../analysis/failure/cluster-view.ts'
-import type { LossOutcome, LossReason, Verdict } from '../analysis/failure/outcome.ts'
-import { hostNames, type Loss, tunnelName } from '../analysis/network/reachability.ts'
-import type { CoordinatorClass, Judgement, Requirement } from '../analysis/requests/verdict-of-ranges.ts'
-import { byCodeUnit } from '../analysis/ring/cluster-shape.ts'
+import type { SimulatedCluster } from '../analysis/failure/cluster-view.ts'
+import type { FailureOutcome, OutcomeReason, Verdict } from '../analysis/failure/outcome.ts'
+import { type Failure, formatTunnelName, getHostNames } from '../analysis/network/reachability.ts'
+import type { CoordinatorClass, RangeEvaluation, RequirementCount } from '../analysis/requests/verdict-of-ranges.ts'
+import { compareCodeUnits } from '../analysis/ring/cluster-shape.ts'
 import { formatPercent, formatUnavailableShare } from '../format/percent.ts'
-import { say } from '../format/say.ts'
-import { list } from '../format/words.ts'
+import { msg } from '../format/say.ts'
+import { formatList } from '../format/words.ts'
 import { findTightestRequirement } from './tightest-requirement.ts'
 
 /** What was lost, where. */
-export interface LossInCluster {
-  readonly cluster: ClusterView
-  readonly loss: Loss
+export interface FailureContext {
+  readonly cluster: SimulatedCluster
+  readonly failure: Failure
 }
 
-type Explained = Pick<LossOutcome, 'level' | 'clientDatacenter' | 'verdict' | 'reason' | 'required' | 'empty'>
+type ExplainableOutcome = Pick<
+  FailureOutcome,
+  'level' | 'clientDatacenter' | 'verdict' | 'reason' | 'required' | 'emptyDatacenters'
+>
 
-export function becauseOf(outcome: Explained, lost: LossInCluster): string {
-  const { empty, verdict, required, reason } = outcome
-  if (empty.length === 0 || verdict === 'survives') return reasonText(outcome, lost)
-  const filled = 'until nodetool rebuild has finished'
+export function explainOutcome(outcome: ExplainableOutcome, context: FailureContext): string {
+  const { emptyDatacenters, verdict, required, reason } = outcome
+  if (emptyDatacenters.length === 0 || verdict === 'survives') return describeReason(outcome, context)
+  const untilRebuilt = 'until nodetool rebuild has finished'
   const { datacenter, joining } = findTightestRequirement(required)
   if (reason.kind !== 'no coordinator' && joining)
-    return `${datacenter} is joining, so its replicas respond but have no data ${filled}`
-  return say`${reasonText(outcome, lost)}; ${empty} [is|are] joining and [has|have] no data ${filled}`
+    return `${datacenter} is joining, so its replicas respond but have no data ${untilRebuilt}`
+  return msg`${describeReason(outcome, context)}; ${emptyDatacenters} [is|are] joining and [has|have] no data ${untilRebuilt}`
 }
 
-function reasonText({ reason, level, clientDatacenter, verdict }: Explained, lost: LossInCluster): string {
+function describeReason(
+  { reason, level, clientDatacenter, verdict }: ExplainableOutcome,
+  context: FailureContext,
+): string {
   switch (reason.kind) {
     case 'judged':
-      return judgedText(reason.judgement, { level, datacenter: clientDatacenter, ...lost })
+      return describeEvaluation(reason.evaluation, { level, datacenter: clientDatacenter, ...context })
     case 'bounds':
-      return boundsText(reason, { datacenter: clientDatacenter, ...lost })
+      return describeBounds(reason, { datacenter: clientDatacenter, ...context })
     case 'expected':
-      return expectedText(reason, verdict, lost)
+      return describeExpectedShare(reason, verdict, context)
     case 'empty copies possible':
       return `only reads at LOCAL_ levels are certain to stay in ${clientDatacenter}`
     case 'empty copies anywhere':
       return 'SimpleStrategy ignores datacenters, so some keys are read from replicas that are still empty'
     case 'no coordinator':
-      return failoverText(clientDatacenter, reason.elsewhere)
+      return describeFailover(clientDatacenter, reason.elsewhere)
   }
 }
 
 /** For a client datacenter without a live coordinator. */
-function failoverText(
+function describeFailover(
   datacenter: string,
-  elsewhere: readonly { readonly datacenter: string; readonly verdict: Verdict }[],
+  alternatives: readonly { readonly datacenter: string; readonly verdict: Verdict }[],
 ): string {
   const start = `no node is up in ${datacenter} to coordinate`
-  if (elsewhere.length === 0) return `${start}, or in any other datacenter`
-  const others = elsewhere.map(each => `${each.datacenter} it ${failoverVerb[each.verdict]}`)
-  return `${start}; after a failover to ${others.join(', to ')}`
+  if (alternatives.length === 0) return `${start}, or in any other datacenter`
+  const clauses = alternatives.map(option => `${option.datacenter} it ${failoverPhrases[option.verdict]}`)
+  return `${start}; after a failover to ${clauses.join(', to ')}`
 }
 
-const failoverVerb: { readonly [V in Verdict]: string } = {
+const failoverPhrases: { readonly [V in Verdict]: string } = {
   survives: 'would succeed',
   partial: 'would fail for part of the data',
   fails: 'would also fail',
   unknown: 'may fail',
 }
 
-const manyNames = 6
-const named = (names: readonly string[]) => list(names, manyNames)
+const maxListedNames = 6
+const formatNames = (names: readonly string[]) => formatList(names, maxListedNames)
 
 // By known tokens
 
-interface JudgedInCluster extends LossInCluster {
+interface RequestFailureContext extends FailureContext {
   readonly level: string
   readonly datacenter: string
 }
 
-function judgedText(judgement: Judgement, lost: JudgedInCluster): string {
-  const { shape } = lost.cluster
-  const main = worstText(judgement, lost)
-  const { differ } = judgement
-  if (!differ) return main
-  const nameOf = (group: { coordinators: readonly number[] }) => shape.nodes[group.coordinators[0]!]!.name
-  const missed = differ.state.members
-    .filter(node => differ.can.reaches[node] === 1 && differ.cannot.reaches[node] !== 1)
-    .map(node => shape.nodes[node]!.name)
-  const why = missed.length > 0 ? ` because it cannot reach ${named(missed)}` : ''
-  const [can, cannot] = [nameOf(differ.can), nameOf(differ.cannot)]
-  return `${main}; it depends on the coordinator: ${can} succeeds, but ${cannot} fails${why}`
+function describeEvaluation(evaluation: RangeEvaluation, context: RequestFailureContext): string {
+  const { topology } = context.cluster
+  const main = describeWorstRange(evaluation, context)
+  const { disagreement } = evaluation
+  if (!disagreement) return main
+  const getCoordinatorName = (group: { coordinators: readonly number[] }) =>
+    topology.nodes[group.coordinators[0]!]!.name
+  const unreachable = disagreement.state.replicas
+    .filter(node => disagreement.serving.reaches[node] === 1 && disagreement.failing.reaches[node] !== 1)
+    .map(node => topology.nodes[node]!.name)
+  const cause = unreachable.length > 0 ? ` because it cannot reach ${formatNames(unreachable)}` : ''
+  const [can, cannot] = [getCoordinatorName(disagreement.serving), getCoordinatorName(disagreement.failing)]
+  return `${main}; it depends on the coordinator: ${can} succeeds, but ${cannot} fails${cause}`
 }
 
-function worstText({ worst, verdict }: Judgement, lost: JudgedInCluster): string {
-  const { shape } = lost.cluster
-  const { check, group, state, required } = worst
-  if (check.kind === 'batchlog') return batchlogText(required[0]!, verdict, lost.datacenter)
-  if (check.kind === 'every node')
-    return everyNodeText(shape.nodes.flatMap(({ name }, node) => (group.reaches[node] === 1 ? [] : [name])))
-  const tight = findTightestRequirement(required)
-  const needs = needsText(check.level, tight)
-  if (tight.needed === 0) return `${needs}, because a stored hint is enough`
-  const scope = tight.datacenter === null ? undefined : shape.datacenters.indexOf(tight.datacenter)
-  const members = (state?.members ?? []).filter(
+function describeWorstRange({ worst, verdict }: RangeEvaluation, context: RequestFailureContext): string {
+  const { topology } = context.cluster
+  const { requirement, group, state, required } = worst
+  if (requirement.kind === 'batchlog') return describeBatchlog(required[0]!, verdict, context.datacenter)
+  if (requirement.kind === 'every node')
+    return describeTruncate(topology.nodes.flatMap(({ name }, node) => (group.reaches[node] === 1 ? [] : [name])))
+  const tightest = findTightestRequirement(required)
+  const needs = describeRequirement(requirement.level, tightest)
+  if (tightest.needed === 0) return `${needs}, because a stored hint is enough`
+  const scope = tightest.datacenter === null ? undefined : topology.datacenters.indexOf(tightest.datacenter)
+  const replicas = (state?.replicas ?? []).filter(
     node =>
-      (scope === undefined || shape.datacenterOf[node] === scope) &&
-      !check.empty?.includes(shape.nodes[node]!.datacenter),
+      (scope === undefined || topology.datacenterByNode[node] === scope) &&
+      !requirement.emptyDatacenters?.includes(topology.nodes[node]!.datacenter),
   )
-  if (members.length === 0) return `${needs}, but ${noCopyText(tight.datacenter)}`
-  const names = (nodes: readonly number[]) =>
-    [...nodes].sort((a, b) => shape.nameRank[a]! - shape.nameRank[b]!).map(node => shape.nodes[node]!.name)
-  const gone = goneText({
-    lost: names(members.filter(node => lost.loss.hosts.has(node))),
-    cut: names(members.filter(node => !lost.loss.hosts.has(node) && group.reaches[node] !== 1)),
-    parted: check.passedOn ? names(nodesApart(members, group)) : [],
-    from: shape.nodes[group.coordinators[0]!]!.name,
+  if (replicas.length === 0) return `${needs}, but ${describeNoReplicas(tightest.datacenter)}`
+  const sortNames = (nodes: readonly number[]) =>
+    [...nodes].sort((a, b) => topology.nameRank[a]! - topology.nameRank[b]!).map(node => topology.nodes[node]!.name)
+  const missingText = describeUnavailableReplicas({
+    down: sortNames(replicas.filter(node => context.failure.hosts.has(node))),
+    unreachable: sortNames(replicas.filter(node => !context.failure.hosts.has(node) && group.reaches[node] !== 1)),
+    partitioned: requirement.forwarded ? sortNames(listPartitionedReplicas(replicas, group)) : [],
+    coordinator: topology.nodes[group.coordinators[0]!]!.name,
   })
-  const all = named(names(members))
-  if (tight.alive < tight.needed) {
-    if (!gone) return `${needs}, but ranges on ${all} have only ${members.length}`
-    return `${needs}, but ranges on ${all} have ${tight.alive === 0 ? 'none' : `only ${tight.alive}`}, because ${gone}`
+  const replicaNames = formatNames(sortNames(replicas))
+  if (tightest.alive < tightest.needed) {
+    if (!missingText) return `${needs}, but ranges on ${replicaNames} have only ${replicas.length}`
+    return `${needs}, but ranges on ${replicaNames} have ${tightest.alive === 0 ? 'none' : `only ${tightest.alive}`}, because ${missingText}`
   }
-  return gone
-    ? `${needs} and every range has at least ${tight.alive}, although ${gone}`
-    : `${needs} and every range has ${tight.alive}, such as ${all}`
+  return missingText
+    ? `${needs} and every range has at least ${tightest.alive}, although ${missingText}`
+    : `${needs} and every range has ${tightest.alive}, such as ${replicaNames}`
 }
 
 /** Replicas that the coordinators reach, and that do not reach another one of their datacenter. */
-function nodesApart(members: readonly number[], { reaches, passesOn }: CoordinatorClass): readonly number[] {
-  return members.filter(node => {
-    const within = reaches[node] ? passesOn?.get(node) : undefined
-    return within && members.some(other => reaches[other] && passesOn!.has(other) && !within[other])
+function listPartitionedReplicas(
+  replicas: readonly number[],
+  { reaches, forwarderReach }: CoordinatorClass,
+): readonly number[] {
+  return replicas.filter(node => {
+    const within = reaches[node] ? forwarderReach?.get(node) : undefined
+    return within && replicas.some(other => reaches[other] && forwarderReach!.has(other) && !within[other])
   })
 }
 
-function noCopyText(datacenter: string | null): string {
+function describeNoReplicas(datacenter: string | null): string {
   return datacenter === null ? 'the keyspace has no replicas' : `some ranges have no replica in ${datacenter}`
 }
 
-interface GoneNodes {
-  readonly lost: readonly string[]
-  readonly cut: readonly string[]
-  readonly parted: readonly string[]
+interface UnavailableReplicas {
+  readonly down: readonly string[]
+  readonly unreachable: readonly string[]
+  readonly partitioned: readonly string[]
   /** The coordinator. */
-  readonly from: string
+  readonly coordinator: string
 }
 
-function goneText({ lost, cut, parted, from }: GoneNodes): string {
+function describeUnavailableReplicas({ down, unreachable, partitioned, coordinator }: UnavailableReplicas): string {
   const parts = [
-    lost.length > 0 && say`${named(lost)} ${lost.length === 1 ? 'is' : 'are'} down`,
-    cut.length > 0 && `${named(cut)} cannot be reached from ${from}`,
-    parted.length > 0 &&
-      `${named(parted)} cannot ${parted.length > 2 ? 'all ' : ''}reach each other to forward the write`,
+    down.length > 0 && msg`${formatNames(down)} ${down.length === 1 ? 'is' : 'are'} down`,
+    unreachable.length > 0 && `${formatNames(unreachable)} cannot be reached from ${coordinator}`,
+    partitioned.length > 0 &&
+      `${formatNames(partitioned)} cannot ${partitioned.length > 2 ? 'all ' : ''}reach each other to forward the write`,
   ]
   return parts.filter(Boolean).join(' and ')
 }
 
 /** `LOCAL_QUORUM needs 2 live replicas in dc1`. */
-function needsText(level: string, { needed, datacenter, full }: Requirement): string {
-  const where = datacenter === null ? '' : ` in ${datacenter}`
-  return say`${level} needs ${needed} live ${full ? 'full ' : ''}[replica|replicas]${where}`
+function describeRequirement(level: string, { needed, datacenter, full }: RequirementCount): string {
+  const location = datacenter === null ? '' : ` in ${datacenter}`
+  return msg`${level} needs ${needed} live ${full ? 'full ' : ''}[replica|replicas]${location}`
 }
 
-function batchlogText({ needed, alive }: Requirement, verdict: Verdict, datacenter: string): string {
+function describeBatchlog({ needed, alive }: RequirementCount, verdict: Verdict, datacenter: string): string {
   if (verdict === 'survives') return `${datacenter} has ${alive} live nodes to store the batchlog of a logged batch`
-  return say`a logged batch needs ${needed} live nodes in ${datacenter} for its batchlog, but only ${alive} [is|are] up`
+  return msg`a logged batch needs ${needed} live nodes in ${datacenter} for its batchlog, but only ${alive} [is|are] up`
 }
 
-function everyNodeText(missing: readonly string[]): string {
+function describeTruncate(missing: readonly string[]): string {
   if (missing.length === 0) return 'TRUNCATE needs every node, and all are up'
-  return `TRUNCATE needs every node, but ${named(missing)} cannot be reached`
+  return `TRUNCATE needs every node, but ${formatNames(missing)} cannot be reached`
 }
 
 // Whatever the tokens are
 
-function boundsText(
-  reason: Extract<LossReason, { kind: 'bounds' }>,
-  lost: LossInCluster & { readonly datacenter: string },
+function describeBounds(
+  reason: Extract<OutcomeReason, { kind: 'bounds' }>,
+  context: FailureContext & { readonly datacenter: string },
 ): string {
-  const main = boundText(reason, lost)
-  if (!reason.differ) return main
-  const [can, cannot] = reason.differ.map(node => lost.cluster.shape.nodes[node]!.name)
+  const main = describeTightestBound(reason, context)
+  if (!reason.differingCoordinators) return main
+  const [can, cannot] = reason.differingCoordinators.map(node => context.cluster.topology.nodes[node]!.name)
   return `${main}; it depends on the coordinator: ${can} succeeds for every range, but ${cannot} may fail for some`
 }
 
-function boundText(
-  { check, required, verdict, most }: Extract<LossReason, { kind: 'bounds' }>,
-  lost: LossInCluster & { readonly datacenter: string },
+function describeTightestBound(
+  { requirement, required, verdict, bestCase }: Extract<OutcomeReason, { kind: 'bounds' }>,
+  context: FailureContext & { readonly datacenter: string },
 ): string {
-  if (check.kind === 'batchlog') return batchlogText(required[0]!, verdict, lost.datacenter)
-  if (check.kind === 'every node')
-    return verdict === 'survives' ? everyNodeText([]) : `TRUNCATE needs every node and fails ${lostText(lost)}`
-  const tight = findTightestRequirement(required)
-  const needs = needsText(check.level, tight)
-  if (tight.needed === 0) return `${needs}, because a stored hint is enough`
-  if (verdict === 'survives') return `${needs} and every range has at least ${tight.alive} ${lostText(lost)}`
-  const best = most[required.indexOf(tight)] ?? tight
-  return `${needs}, but no range has ${best.alive === 0 ? 'any' : `more than ${best.alive}`} ${lostText(lost)}`
+  if (requirement.kind === 'batchlog') return describeBatchlog(required[0]!, verdict, context.datacenter)
+  if (requirement.kind === 'every node')
+    return verdict === 'survives'
+      ? describeTruncate([])
+      : `TRUNCATE needs every node and fails ${describeFailure(context)}`
+  const tightest = findTightestRequirement(required)
+  const needs = describeRequirement(requirement.level, tightest)
+  if (tightest.needed === 0) return `${needs}, because a stored hint is enough`
+  if (verdict === 'survives')
+    return `${needs} and every range has at least ${tightest.alive} ${describeFailure(context)}`
+  const best = bestCase[required.indexOf(tightest)] ?? tightest
+  return `${needs}, but no range has ${best.alive === 0 ? 'any' : `more than ${best.alive}`} ${describeFailure(context)}`
 }
 
 /** `with db1 and gateway gw1 down`. */
-function lostText({ cluster: { shape, network }, loss }: LossInCluster): string {
-  const names = hostNames(shape, network)
-  const sorted = (texts: readonly string[]) => [...texts].sort(byCodeUnit)
-  const hosts = [...loss.hosts].filter(host => names[host] !== undefined)
-  const lost = [
-    ...sorted(hosts.filter(host => host < shape.nodes.length).map(host => names[host]!)),
-    ...sorted(hosts.filter(host => host >= shape.nodes.length).map(host => `gateway ${names[host]}`)),
-    ...sorted(network ? [...loss.tunnels].map(key => `tunnel ${tunnelName(names, key)}`) : []),
+function describeFailure({ cluster: { topology, network }, failure }: FailureContext): string {
+  const names = getHostNames(topology, network)
+  const sort = (texts: readonly string[]) => [...texts].sort(compareCodeUnits)
+  const hosts = [...failure.hosts].filter(host => names[host] !== undefined)
+  const failedUnits = [
+    ...sort(hosts.filter(host => host < topology.nodes.length).map(host => names[host]!)),
+    ...sort(hosts.filter(host => host >= topology.nodes.length).map(host => `gateway ${names[host]}`)),
+    ...sort(network ? [...failure.tunnels].map(key => `tunnel ${formatTunnelName(names, key)}`) : []),
   ]
-  return lost.length === 0 ? 'with all nodes up' : `with ${named(lost)} down`
+  return failedUnits.length === 0 ? 'with all nodes up' : `with ${formatNames(failedUnits)} down`
 }
 
 // By sampled rings
 
-function expectedText(
-  { ring }: Extract<LossReason, { kind: 'expected' }>,
+function describeExpectedShare(
+  { ring }: Extract<OutcomeReason, { kind: 'expected' }>,
   verdict: Verdict,
-  lost: LossInCluster,
+  context: FailureContext,
 ): string {
   const share = formatUnavailableShare(ring)
   if (share === undefined)
-    return `${lostText(lost)}, part of the data ${verdict === 'partial' ? 'is' : 'may be'} unavailable`
+    return `${describeFailure(context)}, part of the data ${verdict === 'partial' ? 'is' : 'may be'} unavailable`
   const [min, max] = [formatPercent(1 - ring.upper), formatPercent(1 - ring.lower)]
   const spread = min === max ? '' : ` (${min} to ${max} in most rings)`
-  return `${lostText(lost)}, ${share} of the data is unavailable; this is an average over unknown tokens${spread}`
+  return `${describeFailure(context)}, ${share} of the data is unavailable; this is an average over unknown tokens${spread}`
 }

@@ -3,33 +3,33 @@
  * replace the nodes once tombstones may have been purged.
  */
 
-import { type LostThings, lostThings } from '../analysis/failure/lost-things.ts'
-import type { Loss } from '../analysis/network/reachability.ts'
+import { type FailureSummary, summarizeFailure } from '../analysis/failure/lost-things.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
 import { defaultGcGraceSeconds } from '../catalog/cql-replication.ts'
 import { formatDuration } from '../format/duration.ts'
-import { say, sentences } from '../format/say.ts'
-import { list } from '../format/words.ts'
+import { joinSentences, msg } from '../format/say.ts'
+import { formatList } from '../format/words.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { seedMap, seedNodes } from '../model/cluster/seed-map.ts'
+import { getSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import { placedReplication } from '../model/keyspace/workload.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { Node } from '../model/node/node.ts'
-import { numberSetting, textSetting } from '../model/node/setting.ts'
+import { getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
 import { projectCluster } from './cluster-projection.ts'
-import { clockOf, type LossClock } from './loss-timeline.ts'
+import { getOutageSettings, type OutageSettings } from './loss-timeline.ts'
 import type { Scenario } from './scenario.ts'
 import { outcomeForSure } from './simulated-loss.ts'
-import { hintForecast } from './time/hint-forecast.ts'
-import { isFailure } from './workload-fates.ts'
-import { datacentersWithCopies } from './workload-requests.ts'
+import { forecastHints } from './time/hint-forecast.ts'
+import { isAnythingDown } from './workload-fates.ts'
+import { listReplicaDatacenters } from './workload-requests.ts'
 
 interface Outage {
   readonly scenario: Scenario
-  readonly loss: Loss
-  readonly down: LostThings
+  readonly failure: Failure
+  readonly down: FailureSummary
   readonly downNodes: readonly Node[]
-  readonly clock: LossClock
+  readonly settings: OutageSettings
   /** Seconds for which hints cover every write; 0 if some writes get none. */
   readonly hintSeconds: number
   /** max_hints_size_per_host is reached before the hint window ends. */
@@ -41,48 +41,49 @@ interface Outage {
 /** Paragraphs, the most important first. Without `forSeconds`, they cover every possible duration of the outage. */
 export function adviseRecovery(
   scenario: Scenario,
-  loss: Loss,
+  failure: Failure,
   keyspaces: readonly string[] | undefined,
   forSeconds: number | undefined,
 ): readonly string[] {
-  if (!isFailure(loss)) return []
+  if (!isAnythingDown(failure)) return []
   const { cluster } = scenario
-  const { shape, network, nodes } = projectCluster(cluster)
-  const downNodes = nodes.filter((_, index) => loss.hosts.has(index))
+  const { topology, network, nodes } = projectCluster(cluster)
+  const downNodes = nodes.filter((_, index) => failure.hosts.has(index))
   if (downNodes.length === nodes.length) {
     const crash = nodes.length > 1 && describeCrash(downNodes)
-    return [sentences('Nothing is written while every node is down, so a clean restart needs no repair.', crash)]
+    return [joinSentences('Nothing is written while every node is down, so a clean restart needs no repair.', crash)]
   }
-  const clock = clockOf(cluster, loss, keyspaces)
-  const graceSeconds = findGraceSeconds(cluster, clock)
-  const window = Math.min(clock.maxHintWindow, graceSeconds, clock.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
-  const fullAfter = findHintStorageLimit(cluster, loss, forSeconds ?? window)
+  const settings = getOutageSettings(cluster, failure, keyspaces)
+  const graceSeconds = findGraceSeconds(cluster, settings)
+  const window = Math.min(settings.maxHintWindow, graceSeconds, settings.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
+  const fullAfter = findHintStorageLimit(cluster, failure, forSeconds ?? window)
   const outage: Outage = {
     scenario,
-    loss,
-    down: lostThings(shape, network, loss),
+    failure,
+    down: summarizeFailure(topology, network, failure),
     downNodes,
-    clock,
-    hintSeconds: clock.whyNoHints === undefined ? Math.min(window, fullAfter) : 0,
+    settings,
+    hintSeconds: settings.noHintsReason === undefined ? Math.min(window, fullAfter) : 0,
     isHintStorageFull: fullAfter < window,
     graceSeconds,
   }
   const advice = forSeconds === undefined ? adviseAnyDuration(outage) : adviseDuration(outage, forSeconds)
-  const withoutGrace = (clock.tables ?? []).filter(({ gcGraceSeconds }) => gcGraceSeconds === 0)
-  if (withoutGrace.length === 0 || clock.whyNoHints !== undefined) return advice
-  return [...advice, say`Repair [table|tables] ${withoutGrace} after any outage, because gc_grace_seconds is 0.`]
+  const withoutGrace = (settings.tables ?? []).filter(({ gcGraceSeconds }) => gcGraceSeconds === 0)
+  if (withoutGrace.length === 0 || settings.noHintsReason !== undefined) return advice
+  return [...advice, msg`Repair [table|tables] ${withoutGrace} after any outage, because gc_grace_seconds is 0.`]
 }
 
 /** A keyspace whose tables are not in the files is taken to have the default. */
-function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: LossClock): number {
+function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: OutageSettings): number {
   const graces = tables.map(({ gcGraceSeconds }) => gcGraceSeconds).filter(seconds => seconds > 0)
-  const hasUnseenTables = graces.length === 0 || keyspaces.some(each => !each.isSystem && each.tables.length === 0)
+  const hasUnseenTables =
+    graces.length === 0 || keyspaces.some(keyspace => !keyspace.isSystem && keyspace.tables.length === 0)
   return Math.min(...graces, hasUnseenTables ? defaultGcGraceSeconds : Number.POSITIVE_INFINITY)
 }
 
 /** Seconds until coordinators drop hints for lack of space. Known only if foretell.yaml declares a write rate. */
-function findHintStorageLimit(cluster: Cluster, loss: Loss, outageSeconds: number): number {
-  const forecast = hintForecast(cluster, loss, outageSeconds)
+function findHintStorageLimit(cluster: Cluster, failure: Failure, outageSeconds: number): number {
+  const forecast = forecastHints(cluster, failure, outageSeconds)
   const seconds = forecast.ok ? forecast.value?.backlog.capReachedSeconds : undefined
   return seconds ?? Number.POSITIVE_INFINITY
 }
@@ -95,7 +96,7 @@ function adviseAnyDuration(outage: Outage): readonly string[] {
   if (hintSeconds === 0) return [`${describeMissingHints(outage)}, so any outage needs a repair. ${repair}`, late]
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   return [
-    sentences(`Down for up to ${window}: Hints replace the missed writes.`, describeCrash(outage.downNodes)),
+    joinSentences(`Down for up to ${window}: Hints replace the missed writes.`, describeCrash(outage.downNodes)),
     `Down for longer: ${repair}`,
     late,
   ]
@@ -110,9 +111,9 @@ function adviseDuration(outage: Outage, seconds: number): readonly string[] {
   const crash = describeCrash(outage.downNodes)
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   const stale =
-    down.kind === 'way' ? 'each side misses the writes of the other' : `${list(down.names)} can return stale data`
+    down.kind === 'way' ? 'each side misses the writes of the other' : `${formatList(down.names)} can return stale data`
   return [
-    sentences(
+    joinSentences(
       `Hints are stored for ${window}, so ${crash ? 'after a clean shutdown ' : ''}no repair is needed.`,
       `Until the hints are delivered, ${stale}.`,
       down.kind === 'datacenter' && 'Send clients back only after that.',
@@ -123,20 +124,22 @@ function adviseDuration(outage: Outage, seconds: number): readonly string[] {
 
 /** With periodic sync a node acknowledges a write before it is on disk, so no coordinator stores a hint for it. */
 function describeCrash(nodes: readonly Node[]): string | false {
-  const periodic = nodes.filter(node => (knownValue(textSetting(node, 'commitlog_sync')) ?? 'periodic') === 'periodic')
+  const periodic = nodes.filter(
+    node => (knownValue(getStringSetting(node, 'commitlog_sync')) ?? 'periodic') === 'periodic',
+  )
   if (periodic.length === 0) return false
-  const periods = periodic.map(node => knownValue(numberSetting(node, 'commitlog_sync_period')) ?? 0)
+  const periods = periodic.map(node => knownValue(getNumberSetting(node, 'commitlog_sync_period')) ?? 0)
   const period = periods.reduce((a, b) => Math.max(a, b))
   const writes = period > 0 ? `the last ${formatDuration(period)} of writes` : 'the last writes'
   return `After a crash or power loss, repair anyway, because ${writes} may not be on disk (commitlog_sync: periodic).`
 }
 
-function describeMissingHints({ clock, hintSeconds, isHintStorageFull }: Outage): string {
-  if (clock.whyNoHints !== undefined)
-    return `${clock.hintsEnabled ? 'Some writes get no hints' : 'No hints are stored'} (${clock.whyNoHints})`
+function describeMissingHints({ settings, hintSeconds, isHintStorageFull }: Outage): string {
+  if (settings.noHintsReason !== undefined)
+    return `${settings.hintsEnabled ? 'Some writes get no hints' : 'No hints are stored'} (${settings.noHintsReason})`
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   if (isHintStorageFull) return `Hint storage is full after about ${window} (max_hints_size_per_host)`
-  return hintSeconds === clock.maxHintWindow
+  return hintSeconds === settings.maxHintWindow
     ? `Hints are stored for ${window} (max_hint_window)`
     : `Hints expire after ${window}`
 }
@@ -147,21 +150,21 @@ const describeDeadline = ({ graceSeconds }: Outage): string =>
 function describeRepair({ down, downNodes }: Outage): string {
   const run = 'Run `nodetool repair --full` on'
   if (down.kind === 'way') return `${run} each node of one side, one at a time.`
-  const where =
+  const targets =
     downNodes.length > 5
-      ? `each node of ${list(down.names)}`
-      : list(
+      ? `each node of ${formatList(down.names)}`
+      : formatList(
           downNodes.map(({ name }) => name),
           5,
         )
   const order = downNodes.length > 1 ? ', one at a time' : ''
-  const clients = down.kind === 'datacenter' ? `, before you send clients back to ${list(down.datacenters)}` : ''
-  return `${run} ${where}${order}${clients}.`
+  const clients = down.kind === 'datacenter' ? `, before you send clients back to ${formatList(down.datacenters)}` : ''
+  return `${run} ${targets}${order}${clients}.`
 }
 
 function adviseAfterGrace(outage: Outage): readonly string[] {
   const { scenario, down, downNodes } = outage
-  const names = list(down.names)
+  const names = formatList(down.names)
   if (down.kind === 'way')
     return [
       'Do not reconnect the two sides as they are, because deleted data can come back.',
@@ -170,12 +173,12 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
   const atRisk = findKeyspacesAtRisk(outage)
   if (atRisk.length > 0)
     return [
-      say`Do not remove or replace ${names}. [Keyspace|Keyspaces] ${atRisk} may have data with no other replica.`,
+      msg`Do not remove or replace ${names}. [Keyspace|Keyspaces] ${atRisk} may have data with no other replica.`,
       'Restart with the old data and run a repair. Expect some deleted data to come back.',
     ]
   const isUnverified = scenario.assumedKeyspaces.size > 0 || scenario.skippedKeyspaces.size > 0
   return [
-    sentences(
+    joinSentences(
       `Do not restart ${names} with the old data, because deleted data can come back.`,
       isUnverified && 'Keep the disks until you have checked that every keyspace has replicas elsewhere.',
     ),
@@ -184,58 +187,69 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
 }
 
 /** Keyspaces for which it is not certain that every range has a replica on a node that is up, whatever the network. */
-function findKeyspacesAtRisk({ scenario: { cluster }, loss }: Outage): readonly string[] {
-  const { network: _, ...view } = projectCluster(cluster).view
-  const survivor = view.shape.nodes.find((node, index) => !loss.hosts.has(index) && !view.joining?.has(node.datacenter))
+function findKeyspacesAtRisk({ scenario: { cluster }, failure }: Outage): readonly string[] {
+  const { network: _, ...simulated } = projectCluster(cluster).simulated
+  const survivor = simulated.topology.nodes.find(
+    (node, index) => !failure.hosts.has(index) && !simulated.joiningDatacenters?.has(node.datacenter),
+  )
   return cluster.keyspaces.flatMap(keyspace => {
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!replication || (keyspace.isSystem && keyspace.name !== authKeyspaceName)) return []
-    const holders = datacentersWithCopies(cluster, replication).filter(name => !view.joining?.has(name))
-    if (holders.length === 0) return []
+    const datacenters = listReplicaDatacenters(cluster, replication).filter(
+      name => !simulated.joiningDatacenters?.has(name),
+    )
+    if (datacenters.length === 0) return []
     // Replicas in a joining datacenter are still empty.
-    const filled =
+    const populated =
       replication.kind === 'simple'
         ? replication
-        : { ...replication, factors: new Map([...replication.factors].filter(([name]) => holders.includes(name))) }
+        : {
+            ...replication,
+            rfByDatacenter: new Map([...replication.rfByDatacenter].filter(([name]) => datacenters.includes(name))),
+          }
     const read = survivor && ({ operation: 'read', level: 'ONE', datacenter: survivor.datacenter } as const)
-    return read && outcomeForSure(view, filled, read, loss)?.verdict === 'survives' ? [] : keyspace.name
+    return read && outcomeForSure(simulated, populated, read, failure)?.verdict === 'survives' ? [] : keyspace.name
   })
 }
 
 function describeRebuild({ scenario: { cluster }, down }: Outage): string {
-  const { joining } = projectCluster(cluster).view
-  const holders = cluster.keyspaces
-    .flatMap(keyspace => placedReplication(keyspace) ?? [])
-    .map(replication => datacentersWithCopies(cluster, replication))
+  const { joiningDatacenters } = projectCluster(cluster).simulated
+  const datacenterLists = cluster.keyspaces
+    .flatMap(keyspace => getRingReplication(keyspace) ?? [])
+    .map(replication => listReplicaDatacenters(cluster, replication))
     .filter(names => names.some(name => down.datacenters.includes(name)))
   const source = cluster.datacenters.find(
     ({ name }) =>
-      !down.datacenters.includes(name) && !joining?.has(name) && holders.every(names => names.includes(name)),
+      !down.datacenters.includes(name) &&
+      !joiningDatacenters?.has(name) &&
+      datacenterLists.every(names => names.includes(name)),
   )
   const rebuild = source
     ? `run \`nodetool rebuild -- ${source.name}\` on each`
     : 'rebuild each keyspace from a datacenter that has it'
-  return `Remove ${list(down.names)}, add it again with empty nodes, and ${rebuild}.`
+  return `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`
 }
 
 /** StorageService.prepareForReplacement rejects a node that is in its own seed list, because seeds do not bootstrap. */
 function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
-  const which = nodes.length === 1 ? nodes[0]!.name : 'the nodes one at a time'
-  const form = nodes[0]!.deployment?.form
+  const subject = nodes.length === 1 ? nodes[0]!.name : 'the nodes one at a time'
+  const form = nodes[0]!.deployment?.kind
   if (form === 'k8ssandra' || form === 'cass-operator')
-    return `Have the operator replace ${which} (a CassandraTask with \`command: replacenode\`), then run a repair.`
-  const allSeeds = new Set([...seedMap(cluster).resolved.values()].flatMap(list => [...seedNodes(list)]))
+    return `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then run a repair.`
+  const allSeeds = new Set([...getSeedMap(cluster).allLists.values()].flatMap(list => [...getSeedNodes(list)]))
   const seeds = nodes.filter(node => allSeeds.has(node))
   const addresses = nodes.map(node => knownValue(node.addresses.effectiveBroadcast))
   const isSingle = nodes.length === 1
   const flag = `\`-Dcassandra.replace_address_first_boot=${(isSingle && addresses[0]) || 'ADDRESS'}\``
   const named = nodes.flatMap(({ name }, index) => (addresses[index] ? `${addresses[index]} for ${name}` : []))
   const address =
-    named.length < nodes.length || nodes.length > 5 ? 'the one that `nodetool status` shows as DN' : list(named, 5)
-  return sentences(
+    named.length < nodes.length || nodes.length > 5
+      ? 'the one that `nodetool status` shows as DN'
+      : formatList(named, 5)
+  return joinSentences(
     seeds.length > 0 &&
-      say`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
-    `Replace ${which} with an empty node started with ${flag}, then run a repair.`,
+      msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
+    `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
   )
 }

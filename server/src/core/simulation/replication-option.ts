@@ -1,10 +1,10 @@
 /** The replication that a user asks to try (`--replication dc1:3,dc2:2`), and replication as text. */
 
-import { type PlacedReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
+import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 
 export type RequestedReplication =
-  | PlacedReplication
+  | RingReplication
   /** NetworkTopologyStrategy with the same replication factor in every datacenter. */
   | { readonly kind: 'uniform'; readonly factor: number }
 
@@ -25,20 +25,20 @@ export function parseReplication(text: string): Result<RequestedReplication> {
   const { name, factor } = entries[0]!
   if (entries.length === 1 && name === '') return ok({ kind: 'uniform', factor: Number(factor) })
   if (entries.length === 1 && name.toLowerCase() === 'simplestrategy')
-    return ok({ kind: 'simple', factor: { all: Number(factor), transient: 0 } })
+    return ok({ kind: 'simple', rf: { total: Number(factor), transient: 0 } })
   if (entries.some(entry => entry.name === '')) return invalid('Each entry of a list needs a datacenter name.')
-  const factors = new Map(entries.map(entry => [entry.name, { all: Number(entry.factor), transient: 0 }]))
-  return factors.size < entries.length
+  const rfByDatacenter = new Map(entries.map(entry => [entry.name, { total: Number(entry.factor), transient: 0 }]))
+  return rfByDatacenter.size < entries.length
     ? invalid('A datacenter is listed twice.')
-    : ok({ kind: 'networkTopology', factors })
+    : ok({ kind: 'networkTopology', rfByDatacenter })
 }
 
 /** `RF east: 3, west: 2`, or `SimpleStrategy, RF 3`. A factor with transient replicas reads `3/1`. */
-export function formatReplication(replication: PlacedReplication): string {
-  const format = ({ all, transient }: { readonly all: number; readonly transient: number }) =>
-    transient > 0 ? `${all}/${transient}` : String(all)
-  if (replication.kind === 'simple') return `SimpleStrategy, RF ${format(replication.factor)}`
-  const factors = [...replication.factors].map(([name, factor]) =>
+export function formatReplication(replication: RingReplication): string {
+  const format = ({ total, transient }: { readonly total: number; readonly transient: number }) =>
+    transient > 0 ? `${total}/${transient}` : String(total)
+  if (replication.kind === 'simple') return `SimpleStrategy, RF ${format(replication.rf)}`
+  const factors = [...replication.rfByDatacenter].map(([name, factor]) =>
     name === unknownDatacenter ? format(factor) : `${name}: ${format(factor)}`,
   )
   return `RF ${factors.join(', ') || 0}`

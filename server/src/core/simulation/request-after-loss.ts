@@ -2,63 +2,68 @@
  * Whether one request is served after a loss, for certain: by the simulator where tokens are known, else by what holds
  * for every assignment of them. Clients whose datacenter is lost go on from their failover.
  */
-import { isOnlyCut, isWhollyLost } from '../analysis/failure/lost-things.ts'
-import type { Loss } from '../analysis/network/reachability.ts'
-import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
-import { list } from '../format/words.ts'
+import { isDatacenterDown, isNetworkOnlyFailure } from '../analysis/failure/lost-things.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
+import type { RingReplication } from '../analysis/ring/cluster-shape.ts'
+import { formatList } from '../format/words.ts'
 import type { ClusterProjection } from './cluster-projection.ts'
-import { type JudgedRequest, whyNotServed } from './shortage-words.ts'
+import { explainUnavailability, type OutcomeSummary } from './shortage-words.ts'
 import { outcomeForSure } from './simulated-loss.ts'
 import type { ClientRequest } from './workload-requests.ts'
 
 /** A request on the data of a keyspace, in its cluster. */
 export interface RequestInCluster {
   readonly projection: ClusterProjection
-  readonly replication: PlacedReplication
+  readonly replication: RingReplication
   readonly request: ClientRequest
 }
 
-export type Certainty =
+export type RequestAvailability =
   | { readonly kind: 'served'; readonly from: string }
-  | { readonly kind: 'fails'; readonly from: string; readonly because: string }
+  | { readonly kind: 'fails'; readonly from: string; readonly reason: string }
   /** Tokens that are not known decide. */
   | { readonly kind: 'unknown' }
 
-export function requestAfter(asked: RequestInCluster, loss: Loss): Certainty {
-  const { client, failover } = asked.request
-  const { shape } = asked.projection
-  if (!isWhollyLost(shape, loss, client)) return servedFrom(asked, client, loss)
-  const left = failover.filter(name => !isWhollyLost(shape, loss, name))
-  const none = `no node of ${client} is left`
+export function evaluateAvailability(context: RequestInCluster, failure: Failure): RequestAvailability {
+  const { client, failover } = context.request
+  const { topology } = context.projection
+  if (!isDatacenterDown(topology, failure, client)) return evaluateFromDatacenter(context, client, failure)
+  const liveFailover = failover.filter(name => !isDatacenterDown(topology, failure, name))
+  const noNodeLeft = `no node of ${client} is left`
   if (failover.length === 0)
-    return { kind: 'fails', from: client, because: `${none}, and no failover is declared for its clients` }
-  if (left.length === 0)
-    return { kind: 'fails', from: client, because: `${none}, nor of ${list(failover)}, where its clients would go` }
-  const there = left.map(name => servedFrom(asked, name, loss))
-  const best = there.find(({ kind }) => kind === 'served') ?? there.find(({ kind }) => kind === 'unknown') ?? there[0]!
+    return { kind: 'fails', from: client, reason: `${noNodeLeft}, and no failover is declared for its clients` }
+  if (liveFailover.length === 0)
+    return {
+      kind: 'fails',
+      from: client,
+      reason: `${noNodeLeft}, nor of ${formatList(failover)}, where its clients would go`,
+    }
+  const results = liveFailover.map(name => evaluateFromDatacenter(context, name, failure))
+  const best =
+    results.find(({ kind }) => kind === 'served') ?? results.find(({ kind }) => kind === 'unknown') ?? results[0]!
   return best.kind === 'fails'
-    ? { ...best, because: `${none}, and in ${best.from}, where its clients go, ${best.because}` }
+    ? { ...best, reason: `${noNodeLeft}, and in ${best.from}, where its clients go, ${best.reason}` }
     : best
 }
 
-function servedFrom(asked: RequestInCluster, from: string, loss: Loss): Certainty {
-  const outcome = outcomeFrom(asked, from, loss)
+function evaluateFromDatacenter(context: RequestInCluster, from: string, failure: Failure): RequestAvailability {
+  const outcome = findOutcome(context, from, failure)
   if (!outcome) return { kind: 'unknown' }
   if (outcome.verdict === 'survives') return { kind: 'served', from }
-  const isCut = isOnlyCut(asked.projection.shape, loss)
+  const isPartitioned = isNetworkOnlyFailure(context.projection.topology, failure)
   return {
     kind: 'fails',
     from,
-    because: `${outcome.verdict === 'partial' ? 'for a part of the data ' : ''}${whyNotServed(outcome, { isCut })}`,
+    reason: `${outcome.verdict === 'partial' ? 'for a part of the data ' : ''}${explainUnavailability(outcome, { isPartitioned })}`,
   }
 }
 
-function outcomeFrom(
+function findOutcome(
   { projection, replication, request }: RequestInCluster,
   from: string,
-  loss: Loss,
-): JudgedRequest | undefined {
+  failure: Failure,
+): OutcomeSummary | undefined {
   const { operation, level, commitLevel } = request
-  const asked = { operation, level, datacenter: from, ...(commitLevel ? { commitLevel } : {}) }
-  return outcomeForSure(projection.view, replication, asked, loss)
+  const query = { operation, level, datacenter: from, ...(commitLevel ? { commitLevel } : {}) }
+  return outcomeForSure(projection.simulated, replication, query, failure)
 }

@@ -5,18 +5,18 @@
  * Rules, assertions and restart batches work on the original cluster, so an assumption made here never reaches them.
  */
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
-import { type PlacedReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
-import { memoByKey } from '../cache/memo.ts'
-import { say } from '../format/say.ts'
+import { type RingReplication, unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
+import { memoizeByKey } from '../cache/memo.ts'
+import { msg } from '../format/say.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName, findLogins } from '../model/keyspace/logins.ts'
-import { placedReplication } from '../model/keyspace/workload.ts'
-import { keyspaceName } from '../model/names.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import { toKeyspaceName } from '../model/names.ts'
 import { absent, known } from '../source/fact.ts'
 import { located, type Span } from '../source/span.ts'
 import type { Replication } from '../validation/cql/replication.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
-import { replicationView } from './cluster-projection.ts'
+import { projectReplication } from './cluster-projection.ts'
 import { formatReplication, parseReplication, type RequestedReplication } from './replication-option.ts'
 
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
@@ -47,7 +47,7 @@ export interface Scenario {
 
 export interface LoginScenario {
   readonly level: ConsistencyLevel
-  readonly replication: PlacedReplication
+  readonly replication: RingReplication
   /** No file states the replication, so it is Cassandra's default. */
   readonly isAssumed: boolean
   readonly assuming: readonly string[]
@@ -55,22 +55,25 @@ export interface LoginScenario {
 
 export function buildScenario(cluster: Cluster, { replication, keyspace }: ScenarioOptions = {}): Scenario {
   const isKeyspaceRelevant = replication !== undefined || keyspace === authKeyspaceName
-  return cachedScenario(cluster, JSON.stringify({ replication, keyspace: isKeyspaceRelevant ? keyspace : undefined }))
+  return getCachedScenario(
+    cluster,
+    JSON.stringify({ replication, keyspace: isKeyspaceRelevant ? keyspace : undefined }),
+  )
 }
 
-const cachedScenario = memoByKey((original: Cluster, key: string): Scenario => {
+const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenario => {
   const options: ScenarioOptions = JSON.parse(key)
   const parsed = options.replication === undefined ? undefined : parseReplication(options.replication)
   const requested = parsed?.ok ? parsed.value : undefined
-  const placement = assumeDatacenters(original, namedDatacenters(original, requested))
+  const placement = assumeDatacenters(original, listNamedDatacenters(original, requested))
   const keyspaces: Keyspace[] = []
   const cluster: Cluster = { ...original, datacenters: placement?.datacenters ?? original.datacenters, keyspaces }
   // Replication and clients are resolved against the real datacenters, where there are any.
-  const home = original.datacenters.length > 0 ? original : cluster
+  const owner = original.datacenters.length > 0 ? original : cluster
   const { replications, isAssumed } = chooseReplications(original, cluster, requested, options.keyspace)
   const skippedKeyspaces = new Map<string, string>()
   for (const name of new Set([...original.keyspaces.map(({ name }) => name), ...replications.keys()])) {
-    const keyspace = makeKeyspace(original, home, name, replications.get(name))
+    const keyspace = buildKeyspace(original, owner, name, replications.get(name))
     const reason = findSkipReason(keyspace, cluster)
     if (reason !== undefined) skippedKeyspaces.set(name, reason)
     if (!needsUnplacedNodes(keyspace, cluster)) keyspaces.push(keyspace)
@@ -92,8 +95,8 @@ const cachedScenario = memoByKey((original: Cluster, key: string): Scenario => {
   }
 })
 
-function namedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
-  if (requested?.kind === 'networkTopology') return [...requested.factors.keys()]
+function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
+  if (requested?.kind === 'networkTopology') return [...requested.rfByDatacenter.keys()]
   return keyspaces.flatMap(({ replication }) =>
     replication.kind === 'network-topology' ? replication.factors.map(({ datacenter }) => datacenter.value) : [],
   )
@@ -104,55 +107,59 @@ function chooseReplications(
   original: Cluster,
   cluster: Cluster,
   requested: RequestedReplication | undefined,
-  only: string | undefined,
-): { readonly replications: ReadonlyMap<string, PlacedReplication>; readonly isAssumed: boolean } {
+  selectedKeyspace: string | undefined,
+): { readonly replications: ReadonlyMap<string, RingReplication>; readonly isAssumed: boolean } {
   const userKeyspaces = original.keyspaces.filter(({ isSystem }) => !isSystem)
   const logins = findLogins(original)
-  const replace = (names: readonly string[], replication: PlacedReplication) => ({
+  const replace = (names: readonly string[], replication: RingReplication) => ({
     replications: new Map(names.map(name => [name, replication])),
     isAssumed: requested === undefined,
   })
   if (requested) {
-    const replication = requested.kind === 'uniform' ? inEachDatacenter(cluster, () => requested.factor) : requested
-    if (only !== undefined) return replace([only], replication)
+    const replication =
+      requested.kind === 'uniform' ? replicateInEachDatacenter(cluster, () => requested.factor) : requested
+    if (selectedKeyspace !== undefined) return replace([selectedKeyspace], replication)
     return replace(
-      userKeyspaces.length > 0 ? userKeyspaces.map(({ name }) => name) : inventNames(original),
+      userKeyspaces.length > 0 ? userKeyspaces.map(({ name }) => name) : listAssumedKeyspaceNames(original),
       replication,
     )
   }
-  if (only === authKeyspaceName && logins && !logins.keyspace)
-    return replace([only], simpleStrategy(logins.defaultFactor))
+  if (selectedKeyspace === authKeyspaceName && logins && !logins.keyspace)
+    return replace([selectedKeyspace], createSimpleStrategy(logins.defaultRf))
   const hasSchema = userKeyspaces.some(keyspace => findSkipReason({ ...keyspace, cluster }, cluster) === undefined)
-  const replication = inEachDatacenter(cluster, ({ nodes }) => Math.min(assumedFactor, nodes.length))
-  return replace(hasSchema ? [] : inventNames(original), replication)
+  const replication = replicateInEachDatacenter(cluster, ({ nodes }) => Math.min(assumedFactor, nodes.length))
+  return replace(hasSchema ? [] : listAssumedKeyspaceNames(original), replication)
 }
 
 /** Workloads in foretell.yaml name the keyspaces that a missing schema would create. */
-function inventNames({ declared, keyspaces }: Cluster): readonly string[] {
-  const names = declared.workloads
+function listAssumedKeyspaceNames({ config, keyspaces }: Cluster): readonly string[] {
+  const names = config.workloads
     .map(({ keyspace }) => keyspace as string)
     .filter(name => name !== authKeyspaceName && !keyspaces.some(keyspace => keyspace.name === name))
   return names.length > 0 ? [...new Set(names)] : [assumedKeyspaceName]
 }
 
-const simpleStrategy = (all: number): PlacedReplication => ({ kind: 'simple', factor: { all, transient: 0 } })
+const createSimpleStrategy = (rf: number): RingReplication => ({ kind: 'simple', rf: { total: rf, transient: 0 } })
 
-function inEachDatacenter({ datacenters }: Cluster, factorIn: (datacenter: Datacenter) => number): PlacedReplication {
+function replicateInEachDatacenter(
+  { datacenters }: Cluster,
+  getRf: (datacenter: Datacenter) => number,
+): RingReplication {
   const real = datacenters.filter(({ name }) => name !== unknownDatacenter || datacenters.length === 1)
-  const factors = real.map(datacenter => [datacenter.name, { all: factorIn(datacenter), transient: 0 }] as const)
-  return { kind: 'networkTopology', factors: new Map(factors) }
+  const factors = real.map(datacenter => [datacenter.name, { total: getRf(datacenter), transient: 0 }] as const)
+  return { kind: 'networkTopology', rfByDatacenter: new Map(factors) }
 }
 
-function makeKeyspace(
+function buildKeyspace(
   original: Cluster,
-  home: Cluster,
+  owner: Cluster,
   name: string,
-  replication: PlacedReplication | undefined,
+  replication: RingReplication | undefined,
 ): Keyspace {
   const { span } = original.nodes[0]!
-  const keyspace: Keyspace = original.keyspaces.find(each => each.name === name) ?? {
+  const keyspace: Keyspace = original.keyspaces.find(candidate => candidate.name === name) ?? {
     kind: 'keyspace',
-    name: keyspaceName(name),
+    name: toKeyspaceName(name),
     nameSpan: span,
     statement: span,
     replication: { kind: 'local', span },
@@ -162,27 +169,27 @@ function makeKeyspace(
     features: [],
     statements: [],
     refusedDrops: [],
-    cluster: home,
-    release: original.release,
+    cluster: owner,
+    version: original.version,
   }
   return {
     ...keyspace,
-    cluster: home,
-    replication: replication ? asStatement(replication, span) : keyspace.replication,
+    cluster: owner,
+    replication: replication ? toCqlReplication(replication, span) : keyspace.replication,
   }
 }
 
-function asStatement(replication: PlacedReplication, span: Span): Replication {
-  const factor = (total: number) => known({ total, transient: 0 })
-  if (replication.kind === 'simple') return { kind: 'simple', factor: factor(replication.factor.all), span }
-  const factors = [...replication.factors]
-    .filter(([, { all }]) => all > 0)
-    .map(([name, { all }]) => ({ datacenter: located(name, span), factor: factor(all) }))
+function toCqlReplication(replication: RingReplication, span: Span): Replication {
+  const toFactor = (total: number) => known({ total, transient: 0 })
+  if (replication.kind === 'simple') return { kind: 'simple', rf: toFactor(replication.rf.total), span }
+  const factors = [...replication.rfByDatacenter]
+    .filter(([, { total }]) => total > 0)
+    .map(([name, { total }]) => ({ datacenter: located(name, span), rf: toFactor(total) }))
   return { kind: 'network-topology', factors, otherDatacenters: absent, span }
 }
 
 function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefined {
-  const result = replicationView(keyspace)
+  const result = projectReplication(keyspace)
   if (!result.ok) return `its replication is unknown (${result.error})`
   const replication = result.value
   if (replication.kind === 'local') return 'it uses LocalStrategy'
@@ -190,23 +197,25 @@ function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefine
     return replication.name === ''
       ? 'no file states its replication'
       : `its strategy (${replication.name}) is unknown or not supported`
-  if (!placedReplication(keyspace)) return 'its replication depends on the Cassandra version, which is unknown'
+  if (!getRingReplication(keyspace)) return 'its replication depends on the Cassandra version, which is unknown'
   return needsUnplacedNodes(keyspace, cluster) ? 'its replicas are on nodes whose datacenter is unknown' : undefined
 }
 
 /** Without the nodes of the placeholder datacenter, the keyspace would look short of replicas that it really has. */
 function needsUnplacedNodes(keyspace: Keyspace, { datacenters }: Cluster): boolean {
-  const replication = replicationView(keyspace)
+  const replication = projectReplication(keyspace)
   if (!replication.ok || replication.value.kind !== 'networkTopology') return false
   if (!datacenters.some(({ name }) => name === unknownDatacenter)) return false
-  const size = (name: string) => datacenters.find(datacenter => datacenter.name === name)?.nodes.length ?? 0
-  return [...replication.value.factors].some(([name, { all }]) => name !== unknownDatacenter && size(name) < all)
+  const countNodes = (name: string) => datacenters.find(datacenter => datacenter.name === name)?.nodes.length ?? 0
+  return [...replication.value.rfByDatacenter].some(
+    ([name, { total }]) => name !== unknownDatacenter && countNodes(name) < total,
+  )
 }
 
 function describeChange(
   original: Cluster,
   names: readonly string[],
-  replication: PlacedReplication,
+  replication: RingReplication,
   isAssumed: boolean,
 ): string {
   const text = formatReplication(replication)
@@ -216,11 +225,11 @@ function describeChange(
   const problem = hasSchema ? 'No keyspace in the files can be simulated' : 'No schema was found for this cluster'
   const subject = names.includes(assumedKeyspaceName)
     ? `these results are for an assumed keyspace (${text})`
-    : say`the replication of [keyspace|keyspaces] ${names} is assumed (${text})`
+    : msg`the replication of [keyspace|keyspaces] ${names} is assumed (${text})`
   return `${problem}, so ${subject}. Add the output of \`DESCRIBE SCHEMA\` as a .cql file to get real results.`
 }
 
-const describeDefaultAuthReplication = (replication: PlacedReplication): string =>
+const describeDefaultAuthReplication = (replication: RingReplication): string =>
   `No file states the replication of system_auth, so the default is assumed (${formatReplication(replication)}).`
 
 function buildLoginScenario(
@@ -231,12 +240,12 @@ function buildLoginScenario(
   const logins = findLogins(original)
   if (!logins) return undefined
   const keyspace = logins.keyspace || isReplaced ? keyspaces.find(({ name }) => name === authKeyspaceName) : undefined
-  const replication = (keyspace && placedReplication(keyspace)) ?? simpleStrategy(logins.defaultFactor)
+  const replication = (keyspace && getRingReplication(keyspace)) ?? createSimpleStrategy(logins.defaultRf)
   const { level, isLevelAssumed } = logins
   const assuming = [
     ...(keyspace ? [] : [describeDefaultAuthReplication(replication)]),
     ...(isLevelAssumed
-      ? [`Logins read system_auth at ${level}, the default of Cassandra ${original.release.line}.`]
+      ? [`Logins read system_auth at ${level}, the default of Cassandra ${original.version.series}.`]
       : []),
   ]
   return { level, replication, isAssumed: !keyspace, assuming }

@@ -1,48 +1,57 @@
 /** Why a request is not served, in the words of copies: how many must answer, and how many are left. */
-import type { Shortage } from '../analysis/failure/single-loss.ts'
-import type { Requirement } from '../analysis/requests/verdict-of-ranges.ts'
+import type { ReplicaShortage } from '../analysis/failure/single-loss.ts'
+import type { RequirementCount } from '../analysis/requests/verdict-of-ranges.ts'
 import type { Outcome } from './simulated-loss.ts'
 
-export type JudgedRequest = Pick<Outcome, 'operation' | 'verdict' | 'required' | 'because'>
+export type OutcomeSummary = Pick<Outcome, 'operation' | 'verdict' | 'required' | 'because'>
 
 /** The requirement that is missed most; undefined when it is not about copies. */
-export function tightestOf({ operation, required }: Pick<Outcome, 'operation' | 'required'>): Requirement | undefined {
-  const short = required.filter(({ alive, needed }) => alive < needed)
-  if (operation === 'batch' || operation === 'truncate' || short.length === 0) return undefined
-  return short.reduce((a, b) => (b.alive - b.needed < a.alive - a.needed ? b : a))
+export function findLargestShortfall({
+  operation,
+  required,
+}: Pick<Outcome, 'operation' | 'required'>): RequirementCount | undefined {
+  const unmet = required.filter(({ alive, needed }) => alive < needed)
+  if (operation === 'batch' || operation === 'truncate' || unmet.length === 0) return undefined
+  return unmet.reduce((a, b) => (b.alive - b.needed < a.alive - a.needed ? b : a))
 }
 
 export interface ShortageContext {
   /** Copies live, and the way to them is gone. */
-  readonly isCut: boolean
+  readonly isPartitioned: boolean
   /** A datacenter that the sentence has named already. */
-  readonly named?: string
+  readonly namedDatacenter?: string
 }
 
 /** `2 copies in dc1 must answer, and only 1 is left`. */
-export function whyNotServed(judged: JudgedRequest, { isCut, named }: ShortageContext): string {
-  const tight = tightestOf(judged)
-  if (!tight) return judged.because
-  const { needed, alive, datacenter, joining } = tight
+export function explainUnavailability(
+  outcome: OutcomeSummary,
+  { isPartitioned, namedDatacenter }: ShortageContext,
+): string {
+  const shortfall = findLargestShortfall(outcome)
+  if (!shortfall) return outcome.because
+  const { needed, alive, datacenter, joining } = shortfall
   if (joining) return `${datacenter} is joining and holds no data yet`
-  const place = datacenter === named ? ' there' : ` in ${datacenter}`
-  const where = datacenter === null ? '' : place
-  const left = isCut ? 'can be reached' : 'is left'
-  if (needed === 1) return `no copy${where} ${left}`
-  const many = isCut ? 'can be reached' : 'are left'
-  return `${needed} copies${where} must answer, and ${leftOf(alive, left, many)}`
+  const inDatacenter = datacenter === namedDatacenter ? ' there' : ` in ${datacenter}`
+  const location = datacenter === null ? '' : inDatacenter
+  const singular = isPartitioned ? 'can be reached' : 'is left'
+  if (needed === 1) return `no copy${location} ${singular}`
+  const plural = isPartitioned ? 'can be reached' : 'are left'
+  return `${needed} copies${location} must answer, and ${formatRemaining(alive, singular, plural)}`
 }
 
-function leftOf(alive: number, one: string, many: string): string {
-  if (alive === 0) return `none ${one}`
-  return `only ${alive} ${alive === 1 ? one : many}`
+function formatRemaining(alive: number, singular: string, plural: string): string {
+  if (alive === 0) return `none ${singular}`
+  return `only ${alive} ${alive === 1 ? singular : plural}`
 }
 
 /** `2 copies in dc2 must answer, and only 1 is left`, `no copy is left`. */
-export function shortageText({ needed, left, datacenter, joining }: Shortage, isCut = false): string {
+export function describeShortage(
+  { needed, remaining, datacenter, joining }: ReplicaShortage,
+  isPartitioned = false,
+): string {
   if (joining) return `${datacenter} is joining and holds no data yet`
-  const where = datacenter === null ? '' : ` in ${datacenter}`
-  const one = isCut ? 'can be reached' : 'is left'
-  if (needed === 1) return `no copy${where} ${one}`
-  return `${needed} copies${where} must answer, and ${leftOf(left, one, isCut ? one : 'are left')}`
+  const location = datacenter === null ? '' : ` in ${datacenter}`
+  const singular = isPartitioned ? 'can be reached' : 'is left'
+  if (needed === 1) return `no copy${location} ${singular}`
+  return `${needed} copies${location} must answer, and ${formatRemaining(remaining, singular, isPartitioned ? singular : 'are left')}`
 }

@@ -1,19 +1,19 @@
 /** What a loss does to every keyspace, operation and level, from each client datacenter, and why, in words. */
 
-import { askedRequest } from '../analysis/failure/asked-request.ts'
-import type { ClusterView, KeyspaceView } from '../analysis/failure/cluster-view.ts'
-import { coordinatorsAfter } from '../analysis/failure/coordinators-after-loss.ts'
-import { lossOutcomes, type SimulationFilter } from '../analysis/failure/failure-simulation.ts'
-import type { LossOutcome, LossReason } from '../analysis/failure/outcome.ts'
-import { judgedForSure, requestJudge } from '../analysis/failure/request-judge.ts'
-import type { Loss } from '../analysis/network/reachability.ts'
-import type { Request } from '../analysis/requests/request-checks.ts'
-import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
-import { type Slices, withoutPause } from '../control-flow/in-slices.ts'
-import { list } from '../format/words.ts'
-import { becauseOf } from './loss-words.ts'
+import { resolveRequest } from '../analysis/failure/asked-request.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from '../analysis/failure/cluster-view.ts'
+import { getLiveCoordinators } from '../analysis/failure/coordinators-after-loss.ts'
+import { computeFailureOutcomes, type SimulationFilter } from '../analysis/failure/failure-simulation.ts'
+import type { FailureOutcome, OutcomeReason } from '../analysis/failure/outcome.ts'
+import { createRequestEvaluator, findCertainOutcome } from '../analysis/failure/request-judge.ts'
+import type { Failure } from '../analysis/network/reachability.ts'
+import type { ClientRequest } from '../analysis/requests/request-checks.ts'
+import type { RingReplication } from '../analysis/ring/cluster-shape.ts'
+import { runToCompletion, type Task } from '../control-flow/in-slices.ts'
+import { formatList } from '../format/words.ts'
+import { explainOutcome } from './loss-words.ts'
 
-export interface Outcome extends Omit<LossOutcome, 'reason' | 'empty' | 'parted'> {
+export interface Outcome extends Omit<FailureOutcome, 'reason' | 'emptyDatacenters' | 'partitionedDatacenters'> {
   /** One sentence that names nodes. */
   readonly because: string
   readonly assuming: readonly string[]
@@ -29,44 +29,47 @@ export interface Simulation {
   readonly unknown: readonly UnknownFact[]
 }
 
-export function simulateLoss(
-  cluster: ClusterView,
-  keyspaces: readonly KeyspaceView[],
-  loss: Loss,
+export function simulateFailure(
+  cluster: SimulatedCluster,
+  keyspaces: readonly SimulatedKeyspace[],
+  failure: Failure,
   filter: SimulationFilter = {},
 ): Simulation {
-  return withoutPause(simulationInSlices(cluster, keyspaces, loss, filter))
+  return runToCompletion(simulateFailureInSlices(cluster, keyspaces, failure, filter))
 }
 
 /** As `simulateLoss`: a slice for each placement and client datacenter. */
-export function* simulationInSlices(
-  cluster: ClusterView,
-  keyspaces: readonly KeyspaceView[],
-  loss: Loss,
+export function* simulateFailureInSlices(
+  cluster: SimulatedCluster,
+  keyspaces: readonly SimulatedKeyspace[],
+  failure: Failure,
   filter: SimulationFilter,
-): Slices<Simulation> {
-  const assuming = cluster.network?.assuming ?? []
+): Task<Simulation> {
+  const assuming = cluster.network?.assumptions ?? []
   // Keyspaces that are placed alike have one reason.
-  const sentences = new Map<LossReason, string>()
-  const told = yield* lossOutcomes(cluster, keyspaces, loss, filter)
-  const outcomes = told.map((found): Outcome => {
-    const because = sentences.get(found.reason) ?? becauseOf(found, { cluster, loss })
-    sentences.set(found.reason, because)
+  const explanations = new Map<OutcomeReason, string>()
+  const results = yield* computeFailureOutcomes(cluster, keyspaces, failure, filter)
+  const outcomes = results.map((result): Outcome => {
+    const because = explanations.get(result.reason) ?? explainOutcome(result, { cluster, failure })
+    explanations.set(result.reason, because)
     return {
-      keyspace: found.keyspace,
-      operation: found.operation,
-      level: found.level,
-      ...(found.commitLevel ? { commitLevel: found.commitLevel } : {}),
-      clientDatacenter: found.clientDatacenter,
-      verdict: found.verdict,
-      ring: found.ring,
-      required: found.required,
-      dependsOnCoordinator: found.dependsOnCoordinator,
+      keyspace: result.keyspace,
+      operation: result.operation,
+      level: result.level,
+      ...(result.commitLevel ? { commitLevel: result.commitLevel } : {}),
+      clientDatacenter: result.clientDatacenter,
+      verdict: result.verdict,
+      ring: result.ring,
+      required: result.required,
+      dependsOnCoordinator: result.dependsOnCoordinator,
       because,
-      assuming: [...assuming, ...found.parted.map(name => sayPassedOn(name, found.clientDatacenter))],
+      assuming: [
+        ...assuming,
+        ...result.partitionedDatacenters.map(name => describeForwardingAssumption(name, result.clientDatacenter)),
+      ],
     }
   })
-  const unplaced = keyspaces.flatMap(({ name, replication }): UnknownFact[] =>
+  const unsupported = keyspaces.flatMap(({ name, replication }): UnknownFact[] =>
     replication.kind === 'unrecognised' && (!filter.keyspaces || filter.keyspaces.includes(name))
       ? [
           {
@@ -80,50 +83,53 @@ export function* simulationInSlices(
   return {
     outcomes,
     unknown: [
-      ...unplaced,
-      ...(bases.has('expected') || (bases.has('unknown') && !cluster.ring) ? missingTokens(cluster) : []),
-      ...(bases.has('unknown') ? [unknownWidth] : []),
+      ...unsupported,
+      ...(bases.has('expected') || (bases.has('unknown') && !cluster.ring) ? reportMissingTokens(cluster) : []),
+      ...(bases.has('unknown') ? [unknownRingWidth] : []),
     ],
   }
 }
 
-function sayPassedOn(datacenter: string, client: string): string {
-  const what = datacenter === client ? 'Counter writes' : 'Writes from other datacenters'
-  const forwarded = `${what} are forwarded in ${datacenter} by the replica that reaches the most others.`
+function describeForwardingAssumption(datacenter: string, client: string): string {
+  const subject = datacenter === client ? 'Counter writes' : 'Writes from other datacenters'
+  const forwarded = `${subject} are forwarded in ${datacenter} by the replica that reaches the most others.`
   return `${forwarded} Not all nodes there reach each other, and Cassandra may pick a worse one.`
 }
 
 /** One request after a loss, where what is not known does not decide; undefined where it does. */
 export function outcomeForSure(
-  cluster: ClusterView,
-  replication: PlacedReplication,
-  request: Omit<Request, 'paxos'>,
-  loss: Loss,
+  cluster: SimulatedCluster,
+  replication: RingReplication,
+  request: Omit<ClientRequest, 'paxos'>,
+  failure: Failure,
 ): Pick<Outcome, 'operation' | 'verdict' | 'required' | 'because'> | undefined {
-  const asked = askedRequest(cluster, replication, request)
-  const groups = coordinatorsAfter(cluster, loss, request.datacenter)
-  if (!asked || groups.length === 0) return undefined
-  const judged = judgedForSure(cluster, requestJudge(cluster), groups, asked)
-  if (!judged) return undefined
-  const { operation, level, empty } = asked
-  const because = becauseOf({ ...judged, level, clientDatacenter: request.datacenter, empty }, { cluster, loss })
-  return { operation, verdict: judged.verdict, required: judged.required, because }
+  const resolved = resolveRequest(cluster, replication, request)
+  const groups = getLiveCoordinators(cluster, failure, request.datacenter)
+  if (!resolved || groups.length === 0) return undefined
+  const certain = findCertainOutcome(cluster, createRequestEvaluator(cluster), groups, resolved)
+  if (!certain) return undefined
+  const { operation, level, emptyDatacenters } = resolved
+  const because = explainOutcome(
+    { ...certain, level, clientDatacenter: request.datacenter, emptyDatacenters },
+    { cluster, failure },
+  )
+  return { operation, verdict: certain.verdict, required: certain.required, because }
 }
 
-const unknownWidth: UnknownFact = {
+const unknownRingWidth: UnknownFact = {
   fact: 'width of the ring',
   why: 'the partitioner is not Murmur3Partitioner or RandomPartitioner, so percentages of the data cannot be computed',
 }
 
 const howToAddTokens = 'point `tokens` in foretell.yaml to the saved output of `nodetool ring`'
 
-function missingTokens({ shape }: ClusterView): readonly UnknownFact[] {
-  const names = shape.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)
+function reportMissingTokens({ topology }: SimulatedCluster): readonly UnknownFact[] {
+  const names = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)
   if (names.length === 0) return []
   return [
     {
       fact: 'tokens',
-      why: `the tokens of ${list(names)} are unknown; for exact results, ${howToAddTokens}`,
+      why: `the tokens of ${formatList(names)} are unknown; for exact results, ${howToAddTokens}`,
     },
   ]
 }

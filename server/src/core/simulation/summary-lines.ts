@@ -6,8 +6,8 @@
 import { isLikelyPartial } from '../analysis/failure/outcome.ts'
 import type { Operation } from '../analysis/requests/consistency-level.ts'
 import { formatUnavailableShare } from '../format/percent.ts'
-import { say, sentences } from '../format/say.ts'
-import { capitalize, list } from '../format/words.ts'
+import { joinSentences, msg } from '../format/say.ts'
+import { capitalize, formatList } from '../format/words.ts'
 import { operationNouns } from './operation-words.ts'
 import { formatReplication } from './replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from './scenario.ts'
@@ -36,13 +36,13 @@ export interface SummaryContext {
 }
 
 /** Requests that differ only in the listed members. */
-interface Group {
+interface RequestGroup {
   readonly keyspaces: readonly string[]
   readonly operations: readonly Operation[]
   readonly levels: readonly string[]
   readonly clients: readonly string[]
   /** Everything else that the line says. */
-  readonly result: string
+  readonly mergeKey: string
   readonly results: readonly WorkloadResult[]
 }
 
@@ -57,12 +57,12 @@ export function summarizeWorkloads(
   )
   const isLockedOut = ({ login, outcome }: WorkloadResult) => !login && lockedOut.has(outcome.clientDatacenter)
   let groups = results.map(
-    (result): Group => ({
+    (result): RequestGroup => ({
       keyspaces: [result.keyspace],
       operations: [result.operation],
       levels: [result.level],
       clients: [result.client],
-      result: describeForMerging(result, context, isLockedOut(result)),
+      mergeKey: getMergeKey(result, context, isLockedOut(result)),
       results: [result],
     }),
   )
@@ -70,10 +70,10 @@ export function summarizeWorkloads(
     groups = mergeGroups(groups, member)
   return groups.map(group => {
     const first = group.results[0]!
-    const status = findStatus(first, context)
+    const status = getStatus(first, context)
     const isBlocked = status === 'OK' && isLockedOut(first)
     return {
-      kind: findKind(first),
+      kind: getSummaryKind(first),
       status: isBlocked ? 'WARN' : status,
       says: first.login ? describeLogins(group, context) : describeRequests(group, context, isBlocked),
       results: group.results,
@@ -82,21 +82,24 @@ export function summarizeWorkloads(
 }
 
 /** Successful requests merge even if their replica counts differ; the line then leaves the counts out. */
-function describeForMerging(result: WorkloadResult, context: SummaryContext, isLockedOut: boolean): string {
-  const { outcome, login, before } = result
+function getMergeKey(result: WorkloadResult, context: SummaryContext, isLockedOut: boolean): string {
+  const { outcome, login, healthyVerdict } = result
   const common = [
     login && (outcome.verdict !== 'survives' || login.superuser),
-    findStatus(result, context),
+    getStatus(result, context),
     describeFailover(result),
     outcome.dependsOnCoordinator,
   ]
   if (outcome.verdict === 'survives') return JSON.stringify([common, isLockedOut])
   const share = formatUnavailableShare(outcome.ring)
-  return JSON.stringify([common, before, outcome.verdict, share, describeReason(result, context)])
+  return JSON.stringify([common, healthyVerdict, outcome.verdict, share, describeReason(result, context)])
 }
 
-function mergeGroups(groups: readonly Group[], member: 'operations' | 'levels' | 'clients' | 'keyspaces'): Group[] {
-  const merged = new Map<string, Group>()
+function mergeGroups(
+  groups: readonly RequestGroup[],
+  member: 'operations' | 'levels' | 'clients' | 'keyspaces',
+): RequestGroup[] {
+  const merged = new Map<string, RequestGroup>()
   for (const group of groups) {
     const key = JSON.stringify({ ...group, [member]: [], results: [] })
     const earlier = merged.get(key)
@@ -106,53 +109,60 @@ function mergeGroups(groups: readonly Group[], member: 'operations' | 'levels' |
   return [...merged.values()]
 }
 
-function findKind({ before, outcome: { verdict, dependsOnCoordinator } }: WorkloadResult): SummaryKind {
+function getSummaryKind({ healthyVerdict, outcome: { verdict, dependsOnCoordinator } }: WorkloadResult): SummaryKind {
   if (verdict === 'survives') return dependsOnCoordinator ? 'partly' : 'goes on'
-  if (before !== 'survives') return 'already'
+  if (healthyVerdict !== 'survives') return 'already'
   return ({ fails: 'stops', partial: 'partly', unknown: 'unknown' } as const)[verdict]
 }
 
-function findStatus({ outcome, login, before, isDeclared }: WorkloadResult, { scenario }: SummaryContext): Status {
+function getStatus(
+  { outcome, login, healthyVerdict, isDeclared }: WorkloadResult,
+  { scenario }: SummaryContext,
+): Status {
   if (outcome.verdict === 'survives') return outcome.dependsOnCoordinator ? 'WARN' : 'OK'
   if (outcome.verdict !== 'fails' && !isLikelyPartial(outcome)) return 'UNKNOWN'
   if (login) return scenario.logins?.isAssumed ? 'WARN' : 'FAIL'
   // Clients are unlikely to use a default consistency level that never works.
-  return before === 'fails' && !isDeclared ? 'WARN' : 'FAIL'
+  return healthyVerdict === 'fails' && !isDeclared ? 'WARN' : 'FAIL'
 }
 
-function describeRequests(group: Group, context: SummaryContext, isBlocked: boolean): string {
+function describeRequests(group: RequestGroup, context: SummaryContext, isBlocked: boolean): string {
   const { keyspaces, operations, levels, clients, results } = group
   const result = results[0]!
   const { outcome } = result
   const subject = `${describeKeyspaces(keyspaces)}${describeClients(', clients in ', clients, context)}`
-  const requests = `${list(levels, 4)} ${list(operations.map(operation => operationNouns[operation]))}`
+  const requests = `${formatList(levels, 4)} ${formatList(operations.map(operation => operationNouns[operation]))}`
   const failover = describeFailover(result)
   if (outcome.verdict !== 'survives') {
     const share = formatUnavailableShare(outcome.ring) ?? 'part'
     let effect = `${requests} may fail`
     if (outcome.verdict === 'fails') effect = `${requests} fail`
     else if (isLikelyPartial(outcome)) effect = `${share} of the data is unavailable for ${requests}`
-    return sentences(`${subject}: ${effect}${failover}${describeReason(result, context)}`, describeBefore(result))
+    return joinSentences(
+      `${subject}: ${effect}${failover}${describeReason(result, context)}`,
+      describeHealthyResult(result),
+    )
   }
   if (outcome.dependsOnCoordinator)
-    return `${subject}: ${requests} fail on some coordinators${failover}. ${unreachable}`
+    return `${subject}: ${requests} fail on some coordinators${failover}. ${unreachableReplicasText}`
   if (isBlocked) return `${subject}: ${requests} have enough replicas${failover}, but logins fail.`
-  const counts = new Set(results.map(each => describeCounts(each.outcome, context)))
+  const counts = new Set(results.map(member => describeCounts(member.outcome, context)))
   return `${subject}: ${requests} succeed${failover}${counts.size === 1 ? ` (${[...counts][0]})` : ''}.`
 }
 
-const unreachable = 'Those nodes cannot reach enough replicas.'
+const unreachableReplicasText = 'Those nodes cannot reach enough replicas.'
 
-function describeLogins({ clients, results }: Group, context: SummaryContext): string {
+function describeLogins({ clients, results }: RequestGroup, context: SummaryContext): string {
   const result = results[0]!
   const { outcome, level } = result
   const { replication, isAssumed } = context.scenario.logins!
   const subject = `logins${describeClients(' in ', clients, context)}`
   if (outcome.verdict === 'survives') {
-    if (outcome.dependsOnCoordinator) return `${capitalize(subject)} fail on some coordinators. ${unreachable}`
+    if (outcome.dependsOnCoordinator)
+      return `${capitalize(subject)} fail on some coordinators. ${unreachableReplicasText}`
     const { superuser } = result.login!
-    const who = 'the default superuser `cassandra`, which needs QUORUM'
-    const exception = `, except ${superuser === 'fails' ? '' : 'possibly '}for ${who}`
+    const superuserText = 'the default superuser `cassandra`, which needs QUORUM'
+    const exception = `, except ${superuser === 'fails' ? '' : 'possibly '}for ${superuserText}`
     return `${capitalize(subject)} succeed${superuser === 'survives' ? '' : exception}.`
   }
   if (result.hasNoCoordinator) return `${capitalize(subject)} fail${describeReason(result, context)}`
@@ -160,23 +170,23 @@ function describeLogins({ clients, results }: Group, context: SummaryContext): s
   if (outcome.verdict === 'fails') effect = `${subject} fail`
   else if (isLikelyPartial(outcome))
     effect = `${subject} fail for ${formatUnavailableShare(outcome.ring) ?? 'some'} of the roles`
-  return sentences(
+  return joinSentences(
     isAssumed
       ? `If system_auth still has its default replication (${formatReplication(replication)}), ${effect}.`
       : `${capitalize(effect)}. They read system_auth at ${level}${describeReason(result, context)}`,
-    describeBefore(result),
+    describeHealthyResult(result),
   )
 }
 
 /** `Keyspace shop`, `Keyspaces carts and shop`. */
 export function describeKeyspaces(keyspaces: readonly string[]): string {
   if (keyspaces.includes(assumedKeyspaceName)) return 'Assumed keyspace'
-  return `${keyspaces.length === 1 ? 'Keyspace' : 'Keyspaces'} ${list(keyspaces, 4)}`
+  return `${keyspaces.length === 1 ? 'Keyspace' : 'Keyspaces'} ${formatList(keyspaces, 4)}`
 }
 
 /** Empty in a cluster with one datacenter. */
 function describeClients(prefix: string, clients: readonly string[], { scenario }: SummaryContext): string {
-  return scenario.cluster.datacenters.length > 1 ? `${prefix}${list(clients, 5)}` : ''
+  return scenario.cluster.datacenters.length > 1 ? `${prefix}${formatList(clients, 5)}` : ''
 }
 
 function describeFailover({ client, outcome }: WorkloadResult): string {
@@ -201,13 +211,13 @@ function describeReason({ outcome, hasNoCoordinator, client }: WorkloadResult, c
 function describeCounts({ required, clientDatacenter }: Outcome, { isPartitioned }: SummaryContext): string {
   const { needed, alive, datacenter, full, batchlog } = findTightestRequirement(required)
   if (needed === 0) return 'a stored hint is enough'
-  const where = datacenter === null || datacenter === clientDatacenter ? '' : ` in ${datacenter}`
-  const what = batchlog ? say`${needed} batchlog [node|nodes]` : say`${needed} ${full && 'full '}[replica|replicas]`
-  return `${what} needed${where}, ${alive} ${isPartitioned ? 'reachable' : 'up'}`
+  const location = datacenter === null || datacenter === clientDatacenter ? '' : ` in ${datacenter}`
+  const amount = batchlog ? msg`${needed} batchlog [node|nodes]` : msg`${needed} ${full && 'full '}[replica|replicas]`
+  return `${amount} needed${location}, ${alive} ${isPartitioned ? 'reachable' : 'up'}`
 }
 
-function describeBefore({ before, outcome, hasNoCoordinator }: WorkloadResult): string | false {
-  if (before === 'survives' || hasNoCoordinator) return false
-  if (before === outcome.verdict && before === 'fails') return 'They fail even with all nodes up.'
-  return before === 'partial' ? 'Some fail even with all nodes up.' : 'They may fail even with all nodes up.'
+function describeHealthyResult({ healthyVerdict, outcome, hasNoCoordinator }: WorkloadResult): string | false {
+  if (healthyVerdict === 'survives' || hasNoCoordinator) return false
+  if (healthyVerdict === outcome.verdict && healthyVerdict === 'fails') return 'They fail even with all nodes up.'
+  return healthyVerdict === 'partial' ? 'Some fail even with all nodes up.' : 'They may fail even with all nodes up.'
 }

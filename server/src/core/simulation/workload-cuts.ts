@@ -3,130 +3,142 @@
  * over.
  */
 
-import type { ClusterView } from '../analysis/failure/cluster-view.ts'
-import { coordinatorsAfter } from '../analysis/failure/coordinators-after-loss.ts'
-import { judgedForSure, type RequestOnCopies, requestJudge } from '../analysis/failure/request-judge.ts'
-import type { LossQuestion, Shortage, SingleLoss } from '../analysis/failure/single-loss.ts'
+import type { SimulatedCluster } from '../analysis/failure/cluster-view.ts'
+import { getLiveCoordinators } from '../analysis/failure/coordinators-after-loss.ts'
+import { createRequestEvaluator, type EvaluatorRequest, findCertainOutcome } from '../analysis/failure/request-judge.ts'
+import type { ReplicaShortage, SingleFailureQuery, SinglePointOfFailure } from '../analysis/failure/single-loss.ts'
 import {
-  gatewaysOf,
-  type Loss,
+  type Failure,
+  formatTunnelName,
+  getTunnelKey,
+  listGateways,
   type Network,
-  nothingLost,
-  tunnelKey,
-  tunnelName,
+  noFailure,
 } from '../analysis/network/reachability.ts'
-import type { Requirement } from '../analysis/requests/verdict-of-ranges.ts'
-import { replicationKey } from '../analysis/ring/cluster-shape.ts'
-import { memo, memoByKey } from '../cache/memo.ts'
-import { type Cluster, isComplete } from '../model/cluster/cluster.ts'
+import type { RequirementCount } from '../analysis/requests/verdict-of-ranges.ts'
+import { getReplicationKey } from '../analysis/ring/cluster-shape.ts'
+import { memoize, memoizeByKey } from '../cache/memo.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import { projectCluster } from './cluster-projection.ts'
 
 /** With more, a hub for every node: then nobody asks which one is missing. */
-const mostCandidates = 64
+const maxCandidates = 64
 
 interface Candidate {
   readonly name: string
-  readonly loss: Loss
+  readonly failure: Failure
 }
 
-interface Cuts {
+interface NetworkCandidates {
   readonly tunnel: readonly Candidate[]
   readonly gateway: readonly Candidate[]
-  readonly found: Map<string, readonly SingleLoss[]>
+  readonly cache: Map<string, readonly SinglePointOfFailure[]>
 }
 
-function candidates(cluster: Cluster): Cuts | undefined {
-  const { network, networkIsKnown } = projectCluster(cluster)
-  return network && networkIsKnown && isComplete(cluster) ? cutsOf(projectCluster(cluster).view) : undefined
+function findCandidates(cluster: Cluster): NetworkCandidates | undefined {
+  const { network, isNetworkKnown } = projectCluster(cluster)
+  return network && isNetworkKnown && isClusterComplete(cluster)
+    ? buildCandidates(projectCluster(cluster).simulated)
+    : undefined
 }
 
 /** Gateways, and tunnels between two of them: a tunnel at the end of a way cuts off that node alone. */
-const cutsOf: (view: ClusterView) => Cuts | undefined = memo(({ network }) => {
+const buildCandidates: (simulated: SimulatedCluster) => NetworkCandidates | undefined = memoize(({ network }) => {
   if (!network) return undefined
-  const gateway = gatewaysOf(network).map(host => ({
+  const gateway = listGateways(network).map(host => ({
     name: network.hosts[host]!,
-    loss: { hosts: new Set([host]), tunnels: new Set<number>() },
+    failure: { hosts: new Set([host]), tunnels: new Set<number>() },
   }))
-  const keys = sharedTunnels(network)
+  const keys = collectGatewayTunnels(network)
   const tunnel = [...keys].map(key => ({
-    name: tunnelName(network.hosts, key),
-    loss: { hosts: new Set<number>(), tunnels: new Set([key]) },
+    name: formatTunnelName(network.hosts, key),
+    failure: { hosts: new Set<number>(), tunnels: new Set([key]) },
   }))
-  if (gateway.length > mostCandidates || tunnel.length > mostCandidates) return undefined
-  return { tunnel, gateway, found: new Map() }
+  if (gateway.length > maxCandidates || tunnel.length > maxCandidates) return undefined
+  return { tunnel, gateway, cache: new Map() }
 })
 
-function sharedTunnels(network: Network): ReadonlySet<number> {
+function collectGatewayTunnels(network: Network): ReadonlySet<number> {
   const keys = new Set<number>()
   for (const { via, tunnels } of network.chains)
     for (let hop = 1; hop < via.length; hop++)
-      if (tunnels[hop]) keys.add(tunnelKey(network.hosts.length, via[hop - 1]!, via[hop]!))
+      if (tunnels[hop]) keys.add(getTunnelKey(network.hosts.length, via[hop - 1]!, via[hop]!))
   return keys
 }
 
 /**
  * Of one kind, each fatal one alone; none where some pair does not talk as it is, or the network is not wholly known.
  */
-export function fatalCuts(
+export function findCriticalNetworkUnits(
   cluster: Cluster,
-  { replication, checks, client }: Pick<LossQuestion, 'replication' | 'checks' | 'client'>,
+  {
+    replication,
+    requirements,
+    clientDatacenter,
+  }: Pick<SingleFailureQuery, 'replication' | 'requirements' | 'clientDatacenter'>,
   kind: 'tunnel' | 'gateway',
-): readonly SingleLoss[] {
-  const cuts = candidates(cluster)
-  if (!cuts || client === undefined || cuts[kind].length === 0) return []
-  const key = `${kind} ${client} ${replicationKey(replication)} ${JSON.stringify(checks)}`
-  let found = cuts.found.get(key)
-  if (!found) {
-    const request = { operation: 'read', checks, copies: replication } as const
-    const whole = shortageAfter(cluster, nothingLost, client, request)
-    found = whole
+): readonly SinglePointOfFailure[] {
+  const candidates = findCandidates(cluster)
+  if (!candidates || clientDatacenter === undefined || candidates[kind].length === 0) return []
+  const key = `${kind} ${clientDatacenter} ${getReplicationKey(replication)} ${JSON.stringify(requirements)}`
+  let critical = candidates.cache.get(key)
+  if (!critical) {
+    const request = { operation: 'read', requirements, replication } as const
+    const healthyShortage = findShortage(cluster, noFailure, clientDatacenter, request)
+    critical = healthyShortage
       ? []
-      : cuts[kind].flatMap(({ name, loss }): SingleLoss[] => {
-          const short = shortageAfter(cluster, loss, client, request)
-          return short
+      : candidates[kind].flatMap(({ name, failure }): SinglePointOfFailure[] => {
+          const result = findShortage(cluster, failure, clientDatacenter, request)
+          return result
             ? [
                 {
                   kind,
-                  datacenter: client,
+                  datacenter: clientDatacenter,
                   units: [name],
                   certainty: 'exact',
-                  lost: 0,
+                  failedReplicas: 0,
                   placed: 0,
-                  short: short.short,
-                  share: short.share,
+                  short: result.shortage,
+                  share: result.share,
                 },
               ]
             : []
         })
-    cuts.found.set(key, found)
+    candidates.cache.set(key, critical)
   }
-  return found
+  return critical
 }
 
 /** Who can still ask whom: the same for every keyspace. */
-const coordinatorsWithout = memo((view: ClusterView) =>
-  memoByKey((loss: Loss, client: string) => coordinatorsAfter(view, loss, client)),
+const getCachedCoordinators = memoize((simulated: SimulatedCluster) =>
+  memoizeByKey((failure: Failure, client: string) => getLiveCoordinators(simulated, failure, client)),
 )
 
 /** What is short for the best coordinator, for certain; undefined when it is served, or that cannot be told. */
-function shortageAfter(cluster: Cluster, loss: Loss, client: string, request: RequestOnCopies): Cut | undefined {
-  const { view } = projectCluster(cluster)
-  const groups = coordinatorsWithout(view)(loss, client)
-  const judged = groups.length > 0 ? judgedForSure(view, requestJudge(view), groups, request) : undefined
-  if (!judged || judged.verdict === 'survives') return undefined
-  const { fraction, basis } = judged.ring
+function findShortage(
+  cluster: Cluster,
+  failure: Failure,
+  client: string,
+  request: EvaluatorRequest,
+): ShortageResult | undefined {
+  const { simulated } = projectCluster(cluster)
+  const groups = getCachedCoordinators(simulated)(failure, client)
+  const outcome =
+    groups.length > 0 ? findCertainOutcome(simulated, createRequestEvaluator(simulated), groups, request) : undefined
+  if (!outcome || outcome.verdict === 'survives') return undefined
+  const { fraction, basis } = outcome.ring
   return {
-    short: tightest(judged.required),
+    shortage: toShortage(outcome.required),
     share: fraction === null || basis === 'bounds' ? undefined : 1 - fraction,
   }
 }
 
-interface Cut {
-  readonly short: Shortage
+interface ShortageResult {
+  readonly shortage: ReplicaShortage
   readonly share: number | undefined
 }
 
-function tightest(required: readonly Requirement[]): Shortage {
+function toShortage(required: readonly RequirementCount[]): ReplicaShortage {
   const worst = required.reduce((a, b) => (b.alive - b.needed < a.alive - a.needed ? b : a))
-  return { datacenter: worst.datacenter, needed: worst.needed, left: worst.alive }
+  return { datacenter: worst.datacenter, needed: worst.needed, remaining: worst.alive }
 }

@@ -1,182 +1,203 @@
 /** What a keyspace's workloads lack: as things are, and after the loss of one node, rack or datacenter. */
 
-import { askedRequest } from '../analysis/failure/asked-request.ts'
+import { resolveRequest } from '../analysis/failure/asked-request.ts'
 import {
-  type LossKind,
-  type LossQuestion,
-  placedCopies,
-  type Shortage,
-  type SingleLoss,
-  shortageAtRest,
+  countReplicasPerRange,
+  findShortageWhenHealthy,
+  type ReplicaShortage,
+  type SingleFailureKind,
+  type SingleFailureQuery,
+  type SinglePointOfFailure,
 } from '../analysis/failure/single-loss.ts'
-import { fatalAlone } from '../analysis/failure/single-loss-search.ts'
-import { isLocal } from '../analysis/requests/consistency-level.ts'
-import { type Check, checksOf } from '../analysis/requests/request-checks.ts'
-import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
-import { memo } from '../cache/memo.ts'
+import { findSinglePointsOfFailure } from '../analysis/failure/single-loss-search.ts'
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { getRequirements, type Requirement } from '../analysis/requests/request-checks.ts'
+import type { RingReplication } from '../analysis/ring/cluster-shape.ts'
+import { memoize } from '../cache/memo.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { type Cluster, isComplete } from '../model/cluster/cluster.ts'
-import { placedReplication, type Workload, type WorkloadUse, workloadsOf } from '../model/keyspace/workload.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import { getRingReplication, getWorkloads, type Workload, type WorkloadUse } from '../model/keyspace/workload.ts'
 import { projectCluster } from './cluster-projection.ts'
-import { fatalCuts } from './workload-cuts.ts'
+import { findCriticalNetworkUnits } from './workload-cuts.ts'
 
-export { isComplete }
+export { isClusterComplete }
 
 /** One level of a workload, as clients of one datacenter see it. */
-export interface UseFromDatacenter {
+export interface UseTolerance {
   readonly workload: Workload
   readonly use: WorkloadUse
   /** Undefined: clients anywhere; only for levels that count everywhere. */
   readonly client: string | undefined
   /** What is short with nothing lost: the level can never be met. */
-  readonly atRest: Shortage | undefined
+  readonly healthyShortage: ReplicaShortage | undefined
   /** Losses of one thing that are fatal, by kind, the smallest first; none when it fails as it is. */
-  readonly losses: readonly { readonly kind: SingleLoss['kind']; readonly fatal: readonly SingleLoss[] }[]
+  readonly failures: readonly {
+    readonly kind: SinglePointOfFailure['kind']
+    readonly critical: readonly SinglePointOfFailure[]
+  }[]
 }
 
 /**
  * Every use of every workload, from each of its datacenters; failover datacenters are not clients. None where
  * replication is not known.
  */
-export const usesOf: (keyspace: Keyspace) => readonly UseFromDatacenter[] = memo(keyspace => {
+export const evaluateWorkloadUses: (keyspace: Keyspace) => readonly UseTolerance[] = memoize(keyspace => {
   const { cluster } = keyspace
-  const replication = placedReplication(keyspace)
+  const replication = getRingReplication(keyspace)
   if (!cluster || !replication) return []
-  return workloadsOf(keyspace).flatMap(workload =>
+  return getWorkloads(keyspace).flatMap(workload =>
     workload.uses.flatMap(use =>
-      clientsOf(cluster, workload, use).map(client => judge({ cluster, replication, workload, use }, client)),
+      listClients(cluster, workload, use).map(client => evaluateUse({ cluster, replication, workload, use }, client)),
     ),
   )
 })
 
 /** Undefined: anywhere. A local level of clients that nobody places says nothing. */
-function clientsOf(cluster: Cluster, { clients }: Workload, { level }: WorkloadUse): readonly (string | undefined)[] {
-  if (clients.length > 0) return clients.filter(name => !isMissing(cluster, name))
-  return isLocal(level) ? [] : [undefined]
+function listClients(cluster: Cluster, { clients }: Workload, { level }: WorkloadUse): readonly (string | undefined)[] {
+  if (clients.length > 0) return clients.filter(name => !isNonexistentDatacenter(cluster, name))
+  return isLocalLevel(level) ? [] : [undefined]
 }
 
 /** One level of a workload, in its cluster. */
-interface JudgedUse {
+interface UseContext {
   readonly cluster: Cluster
-  readonly replication: PlacedReplication
+  readonly replication: RingReplication
   readonly workload: Workload
   readonly use: WorkloadUse
 }
 
 /** A datacenter that has no node, with all nodes known: a name that stands for nothing. */
-export function isMissing(cluster: Cluster, datacenter: string): boolean {
-  return isComplete(cluster) && !cluster.datacenters.some(({ name }) => name === datacenter)
+export function isNonexistentDatacenter(cluster: Cluster, datacenter: string): boolean {
+  return isClusterComplete(cluster) && !cluster.datacenters.some(({ name }) => name === datacenter)
 }
 
 /** What a use asks of replicas, from a datacenter. */
-export function checksOfUse(
+export function listUseRequirements(
   cluster: Cluster,
-  replication: PlacedReplication,
+  replication: RingReplication,
   use: WorkloadUse,
   client: string | undefined,
-): readonly Check[] {
+): readonly Requirement[] {
   const operation = use.kinds.includes('write') && !use.kinds.includes('read') ? 'write' : 'read'
-  const { paxos } = projectCluster(cluster).view
-  const checks = checksOf(
+  const { paxos } = projectCluster(cluster).simulated
+  const resolved = getRequirements(
     { operation, level: use.level, datacenter: client ?? '', ...(paxos ? { paxos } : {}) },
     replication,
-    cluster.release.line,
+    cluster.version.series,
   )
-  return checks.kind === 'checks' ? checks.checks : []
+  return resolved.kind === 'checks' ? resolved.requirements : []
 }
 
-export function lossQuestion(
+export function buildFailureQuery(
   cluster: Cluster,
-  replication: PlacedReplication,
-  checks: readonly Check[],
-  client: string | undefined,
-): LossQuestion {
-  const { shape, view } = projectCluster(cluster)
+  replication: RingReplication,
+  requirements: readonly Requirement[],
+  clientDatacenter: string | undefined,
+): SingleFailureQuery {
+  const { topology, simulated } = projectCluster(cluster)
   return {
-    shape,
-    ring: isComplete(cluster) ? view.ring : undefined,
+    topology,
+    ring: isClusterComplete(cluster) ? simulated.ring : undefined,
     replication,
-    checks,
-    complete: isComplete(cluster),
-    racksUnknown: new Set(cluster.datacenters.filter(({ racksUnknown }) => racksUnknown).map(({ name }) => name)),
-    client,
+    requirements,
+    isComplete: isClusterComplete(cluster),
+    datacentersWithUnknownRacks: new Set(
+      cluster.datacenters.filter(({ racksUnknown }) => racksUnknown).map(({ name }) => name),
+    ),
+    clientDatacenter,
   }
 }
 
 /** What a use lacks from a datacenter with nothing lost. */
-export function shortAtRest(
+export function findHealthyUseShortage(
   cluster: Cluster,
-  replication: PlacedReplication,
+  replication: RingReplication,
   use: WorkloadUse,
   client: string | undefined,
-): Shortage | undefined {
-  const checks = checksOfUse(cluster, replication, use, client)
-  return shortageAtRest(
+): ReplicaShortage | undefined {
+  const requirements = listUseRequirements(cluster, replication, use, client)
+  return findShortageWhenHealthy(
     replication,
-    placedCopies(projectCluster(cluster).shape, replication, isComplete(cluster)),
-    checks,
+    countReplicasPerRange(projectCluster(cluster).topology, replication, isClusterComplete(cluster)),
+    requirements,
   )
 }
 
-function judge(judged: JudgedUse, client: string | undefined): UseFromDatacenter {
-  const { cluster, replication, workload, use } = judged
-  const checks = checksOfUse(cluster, replication, use, client)
-  const atRest = shortAtRest(cluster, replication, use, client)
-  if (atRest || checks.length === 0) return { workload, use, client, atRest, losses: [] }
-  const question = lossQuestion(cluster, replication, checks, client)
-  const losses = (['node', 'tunnel', 'rack', 'gateway', 'datacenter'] as const).flatMap(kind => {
-    const isCut = kind === 'tunnel' || kind === 'gateway'
-    const fatal = isCut ? fatalCuts(cluster, question, kind) : fatalAlone(question, kind)
-    return fatal.length > 0 ? [{ kind, fatal }] : []
+function evaluateUse(context: UseContext, client: string | undefined): UseTolerance {
+  const { cluster, replication, workload, use } = context
+  const requirements = listUseRequirements(cluster, replication, use, client)
+  const healthyShortage = findHealthyUseShortage(cluster, replication, use, client)
+  if (healthyShortage || requirements.length === 0) return { workload, use, client, healthyShortage, failures: [] }
+  const query = buildFailureQuery(cluster, replication, requirements, client)
+  const failures = (['node', 'tunnel', 'rack', 'gateway', 'datacenter'] as const).flatMap(kind => {
+    const isNetworkUnit = kind === 'tunnel' || kind === 'gateway'
+    const critical = isNetworkUnit
+      ? findCriticalNetworkUnits(cluster, query, kind)
+      : findSinglePointsOfFailure(query, kind)
+    return critical.length > 0 ? [{ kind, critical }] : []
   })
-  const own = client === undefined || replication.kind === 'simple' ? undefined : ownLoss(judged, client)
-  return { workload, use, client, atRest, losses: own ? [...losses, own] : losses }
+  const localFailure =
+    client === undefined || replication.kind === 'simple' ? undefined : evaluateLocalFailure(context, client)
+  return { workload, use, client, healthyShortage, failures: localFailure ? [...failures, localFailure] : failures }
 }
 
 /** The clients' own datacenter goes: fatal alone when a failover is declared and every one of them fails, too. */
-function ownLoss(
-  judged: JudgedUse,
+function evaluateLocalFailure(
+  context: UseContext,
   client: string,
-): { readonly kind: LossKind; readonly fatal: readonly SingleLoss[] } | undefined {
-  const { cluster, replication, workload } = judged
-  const elsewhere = workload.failover.filter(name => name !== client && !isMissing(cluster, name))
-  const shorts = elsewhere.map(failover => shortAfterFailover(judged, client, failover))
-  const [short] = shorts
-  if (!short || shorts.some(each => !each)) return undefined
-  const { shape } = projectCluster(cluster)
-  const placed = placedCopies(shape, replication, isComplete(cluster)).byDatacenter.get(client) ?? 0
+): { readonly kind: SingleFailureKind; readonly critical: readonly SinglePointOfFailure[] } | undefined {
+  const { cluster, replication, workload } = context
+  const failoverTargets = workload.failover.filter(name => name !== client && !isNonexistentDatacenter(cluster, name))
+  const shortages = failoverTargets.map(failover => findFailoverShortage(context, client, failover))
+  const [shortage] = shortages
+  if (!shortage || shortages.some(candidate => !candidate)) return undefined
+  const { topology } = projectCluster(cluster)
+  const placed = countReplicasPerRange(topology, replication, isClusterComplete(cluster)).byDatacenter.get(client) ?? 0
   return {
     kind: 'datacenter',
-    fatal: [
+    critical: [
       {
         kind: 'datacenter',
         datacenter: client,
         units: [client],
         certainty: 'certain',
-        lost: placed,
+        failedReplicas: placed,
         placed,
-        short,
+        short: shortage,
         share: 1,
       },
     ],
   }
 }
 
-function shortAfterFailover(
-  { cluster, replication, use }: JudgedUse,
+function findFailoverShortage(
+  { cluster, replication, use }: UseContext,
   client: string,
   failover: string,
-): Shortage | undefined {
-  const { view, shape } = projectCluster(cluster)
-  if (view.joining?.has(failover)) {
+): ReplicaShortage | undefined {
+  const { simulated, topology } = projectCluster(cluster)
+  if (simulated.joiningDatacenters?.has(failover)) {
     // Its copies hold nothing yet: clients that move there read nothing.
-    const asked = askedRequest(view, replication, { operation: 'read', level: use.level, datacenter: failover })
-    if (!asked || !use.kinds.includes('read')) return undefined
-    const short = shortageAtRest(asked.copies, placedCopies(shape, asked.copies, isComplete(cluster)), asked.checks)
-    return short && { ...short, datacenter: failover, joining: true }
+    const resolved = resolveRequest(simulated, replication, {
+      operation: 'read',
+      level: use.level,
+      datacenter: failover,
+    })
+    if (!resolved || !use.kinds.includes('read')) return undefined
+    const shortage = findShortageWhenHealthy(
+      resolved.replication,
+      countReplicasPerRange(topology, resolved.replication, isClusterComplete(cluster)),
+      resolved.requirements,
+    )
+    return shortage && { ...shortage, datacenter: failover, joining: true }
   }
   // What fails there as it is has nothing to do with the loss.
-  if (shortAtRest(cluster, replication, use, failover)) return undefined
-  const question = lossQuestion(cluster, replication, checksOfUse(cluster, replication, use, failover), failover)
-  return fatalAlone(question, 'datacenter').find(({ datacenter }) => datacenter === client)?.short
+  if (findHealthyUseShortage(cluster, replication, use, failover)) return undefined
+  const query = buildFailureQuery(
+    cluster,
+    replication,
+    listUseRequirements(cluster, replication, use, failover),
+    failover,
+  )
+  return findSinglePointsOfFailure(query, 'datacenter').find(({ datacenter }) => datacenter === client)?.short
 }

@@ -3,12 +3,12 @@
  * and where clients go when theirs is lost. Promises, simulations and restarts judge the same list.
  */
 import type { ConsistencyLevel, Operation } from '../analysis/requests/consistency-level.ts'
-import { isLocal } from '../analysis/requests/consistency-level.ts'
-import type { PlacedReplication } from '../analysis/ring/cluster-shape.ts'
-import { memo } from '../cache/memo.ts'
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import type { RingReplication } from '../analysis/ring/cluster-shape.ts'
+import { memoize } from '../cache/memo.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { placedReplication, type UseKind, type Workload, workloadsOf } from '../model/keyspace/workload.ts'
-import { isMissing } from './workload-losses.ts'
+import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
+import { isNonexistentDatacenter } from './workload-losses.ts'
 
 export interface ClientRequest {
   readonly operation: Operation
@@ -25,10 +25,14 @@ export interface KeyspaceRequest extends ClientRequest {
   readonly isDeclared: boolean
 }
 
-export const operationOfUse: { readonly [K in UseKind]: Operation } = { read: 'read', write: 'write', serial: 'lwt' }
+export const operationByUseKind: { readonly [K in WorkloadOperation]: Operation } = {
+  read: 'read',
+  write: 'write',
+  serial: 'lwt',
+}
 
 /** The level that a conditional update usually commits at. */
-export function commitLevelOf(
+export function getDefaultCommitLevel(
   operation: Operation,
   level: ConsistencyLevel,
 ): { readonly commitLevel?: ConsistencyLevel } {
@@ -37,52 +41,56 @@ export function commitLevelOf(
 }
 
 /** Datacenters that hold copies of a replication; all, where the ring puts them anywhere. */
-export function datacentersWithCopies(cluster: Cluster, replication: PlacedReplication): readonly string[] {
+export function listReplicaDatacenters(cluster: Cluster, replication: RingReplication): readonly string[] {
   return cluster.datacenters
     .map(({ name }) => name as string)
-    .filter(name => replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0)
+    .filter(name => replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0)
 }
 
 /**
  * Where the clients of a workload are and where they go. Clients that nobody declares are taken to be wherever copies
  * are, and to go to any of the others.
  */
-export interface Whereabouts {
+export interface ClientLocations {
   readonly clients: readonly string[]
   readonly failover: readonly string[]
   /** A declared workload that does not say where its clients are: nothing is known for local levels. */
   readonly clientsUnknown: boolean
 }
 
-export function whereaboutsOf(cluster: Cluster, replication: PlacedReplication, workload: Workload): Whereabouts {
-  const here = (names: readonly string[]) => names.filter(name => !isMissing(cluster, name))
-  const holders = datacentersWithCopies(cluster, replication)
-  const clients = here(workload.clients)
-  const failover = here(workload.failover)
-  if (!workload.declared) return { clients: holders, failover: holders, clientsUnknown: false }
+export function resolveClientLocations(
+  cluster: Cluster,
+  replication: RingReplication,
+  workload: Workload,
+): ClientLocations {
+  const keepExisting = (names: readonly string[]) => names.filter(name => !isNonexistentDatacenter(cluster, name))
+  const withReplicas = listReplicaDatacenters(cluster, replication)
+  const clients = keepExisting(workload.clients)
+  const failover = keepExisting(workload.failover)
+  if (!workload.config) return { clients: withReplicas, failover: withReplicas, clientsUnknown: false }
   if (clients.length > 0) return { clients, failover, clientsUnknown: false }
-  return { clients: holders, failover: failover.length > 0 ? failover : holders, clientsUnknown: true }
+  return { clients: withReplicas, failover: failover.length > 0 ? failover : withReplicas, clientsUnknown: true }
 }
 
 /** Every request of every workload; none where the replication is not known. */
-export const requestsOfKeyspace: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memo(keyspace => {
+export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace => {
   const { cluster } = keyspace
-  const replication = placedReplication(keyspace)
+  const replication = getRingReplication(keyspace)
   if (!cluster || !replication) return []
-  return workloadsOf(keyspace).flatMap(workload => {
-    const { clients, failover, clientsUnknown } = whereaboutsOf(cluster, replication, workload)
+  return getWorkloads(keyspace).flatMap(workload => {
+    const { clients, failover, clientsUnknown } = resolveClientLocations(cluster, replication, workload)
     return workload.uses
-      .filter(({ level }) => !(clientsUnknown && isLocal(level) && cluster.datacenters.length > 1))
+      .filter(({ level }) => !(clientsUnknown && isLocalLevel(level) && cluster.datacenters.length > 1))
       .flatMap(({ level, kinds }) =>
         kinds.flatMap(kind =>
           clients.map(
             (client): KeyspaceRequest => ({
-              operation: operationOfUse[kind],
+              operation: operationByUseKind[kind],
               level,
-              ...commitLevelOf(operationOfUse[kind], level),
+              ...getDefaultCommitLevel(operationByUseKind[kind], level),
               client,
               failover: failover.filter(name => name !== client),
-              isDeclared: workload.declared !== undefined,
+              isDeclared: workload.config !== undefined,
             }),
           ),
         ),

@@ -3,13 +3,18 @@
  * keyspaces without one, and logins if authentication is enabled.
  */
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
-import { allowedLevels, type ConsistencyLevel, type Operation } from '../analysis/requests/consistency-level.ts'
+import { type ConsistencyLevel, listAllowedLevels, type Operation } from '../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-shape.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import { placedReplication } from '../model/keyspace/workload.ts'
-import { joiningNodes } from './joining-nodes.ts'
-import { commitLevelOf, datacentersWithCopies, type KeyspaceRequest, requestsOfKeyspace } from './workload-requests.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import { findJoiningNodes } from './joining-nodes.ts'
+import {
+  getDefaultCommitLevel,
+  type KeyspaceRequest,
+  listKeyspaceRequests,
+  listReplicaDatacenters,
+} from './workload-requests.ts'
 
 export interface WorkloadRequest extends KeyspaceRequest {
   readonly keyspace: string
@@ -29,9 +34,9 @@ export function listWorkloadRequests(cluster: Cluster, filter: SimulationFilter)
  */
 function listRequests(keyspace: Keyspace, filter: SimulationFilter): readonly KeyspaceRequest[] {
   const { keyspaces, levels, operations, clientDatacenters } = filter
-  const replication = placedReplication(keyspace)
+  const replication = getRingReplication(keyspace)
   if (!keyspace.cluster || !replication || (keyspaces && !keyspaces.includes(keyspace.name))) return []
-  const declared = requestsOfKeyspace(keyspace).filter(
+  const declared = listKeyspaceRequests(keyspace).filter(
     ({ isDeclared, operation, level, client }) =>
       isDeclared &&
       (!operations || operations.includes(operation)) &&
@@ -40,7 +45,7 @@ function listRequests(keyspace: Keyspace, filter: SimulationFilter): readonly Ke
   )
   if (declared.length > 0) return declared
   if (keyspace.isSystem && !keyspaces) return []
-  const withReplicas = datacentersWithCopies(keyspace.cluster, replication)
+  const withReplicas = listReplicaDatacenters(keyspace.cluster, replication)
   // A keyspace that names no existing datacenter fails everywhere, and the summary has to say so.
   const clients =
     clientDatacenters ?? (withReplicas.length > 0 ? withReplicas : listClientDatacenters(keyspace.cluster))
@@ -49,12 +54,12 @@ function listRequests(keyspace: Keyspace, filter: SimulationFilter): readonly Ke
     (levels?.includes('SERIAL') || levels?.includes('LOCAL_SERIAL') ? serialOperations : defaultOperations)
   ).flatMap(operation =>
     (levels ?? (operation === 'lwt' ? (['LOCAL_SERIAL', 'SERIAL'] as const) : defaultLevels))
-      .filter(level => allowedLevels(operation).includes(level))
+      .filter(level => listAllowedLevels(operation).includes(level))
       .flatMap(level =>
         clients.map(client => ({
           operation,
           level,
-          ...commitLevelOf(operation, level),
+          ...getDefaultCommitLevel(operation, level),
           client,
           failover: [],
           isDeclared: false,
@@ -67,7 +72,7 @@ const serialOperations: readonly Operation[] = ['read', 'lwt']
 
 function listClientDatacenters(cluster: Cluster): readonly string[] {
   const { datacenters } = cluster
-  const joining = joiningNodes(cluster).datacenters
+  const joining = findJoiningNodes(cluster).datacenters
   return datacenters
     .map(({ name }) => name as string)
     .filter(name => !joining.has(name) && (name !== unknownDatacenter || datacenters.length === 1))
@@ -85,7 +90,9 @@ export function listLoginRequests(
   failoverTargets?: readonly string[],
 ): readonly WorkloadRequest[] {
   const possible = listClientDatacenters(cluster)
-  const requests = listWorkloadRequests(cluster, {}).filter(each => each.isDeclared || possible.includes(each.client))
+  const requests = listWorkloadRequests(cluster, {}).filter(
+    request => request.isDeclared || possible.includes(request.client),
+  )
   const clients = clientDatacenters ?? (requests.length > 0 ? requests.map(({ client }) => client) : possible)
   const failover = failoverTargets ?? (clientDatacenters ? [] : requests.flatMap(request => request.failover))
   return [...new Set([...clients, ...failover])].map(client => ({

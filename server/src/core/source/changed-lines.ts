@@ -1,11 +1,11 @@
 /** Line diff of two texts (Myers' algorithm, from the `diff` package), for patches and for editor edits. */
 import { diffArrays } from 'diff'
 import type { SourceFile } from './source-file.ts'
-import { spanOf } from './span.ts'
+import { createSpan } from './span.ts'
 import type { TextEdit } from './text-edit.ts'
 
 /** Lines that are replaced: `[from, to)` before by `[start, end)` after. */
-export interface Replacement {
+export interface LineReplacement {
   readonly from: number
   readonly to: number
   readonly start: number
@@ -13,11 +13,11 @@ export interface Replacement {
 }
 
 /** Each line with its line break; the last one may have none. */
-export const linesOf = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
+export const splitLinesWithBreaks = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 
 /** A deletion and an insertion that are adjacent form one replacement. */
-export function findReplacements(before: readonly string[], after: readonly string[]): readonly Replacement[] {
-  const replacements: Replacement[] = []
+export function findReplacements(before: readonly string[], after: readonly string[]): readonly LineReplacement[] {
+  const replacements: LineReplacement[] = []
   let oldLine = 0
   let newLine = 0
   for (const { added, removed, count } of diffArrays([...before], [...after])) {
@@ -31,12 +31,12 @@ export function findReplacements(before: readonly string[], after: readonly stri
 }
 
 /** The edits of whole lines that make `text` of a file. */
-export function editsTo(file: SourceFile, text: string): readonly TextEdit[] {
-  const [before, after] = [linesOf(file.text), linesOf(text)]
+export function computeLineEdits(file: SourceFile, text: string): readonly TextEdit[] {
+  const [before, after] = [splitLinesWithBreaks(file.text), splitLinesWithBreaks(text)]
   const offsets = [0]
   for (const line of before) offsets.push(offsets.at(-1)! + line.length)
   return findReplacements(before, after).map(({ from, to, start, end }) => ({
-    at: spanOf(file, offsets[from]!, offsets[to]!),
+    span: createSpan(file, offsets[from]!, offsets[to]!),
     newText: after.slice(start, end).join(''),
   }))
 }

@@ -8,50 +8,50 @@
  * an inventory 2.6 times as slow. Both exceed the limit of test/bench/keystroke-declared.bench.ts.
  */
 import type { GenerationalCache } from '../cache/generational-cache.ts'
-import { memo } from '../cache/memo.ts'
+import { memoize } from '../cache/memo.ts'
 import type { RenderedFile } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
-import { type Span, spanOf } from './span.ts'
+import { createSpan, type Span } from './span.ts'
 
 interface Excerpt extends RenderedFile {
   readonly isExcerpt: true
-  pieces: RenderedFile['pieces']
+  segments: RenderedFile['segments']
   declaration: Span
 }
 
-const keyStart = 'excerpt of '
+const keyPrefix = 'excerpt of '
 
 /**
  * Whether a cache key is that of an excerpt of one of these files. Who reads other texts of them apart may not
  * share their excerpts: these would tell the places of that reading from then on.
  */
-export function isExcerptOf(key: string, paths: ReadonlySet<string>): boolean {
-  return key.startsWith(keyStart) && paths.has(key.slice(keyStart.length, key.indexOf('\n')))
+export function isExcerptKey(key: string, paths: ReadonlySet<string>): boolean {
+  return key.startsWith(keyPrefix) && paths.has(key.slice(keyPrefix.length, key.indexOf('\n')))
 }
 
-export type Excerpts = (start: number, end: number) => RenderedFile
+export type ExcerptFactory = (start: number, end: number) => RenderedFile
 
 /**
  * Gives excerpts of one reading of a file; several of equal text are told apart by their order. The file may be an
  * excerpt itself: then `owner` tells its parts from equal ones elsewhere.
  */
-export function excerptsOf(file: SourceFile, cache: GenerationalCache, owner = ''): Excerpts {
-  const seen = new Map<string, number>()
+export function createExcerptFactory(file: SourceFile, cache: GenerationalCache, owner = ''): ExcerptFactory {
+  const countByText = new Map<string, number>()
   return (start, end) => {
     const text = file.text.slice(start, end)
-    const count = seen.get(text) ?? 0
-    seen.set(text, count + 1)
-    const key = `${keyStart}${file.path}\n${count} ${owner}\n${text}`
-    const excerpt = cache.getOrCompute(key, [], () => empty(file, text))
-    excerpt.declaration = spanOf(file, start, end)
-    excerpt.pieces = [{ end: text.length, kind: 'verbatim', from: [excerpt.declaration] }]
+    const count = countByText.get(text) ?? 0
+    countByText.set(text, count + 1)
+    const key = `${keyPrefix}${file.path}\n${count} ${owner}\n${text}`
+    const excerpt = cache.getOrCompute(key, [], () => createUnmappedExcerpt(file, text))
+    excerpt.declaration = createSpan(file, start, end)
+    excerpt.segments = [{ end: text.length, kind: 'verbatim', origins: [excerpt.declaration] }]
     return excerpt
   }
 }
 
-function empty({ path }: SourceFile, text: string): Excerpt {
-  return { path, text, isExcerpt: true, pieces: [], declaration: spanOf({ path, text }, 0, 0) }
+function createUnmappedExcerpt({ path }: SourceFile, text: string): Excerpt {
+  return { path, text, isExcerpt: true, segments: [], declaration: createSpan({ path, text }, 0, 0) }
 }
 
 /** All of an excerpt, as one place that stays the same object. */
-export const wholeExcerpt = memo((excerpt: SourceFile): Span => spanOf(excerpt, 0, excerpt.text.length))
+export const getExcerptSpan = memoize((excerpt: SourceFile): Span => createSpan(excerpt, 0, excerpt.text.length))

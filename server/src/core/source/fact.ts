@@ -2,7 +2,7 @@
  * The three values of knowledge: a fact is known, absent or unknown. Unknown is a value, not an absence: rules stay
  * silent on it.
  */
-import { sentenceWithoutSecrets } from './hidden-secret.ts'
+import { redactMessage } from './hidden-secret.ts'
 import type { Span } from './span.ts'
 
 export interface Known<T> {
@@ -17,7 +17,7 @@ export interface Absent {
 export interface Unknown {
   readonly kind: 'unknown'
   /** The missing fact in an operator's words: `no rackdc file for db3`. */
-  readonly why: string
+  readonly reason: string
   readonly span?: Span
 }
 export type Fact<T> = Known<T> | Absent | Unknown
@@ -29,9 +29,9 @@ export function known<T>(value: T, span?: Span): Known<T> {
 }
 
 /** The reason may quote what stands in a file: a key in a wrong field is hidden. */
-export function unknown(reason: string, span?: Span): Unknown {
-  const why = sentenceWithoutSecrets(reason)
-  return span ? { kind: 'unknown', why, span } : { kind: 'unknown', why }
+export function unknown(rawReason: string, span?: Span): Unknown {
+  const reason = redactMessage(rawReason)
+  return span ? { kind: 'unknown', reason, span } : { kind: 'unknown', reason }
 }
 
 /** The value when it is known, else undefined. */

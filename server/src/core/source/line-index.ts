@@ -3,7 +3,7 @@
  * one.
  */
 import { LruCache } from '../cache/lru-cache.ts'
-import { withoutEnding } from '../strings/text-ends.ts'
+import { trimEndChars } from '../strings/text-ends.ts'
 import type { SourceFile } from './source-file.ts'
 
 export interface Position {
@@ -15,7 +15,7 @@ export interface Position {
 const recentIndexes = new LruCache<SourceFile, readonly number[]>(16)
 
 /** Offsets at which lines start; the first is 0. `\r\n`, `\n` and lone `\r` end a line. */
-export function lineStarts(file: SourceFile): readonly number[] {
+export function getLineStarts(file: SourceFile): readonly number[] {
   return recentIndexes.get(file) ?? recentIndexes.set(file, findLineStarts(file))
 }
 
@@ -31,32 +31,32 @@ function findLineStarts({ text }: SourceFile): readonly number[] {
 }
 
 /** The position of an offset; offsets outside the text are clamped. */
-export function positionAt(file: SourceFile, offset: number): Position {
-  const starts = lineStarts(file)
-  const wanted = Math.max(0, Math.min(offset, file.text.length))
+export function offsetToPosition(file: SourceFile, offset: number): Position {
+  const starts = getLineStarts(file)
+  const clamped = Math.max(0, Math.min(offset, file.text.length))
   let low = 0
   let high = starts.length - 1
   while (low < high) {
     const middle = (low + high + 1) >> 1
-    if (starts[middle]! <= wanted) low = middle
+    if (starts[middle]! <= clamped) low = middle
     else high = middle - 1
   }
-  return { line: low, column: wanted - starts[low]! }
+  return { line: low, column: clamped - starts[low]! }
 }
 
 /** The offset of a position; positions outside the text are clamped. */
-export function offsetAt(file: SourceFile, position: Position): number {
-  const starts = lineStarts(file)
+export function positionToOffset(file: SourceFile, position: Position): number {
+  const starts = getLineStarts(file)
   if (position.line < 0) return 0
   if (position.line >= starts.length) return file.text.length
-  const next = starts[position.line + 1] ?? file.text.length
-  return Math.max(starts[position.line]!, Math.min(starts[position.line]! + position.column, next))
+  const nextLineStart = starts[position.line + 1] ?? file.text.length
+  return Math.max(starts[position.line]!, Math.min(starts[position.line]! + position.column, nextLineStart))
 }
 
 /** The text of a line (from 0) without its line break. */
-export function lineText(file: SourceFile, line: number): string {
-  const starts = lineStarts(file)
+export function getLineText(file: SourceFile, line: number): string {
+  const starts = getLineStarts(file)
   const start = starts[line]
   if (start === undefined) return ''
-  return withoutEnding(file.text.slice(start, starts[line + 1] ?? file.text.length), '\r\n')
+  return trimEndChars(file.text.slice(start, starts[line + 1] ?? file.text.length), '\r\n')
 }

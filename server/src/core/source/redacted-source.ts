@@ -2,23 +2,23 @@
  * A copy of a source file in which only an embedded statement is left. Findings point into this copy, so an excerpt
  * cannot show the code around the statement. Masking by keyword would miss the password in `login("admin", "x")`.
  */
-import { memo } from '../cache/memo.ts'
+import { memoize } from '../cache/memo.ts'
 import type { RenderedFile } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** A variable, an escape sequence or a format field such as `%s`, without any literal in it. */
-const plainExpression = /^[\w.,$%{}()\\\s]{1,60}$/
+const plainExpressionPattern = /^[\w.,$%{}()\\\s]{1,60}$/
 
 /** Has the path of the source file, and every line and column stays the same. */
-export const redactAround = memo((statement: RenderedFile): SourceFile => {
+export const redactAround = memoize((statement: RenderedFile): SourceFile => {
   const { path, text } = statement.declaration.file
   let redacted = ''
-  for (const { kind, from } of statement.pieces) {
-    const { start, end } = from.at(-1)!
+  for (const { kind, origins } of statement.segments) {
+    const { start, end } = origins.at(-1)!
     if (start < redacted.length) continue
-    const written = text.slice(start, end)
-    const isShown = kind === 'verbatim' || plainExpression.test(written)
-    redacted += blankOut(text.slice(redacted.length, start)) + (isShown ? written : blankOut(written, '*'))
+    const sourceText = text.slice(start, end)
+    const isShown = kind === 'verbatim' || plainExpressionPattern.test(sourceText)
+    redacted += blankOut(text.slice(redacted.length, start)) + (isShown ? sourceText : blankOut(sourceText, '*'))
   }
   return { path, text: redacted + blankOut(text.slice(redacted.length)) }
 })

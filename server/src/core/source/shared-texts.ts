@@ -5,7 +5,7 @@
  */
 import { LruCache } from '../cache/lru-cache.ts'
 import type { SourceFile } from './source-file.ts'
-import { createPieceMapper, piecesOf } from './text-pieces.ts'
+import { createPieceMapper, splitIntoPieces } from './text-pieces.ts'
 
 /** Returns an equal file that holds shared pieces instead of its own text. */
 export type FileInterner = (file: SourceFile) => SourceFile
@@ -20,7 +20,7 @@ export function createFileInterner(): FileInterner {
   const joinedTexts = new LruCache<readonly string[], string>(maxJoinedTexts)
   return ({ text, ...metadata }) => {
     if (text.length < minTextLength) return { ...metadata, text }
-    const pieces = intern(metadata.path, piecesOf(text)).map(piece => piece.text)
+    const pieces = intern(metadata.path, splitIntoPieces(text)).map(piece => piece.text)
     return {
       ...metadata,
       get text() {

@@ -7,13 +7,13 @@ export interface SourceFile {
   readonly path: string
   readonly text: string
   /** Why a host has no text of it, in words that follow a colon; then the text is empty. */
-  readonly unread?: string
+  readonly readError?: string
   /** Where the first bytes stood that are no UTF-8: the text has U+FFFD there. */
-  readonly malformedAt?: number
+  readonly invalidUtf8Offset?: number
 }
 
 /** Why a file is `unread` that is not there. */
-export const whyNotThere = 'no such file or folder'
+export const fileNotFoundError = 'no such file or folder'
 
 /** The last segment of a path. */
 export function baseName(path: string): string {
@@ -21,7 +21,7 @@ export function baseName(path: string): string {
 }
 
 /** The folder of a path without the final slash; empty for a file at the root. */
-export function folderOf(path: string): string {
+export function dirName(path: string): string {
   const slash = path.lastIndexOf('/')
   return slash < 0 ? '' : path.slice(0, slash)
 }
@@ -35,24 +35,24 @@ export function isInFolder(path: string, folder: string): boolean {
  * A path below a folder, without `.` and `..` where they can be resolved; one that begins with `/` stands for itself.
  */
 export function joinPath(folder: string, path: string): string {
-  const whole = folder === '' || path.startsWith('/') ? path : `${folder}/${path}`
+  const fullPath = folder === '' || path.startsWith('/') ? path : `${folder}/${path}`
   const parts: string[] = []
-  for (const part of whole.split('/')) {
+  for (const part of fullPath.split('/')) {
     if (part === '' || part === '.') continue
     if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()
     else parts.push(part)
   }
-  return (whole.startsWith('/') ? '/' : '') + parts.join('/')
+  return (fullPath.startsWith('/') ? '/' : '') + parts.join('/')
 }
 
 /** The longest folder that holds all paths; empty at the root. */
-export function commonFolder(paths: readonly string[]): string {
-  let shared = folderOf(paths[0] ?? '').split('/')
+export function getCommonFolder(paths: readonly string[]): string {
+  let commonParts = dirName(paths[0] ?? '').split('/')
   for (const path of paths) {
-    const other = folderOf(path).split('/')
+    const parts = dirName(path).split('/')
     let depth = 0
-    while (depth < shared.length && shared[depth] === other[depth]) depth++
-    shared = shared.slice(0, depth)
+    while (depth < commonParts.length && commonParts[depth] === parts[depth]) depth++
+    commonParts = commonParts.slice(0, depth)
   }
-  return shared.join('/')
+  return commonParts.join('/')
 }

@@ -14,7 +14,7 @@ export interface Located<T> {
   readonly span: Span
 }
 
-export function spanOf(file: SourceFile, start: number, end: number): Span {
+export function createSpan(file: SourceFile, start: number, end: number): Span {
   return { file, start, end }
 }
 
@@ -22,11 +22,11 @@ export function located<T>(value: T, span: Span): Located<T> {
   return { value, span }
 }
 
-export function textAt(span: Span): string {
+export function getSpanText(span: Span): string {
   return span.file.text.slice(span.start, span.end)
 }
 
 /** Up to its last word: blank lines between two things belong to neither. */
-export function withoutEndingBlanks({ file, start, end }: Span): Span {
-  return spanOf(file, start, start + file.text.slice(start, end).trimEnd().length)
+export function trimSpanEnd({ file, start, end }: Span): Span {
+  return createSpan(file, start, start + file.text.slice(start, end).trimEnd().length)
 }

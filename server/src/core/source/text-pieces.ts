@@ -30,27 +30,27 @@ export function createPieceMapper<V>(maxCharacters: number, compute: (piece: str
   }
 }
 
-const [lineEnd, sign] = [10, 35]
+const [lineFeed, hashSign] = [10, 35]
 
 /**
  * Together they are the text. Each begins at the start of a line: with a letter where something is set, with a comment
  * sign or a blank line behind that.
  */
-export function piecesOf(text: string): readonly string[] {
+export function splitIntoPieces(text: string): readonly string[] {
   const pieces: string[] = []
   let start = 0
   /** Where the last line ends that belongs to the setting. */
   let settingEnd = 0
-  for (let line = 0; line < text.length; ) {
-    const next = text.indexOf('\n', line) + 1 || text.length
-    const code = text.charCodeAt(line)
+  for (let lineStart = 0; lineStart < text.length; ) {
+    const nextLineStart = text.indexOf('\n', lineStart) + 1 || text.length
+    const code = text.charCodeAt(lineStart)
     if (isLetter(code)) {
       if (settingEnd > start) pieces.push(text.slice(start, settingEnd))
-      if (line > settingEnd) pieces.push(text.slice(settingEnd, line))
-      start = line
+      if (lineStart > settingEnd) pieces.push(text.slice(settingEnd, lineStart))
+      start = lineStart
     }
-    if (code !== lineEnd && code !== sign) settingEnd = next
-    line = next
+    if (code !== lineFeed && code !== hashSign) settingEnd = nextLineStart
+    lineStart = nextLineStart
   }
   if (settingEnd > start) pieces.push(text.slice(start, settingEnd))
   if (text.length > settingEnd) pieces.push(text.slice(settingEnd))

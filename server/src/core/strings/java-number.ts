@@ -1,12 +1,12 @@
 /** Numbers in texts as Java's own classes read them: what they take, programs written in Java take. */
-import { javaTrim } from './text-ends.ts'
+import { trimLikeJava } from './text-ends.ts'
 
 /**
  * `Double.valueOf`: decimal or hexadecimal with an optional type letter, surrounding blanks dropped. Undefined when
  * Java refuses it.
  */
-export function javaDouble(text: string): number | undefined {
-  const trimmed = javaTrim(text)
+export function parseJavaDouble(text: string): number | undefined {
+  const trimmed = trimLikeJava(text)
   const match =
     /^([-+]?)(?:(NaN)|(Infinity)|((?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:[eE][-+]?[0-9]+)?)[fFdD]?|0[xX]([0-9a-fA-F]*)(?:\.([0-9a-fA-F]*))?[pP]([-+]?[0-9]+)[fFdD]?)$/.exec(
       trimmed,
@@ -25,7 +25,7 @@ export function javaDouble(text: string): number | undefined {
  * `Integer.parseInt` (32 bits) or `Long.parseLong` (64 bits): one sign and digits. Undefined when Java refuses it; a
  * long is rounded as numbers are.
  */
-export function javaInteger(text: string, bits: 32 | 64): number | undefined {
+export function parseJavaInteger(text: string, bits: 32 | 64): number | undefined {
   if (!/^[+-]?\d+$/.test(text)) return undefined
   const value = BigInt(text)
   return BigInt.asIntN(bits, value) === value ? Number(value) : undefined

@@ -4,17 +4,17 @@
  * The known name nearest to `name`, if it is near enough to be meant: at most a third of the letters changed, added,
  * dropped or swapped.
  */
-export function nearestName(name: string, known: Iterable<string>): string | undefined {
+export function findClosestName(name: string, candidates: Iterable<string>): string | undefined {
   let best: string | undefined
-  let least = Math.max(1, Math.floor(name.length / 3)) + 1
-  const wanted = name.toLowerCase()
-  if (wanted.length > 100) return undefined
-  for (const candidate of known) {
-    if (Math.abs(candidate.length - name.length) >= least) continue
-    const changes = editDistance(wanted, candidate.toLowerCase(), least)
-    if (changes < least) {
+  let bestDistance = Math.max(1, Math.floor(name.length / 3)) + 1
+  const lowerName = name.toLowerCase()
+  if (lowerName.length > 100) return undefined
+  for (const candidate of candidates) {
+    if (Math.abs(candidate.length - name.length) >= bestDistance) continue
+    const distance = computeEditDistance(lowerName, candidate.toLowerCase(), bestDistance)
+    if (distance < bestDistance) {
       best = candidate
-      least = changes
+      bestDistance = distance
     }
   }
   return best
@@ -24,24 +24,25 @@ export function nearestName(name: string, known: Iterable<string>): string | und
  * Optimal string alignment distance: changes, additions, drops and swaps of neighbours. It is counted up to `enough`,
  * which most pairs of names reach within their first letters.
  */
-export function editDistance(a: string, b: string, enough = Math.max(a.length, b.length)): number {
-  if (Math.abs(a.length - b.length) >= enough) return enough
-  let before: number[] = []
-  let last: number[] = []
-  for (let j = 0; j <= Math.min(b.length, enough); j++) last.push(j)
+export function computeEditDistance(a: string, b: string, limit = Math.max(a.length, b.length)): number {
+  if (Math.abs(a.length - b.length) >= limit) return limit
+  let rowBeforeLast: number[] = []
+  let lastRow: number[] = []
+  for (let j = 0; j <= Math.min(b.length, limit); j++) lastRow.push(j)
   for (let i = 1; i <= a.length; i++) {
     const row = [i]
-    let least = i
-    for (let j = 1; j <= Math.min(b.length, i + enough); j++) {
-      const same = a[i - 1] === b[j - 1] ? 0 : 1
-      let cost = Math.min((last[j] ?? enough) + 1, row[j - 1]! + 1, last[j - 1]! + same)
-      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]) cost = Math.min(cost, before[j - 2]! + 1)
+    let rowMin = i
+    for (let j = 1; j <= Math.min(b.length, i + limit); j++) {
+      const mismatch = a[i - 1] === b[j - 1] ? 0 : 1
+      let cost = Math.min((lastRow[j] ?? limit) + 1, row[j - 1]! + 1, lastRow[j - 1]! + mismatch)
+      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1])
+        cost = Math.min(cost, rowBeforeLast[j - 2]! + 1)
       row.push(cost)
-      least = Math.min(least, cost)
+      rowMin = Math.min(rowMin, cost)
     }
-    if (least >= enough) return enough
-    before = last
-    last = row
+    if (rowMin >= limit) return limit
+    rowBeforeLast = lastRow
+    lastRow = row
   }
-  return Math.min(last[b.length]!, enough)
+  return Math.min(lastRow[b.length]!, limit)
 }

@@ -4,34 +4,34 @@
  */
 
 /** The longest ending of characters that fit. */
-export function endingOf(text: string, fits: (character: string) => boolean): string {
+export function takeSuffixWhile(text: string, predicate: (character: string) => boolean): string {
   let start = text.length
-  while (start > 0 && fits(text[start - 1]!)) start--
+  while (start > 0 && predicate(text[start - 1]!)) start--
   return text.slice(start)
 }
 
 /** Without any of these signs at the end. */
-export function withoutEnding(text: string, signs: string): string {
+export function trimEndChars(text: string, chars: string): string {
   let end = text.length
-  while (end > 0 && signs.includes(text[end - 1]!)) end--
+  while (end > 0 && chars.includes(text[end - 1]!)) end--
   return text.slice(0, end)
 }
 
 /** Without any of these signs at either end. */
-export function withoutAround(text: string, signs: string): string {
+export function trimChars(text: string, chars: string): string {
   let start = 0
-  while (start < text.length && signs.includes(text[start]!)) start++
-  return withoutEnding(text.slice(start), signs)
+  while (start < text.length && chars.includes(text[start]!)) start++
+  return trimEndChars(text.slice(start), chars)
 }
 
 /** What stands before the first such sign; the whole text where there is none. */
-export function textBefore(text: string, sign: string): string {
-  const at = text.indexOf(sign)
-  return at < 0 ? text : text.slice(0, at)
+export function substringBefore(text: string, separator: string): string {
+  const index = text.indexOf(separator)
+  return index < 0 ? text : text.slice(0, index)
 }
 
 /** java.lang.String.trim: everything up to the blank goes from both ends. */
-export function javaTrim(text: string): string {
+export function trimLikeJava(text: string): string {
   let start = 0
   let end = text.length
   while (start < end && text.charCodeAt(start) <= 0x20) start++

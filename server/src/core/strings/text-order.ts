@@ -1,6 +1,6 @@
 /** The order of texts by their UTF-16 units: the same on every machine, whatever its language. */
 
-export function compareTexts(a: string, b: string): number {
+export function compareStrings(a: string, b: string): number {
   if (a === b) return 0
   return a < b ? -1 : 1
 }

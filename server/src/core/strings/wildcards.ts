@@ -4,8 +4,8 @@
  */
 
 /** Whether `*` (any characters) and everything else (itself) match the whole word. */
-export function matchesStars(pattern: string, word: string): boolean {
-  return matchesWildcards(pattern, word, (at, character) => (pattern[at] === character ? 1 : 0))
+export function matchesStarPattern(pattern: string, text: string): boolean {
+  return matchesWildcards(pattern, text, (index, character) => (pattern[index] === character ? 1 : 0))
 }
 
 /**
@@ -17,26 +17,27 @@ export function matchesStars(pattern: string, word: string): boolean {
  */
 export function matchesWildcards(
   pattern: string,
-  word: string,
-  signsFor: (at: number, character: string) => number,
+  text: string,
+  matchElement: (index: number, character: string) => number,
 ): boolean {
-  let p = 0
-  let w = 0
-  let star = -1
-  let retry = 0
-  while (w < word.length) {
-    const signs = p < pattern.length && pattern[p] !== '*' ? signsFor(p, word[w]!) : 0
-    if (pattern[p] === '*') {
-      star = p++
-      retry = w
-    } else if (signs > 0) {
-      p += signs
-      w++
-    } else if (star >= 0) {
-      p = star + 1
-      w = ++retry
+  let patternIndex = 0
+  let textIndex = 0
+  let starIndex = -1
+  let retryIndex = 0
+  while (textIndex < text.length) {
+    const elementLength =
+      patternIndex < pattern.length && pattern[patternIndex] !== '*' ? matchElement(patternIndex, text[textIndex]!) : 0
+    if (pattern[patternIndex] === '*') {
+      starIndex = patternIndex++
+      retryIndex = textIndex
+    } else if (elementLength > 0) {
+      patternIndex += elementLength
+      textIndex++
+    } else if (starIndex >= 0) {
+      patternIndex = starIndex + 1
+      textIndex = ++retryIndex
     } else return false
   }
-  while (pattern[p] === '*') p++
-  return p >= pattern.length
+  while (pattern[patternIndex] === '*') patternIndex++
+  return patternIndex >= pattern.length
 }

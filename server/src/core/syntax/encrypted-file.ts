@@ -2,12 +2,12 @@
  * Files that hold something else than they will when they are used: encrypted as a whole, or a pointer to a text that
  * is kept elsewhere. Their node or host exists; what they say is unknown.
  */
-import { baseName, folderOf } from '../source/source-file.ts'
+import { baseName, dirName } from '../source/source-file.ts'
 
 export type Encryption = 'ansible-vault' | 'git-crypt' | 'git-lfs' | 'git-annex' | 'sops' | 'pgp' | 'age' | 'openssl'
 
 /** What each kind begins with. */
-const beginnings: readonly (readonly [Encryption, RegExp])[] = [
+const signatures: readonly (readonly [Encryption, RegExp])[] = [
   ['ansible-vault', /^\$ANSIBLE_VAULT;/],
   ['git-crypt', /^\0GITCRYPT\0/],
   ['git-lfs', /^version https:\/\/(?:git-lfs|hawser)\.github\.com\//],
@@ -19,19 +19,19 @@ const beginnings: readonly (readonly [Encryption, RegExp])[] = [
 ]
 
 /** How a text is kept from being read; undefined for one that can be. Looks at its beginning only. */
-export function encryptionOf(text: string): Encryption | undefined {
+export function detectEncryption(text: string): Encryption | undefined {
   if (!/^[\s\ufeff]*[$\0v/{\-aSU]/.test(text.slice(0, 100))) return undefined
-  const beginning = text.slice(0, 200).replace(/^[\s\ufeff]+/, '')
-  return beginnings.find(([, pattern]) => pattern.test(beginning))?.[0]
+  const prefix = text.slice(0, 200).replace(/^[\s\ufeff]+/, '')
+  return signatures.find(([, pattern]) => pattern.test(prefix))?.[0]
 }
 
 /**
  * Whether a file that cannot be read is surely what its name says. `cassandra.yml` among the variables of Ansible and
  * a `.conf` of any program are not.
  */
-export function isCertainByName(path: string): boolean {
+export function hasUnambiguousName(path: string): boolean {
   const name = baseName(path)
   if (/\.ya?ml$/i.test(name)) return name === 'cassandra.yaml' && !/(?:^|\/)(?:\w+_vars|vars|defaults)\//.test(path)
   if (!/\.conf$/i.test(name)) return true
-  return /^wg\d+\.conf$/i.test(name) || /^(?:wireguard|wg[\w-]*)$/i.test(baseName(folderOf(path)))
+  return /^wg\d+\.conf$/i.test(name) || /^(?:wireguard|wg[\w-]*)$/i.test(baseName(dirName(path)))
 }

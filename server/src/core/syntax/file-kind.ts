@@ -1,17 +1,17 @@
 /** Which parser a file gets: by its name, then by what it holds. The only place that knows names of files. */
 
-import { withoutTemplateSuffix } from '../source/placeholder.ts'
+import { stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { parseCql } from './cql/parser.ts'
 import { looksLikeCql } from './cql/recognition.ts'
 import { candidatePrefixLength, hasCandidateExtension, isSqlOrText, mentionsSchema } from './cql/schema-candidates.ts'
 import { isCqlScript } from './cql/script-recognition.ts'
-import { hasToDoWithNodes, mayDeclareNodes } from './declaring-file.ts'
-import { type Encryption, encryptionOf, isCertainByName } from './encrypted-file.ts'
+import { mayConcernNodes, mayDeclareNodes } from './declaring-file.ts'
+import { detectEncryption, type Encryption, hasUnambiguousName } from './encrypted-file.ts'
 import { mayBeImageScript, parseImageScript } from './image-script.ts'
 import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
-import { isOtherProgramsOptions } from './jvm/recognition.ts'
+import { isOtherProgramJvmOptions } from './jvm/recognition.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseProperties } from './properties/properties.ts'
 import { isVendored } from './source-code/source-role.ts'
@@ -26,8 +26,8 @@ export { candidatePrefixLength, mentionsSchema }
 export type FileKind = ParsedFile['kind']
 
 /** What a name alone promises; `undefined` when no reader wants such a file. Hosts read only files that are wanted. */
-export function kindByName(path: string): FileKind | undefined {
-  const name = baseName(withoutTemplateSuffix(path)).toLowerCase()
+export function detectFileKindByName(path: string): FileKind | undefined {
+  const name = baseName(stripTemplateSuffix(path)).toLowerCase()
   if (name === 'foretell.yaml' || name === 'foretell.yml') return 'foretell-yaml'
   if (/cassandra-rackdc\.properties(?:\.\d{1,3})?$/.test(name)) return 'rackdc'
   if (/cassandra-topology\.properties$/.test(name)) return 'topology'
@@ -42,8 +42,8 @@ export function kindByName(path: string): FileKind | undefined {
 }
 
 /** Whether a host has to read a file, by its path. */
-export function isRead(path: string): boolean {
-  return hasCandidateExtension(path) || kindByName(path) !== undefined || mayDeclareNodes(path)
+export function shouldReadFile(path: string): boolean {
+  return hasCandidateExtension(path) || detectFileKindByName(path) !== undefined || mayDeclareNodes(path)
 }
 
 /** Whether a file is read only because it may hold a schema. Hosts drop it unless it mentions one. */
@@ -53,15 +53,15 @@ export function isSchemaCandidate(path: string): boolean {
 }
 
 /** Whether a file that was read only for what it may declare has nothing to declare. */
-export function isIdle(file: SourceFile): boolean {
+export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
   if (isSchemaCandidate(path)) return !mentionsSchema(path, file.text)
-  const kind = kindByName(path)
+  const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
-  return isUndecided && !hasToDoWithNodes(path, file.text)
+  return isUndecided && !mayConcernNodes(path, file.text)
 }
 
-const namedByUse: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
+const wellKnownKinds: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
   'foretell-yaml',
   'cassandra-yaml',
   'rackdc',
@@ -74,38 +74,46 @@ const namedByUse: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
  * Whether a file has a name that Cassandra or WireGuard itself looks for. Such a file counts although git ignores it:
  * what holds keys is kept out of repositories on purpose, and still is what the host runs with.
  */
-export function isNameOfConfiguration(path: string): boolean {
-  return namedByUse.has(kindByName(path)) || /^(?:wg\d+\.conf|\.env)$/i.test(baseName(withoutTemplateSuffix(path)))
+export function isWellKnownConfigName(path: string): boolean {
+  return (
+    wellKnownKinds.has(detectFileKindByName(path)) ||
+    /^(?:wg\d+\.conf|\.env)$/i.test(baseName(stripTemplateSuffix(path)))
+  )
 }
 
 /** Parses a file as what it is. Always answers. */
-export function parseFile(file: SourceFile, known?: BlockCache): ParsedFile {
-  const encryption = encryptionOf(file.text)
-  return encryption ? parseEncrypted(file, encryption) : parseReadable(file, known)
+export function parseFile(file: SourceFile, blockCache?: BlockCache): ParsedFile {
+  const encryption = detectEncryption(file.text)
+  return encryption ? parseEncrypted(file, encryption) : parsePlainText(file, blockCache)
 }
 
 /** As a file of its name that says nothing, and may say anything. */
 function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
-  const kind = kindByName(file.path)
-  const nothing = { path: file.path, text: '' }
-  const isKnown = isCertainByName(withoutTemplateSuffix(file.path))
-  switch (isKnown ? kind : undefined) {
+  const kind = detectFileKindByName(file.path)
+  const emptyFile = { path: file.path, text: '' }
+  const isNameUnambiguous = hasUnambiguousName(stripTemplateSuffix(file.path))
+  switch (isNameUnambiguous ? kind : undefined) {
     case 'cassandra-yaml':
-      return { ...parseCassandraYaml(nothing), file, keysMayBeElsewhere: true, encryption }
+      return { ...parseCassandraYaml(emptyFile), file, keysMayBeElsewhere: true, encryption }
     case 'rackdc':
     case 'topology':
-      return { ...parseProperties(nothing, kind as 'rackdc' | 'topology'), file, keysMayBeElsewhere: true, encryption }
+      return {
+        ...parseProperties(emptyFile, kind as 'rackdc' | 'topology'),
+        file,
+        keysMayBeElsewhere: true,
+        encryption,
+      }
     case 'wireguard': {
-      const host = parseWireGuard(nothing)
-      const unread = { ...host.interface, addressesUnknown: true }
-      return { ...host, file, interface: unread, linesMayBeElsewhere: true, encryption }
+      const parsed = parseWireGuard(emptyFile)
+      const iface = { ...parsed.interface, addressesUnknown: true }
+      return { ...parsed, file, interface: iface, linesMayBeElsewhere: true, encryption }
     }
     case 'jvm-options':
-      return { ...parseJvmOptions(nothing), file, template: true, encryption }
+      return { ...parseJvmOptions(emptyFile), file, template: true, encryption }
     case 'cassandra-env':
-      return { ...parseEnvironmentScript(nothing), file, template: true, encryption }
+      return { ...parseEnvironmentScript(emptyFile), file, template: true, encryption }
     case 'cql':
-      return { ...parseCql(nothing), file, encryption }
+      return { ...parseCql(emptyFile), file, encryption }
     case 'foretell-yaml':
       return parseForetellYaml(file)
     default:
@@ -113,8 +121,8 @@ function parseEncrypted(file: SourceFile, encryption: Encryption): ParsedFile {
   }
 }
 
-function parseReadable(file: SourceFile, known: BlockCache | undefined): ParsedFile {
-  switch (kindByName(file.path)) {
+function parsePlainText(file: SourceFile, blockCache: BlockCache | undefined): ParsedFile {
+  switch (detectFileKindByName(file.path)) {
     case 'foretell-yaml':
       return parseForetellYaml(file)
     case 'rackdc':
@@ -124,10 +132,10 @@ function parseReadable(file: SourceFile, known: BlockCache | undefined): ParsedF
     case 'cassandra-env':
       return parseEnvironmentScript(file)
     case 'jvm-options':
-      if (!isOtherProgramsOptions(file)) return parseJvmOptions(file)
+      if (!isOtherProgramJvmOptions(file)) return parseJvmOptions(file)
       break
     case 'cassandra-yaml':
-      if (looksLikeCassandraYaml(file)) return parseCassandraYaml(file, known)
+      if (looksLikeCassandraYaml(file)) return parseCassandraYaml(file, blockCache)
       break
     case 'wireguard':
       if (looksLikeWireGuard(file.path, file.text)) return parseWireGuard(file)
@@ -147,6 +155,6 @@ function parseReadable(file: SourceFile, known: BlockCache | undefined): ParsedF
 }
 
 function isCqlScriptByContent(file: SourceFile): boolean {
-  const path = withoutTemplateSuffix(file.path)
+  const path = stripTemplateSuffix(file.path)
   return isSqlOrText(path) && !isVendored(path) && mentionsSchema(path, file.text) && isCqlScript(file.text)
 }

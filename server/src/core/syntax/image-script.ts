@@ -2,8 +2,8 @@
  * What builds or starts a container image: Dockerfiles, and scripts that write into a cassandra.yaml. Only the settings
  * that they name count: what the file says of those is not what Cassandra gets.
  */
-import { linesAccepting, newestName } from '../catalog/settings-catalogue.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../source/source-file.ts'
+import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalogue.ts'
+import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
 
 export interface ParsedImageScript {
   readonly kind: 'image-script'
@@ -22,36 +22,36 @@ export function mayBeImageScript(name: string): boolean {
 }
 
 /** Scripts are small; of anything bigger only the beginning is read. */
-const farEnough = 200_000
+const maxScanLength = 200_000
 
 /** What the official image's entry point writes at every start. */
-const officialSettings = `rpc_address listen_address broadcast_address broadcast_rpc_address seed_provider
+const officialImageSettings = `rpc_address listen_address broadcast_address broadcast_rpc_address seed_provider
   cluster_name endpoint_snitch num_tokens start_rpc`.split(/\s+/)
-const officialImage =
+const officialImagePattern =
   /^[ \t]*FROM[ \t]+(?:--platform=\S{1,40}[ \t]+)?(?:docker\.io\/)?(?:library\/)?cassandra(?::|@|[ \t\r]|$)/im
 
 /** Undefined when it has nothing to do with a cassandra.yaml. */
 export function parseImageScript(file: SourceFile): ParsedImageScript | undefined {
   const isDockerfile = /dockerfile|containerfile/i.test(baseName(file.path))
-  const text = file.text.slice(0, farEnough).replace(/^[ \t]*#.*$/gm, '')
+  const text = file.text.slice(0, maxScanLength).replace(/^[ \t]*#.*$/gm, '')
   if (!/cassandra/i.test(text)) return undefined
-  const settings = new Set(settingsWrittenBy(text))
-  if (isDockerfile && officialImage.test(text) && !/^[ \t]*ENTRYPOINT\b/im.test(text))
-    for (const name of officialSettings) settings.add(name)
+  const settings = new Set(findWrittenSettings(text))
+  if (isDockerfile && officialImagePattern.test(text) && !/^[ \t]*ENTRYPOINT\b/im.test(text))
+    for (const name of officialImageSettings) settings.add(name)
   if (!isDockerfile && settings.size === 0) return undefined
   return {
     kind: 'image-script',
     file,
     isDockerfile,
     settings,
-    sources: isDockerfile ? sourcesOf(text) : [],
+    sources: isDockerfile ? listCopySources(text) : [],
     problems: [],
   }
 }
 
 /** Newest names of the settings of a cassandra.yaml that a script writes. */
-export function settingsWrittenBy(script: string): ReadonlySet<string> {
-  return new Set(writesYaml(script) ? settingsNamedIn(script) : [])
+export function findWrittenSettings(script: string): ReadonlySet<string> {
+  return new Set(writesYaml(script) ? findMentionedSettings(script) : [])
 }
 
 /** It names the file and has a tool that changes text, or variables that are meant for it. */
@@ -63,20 +63,20 @@ function writesYaml(text: string): boolean {
 }
 
 /** Settings by their own names, by variables such as `CASSANDRA_NUM_TOKENS`, and the seeds by any of theirs. */
-function* settingsNamedIn(text: string): Generator<string> {
+function* findMentionedSettings(text: string): Generator<string> {
   for (const word of new Set(text.match(/[A-Za-z][A-Za-z0-9_]{2,99}/g))) {
     const name = word.replace(/^CASSANDRA_/, '').toLowerCase()
     if (/^(?:seeds?|seed_provider|class_name)$/.test(name)) yield 'seed_provider'
-    else if (name.includes('_') && linesAccepting(name).length > 0) yield newestName(name)
+    else if (name.includes('_') && listSeriesWithSetting(name).length > 0) yield getLatestSettingName(name)
   }
 }
 
 /** The first words of COPY and ADD, in both forms; the last one is where they go. */
-function sourcesOf(text: string): readonly string[] {
-  const whole = text.replace(/\\\r?\n/g, ' ')
-  return [...whole.matchAll(/^[ \t]*(?:COPY|ADD)[ \t]+(.+)$/gim)].flatMap(match => {
-    const words = (match[1]!.match(/[^\s[\],"]+/g) ?? []).filter(word => !word.startsWith('--'))
-    return /--from=/.test(match[1]!) ? [] : words.slice(0, -1)
+function listCopySources(text: string): readonly string[] {
+  const unwrapped = text.replace(/\\\r?\n/g, ' ')
+  return [...unwrapped.matchAll(/^[ \t]*(?:COPY|ADD)[ \t]+(.+)$/gim)].flatMap(match => {
+    const args = (match[1]!.match(/[^\s[\],"]+/g) ?? []).filter(arg => !arg.startsWith('--'))
+    return /--from=/.test(match[1]!) ? [] : args.slice(0, -1)
   })
 }
 
@@ -84,23 +84,23 @@ function sourcesOf(text: string): readonly string[] {
  * Whether a Dockerfile puts a file into its image. The folder that is built from is its own or one above; from there a
  * path must be named, not just everything.
  */
-export function putsIntoImage({ file, sources }: ParsedImageScript, path: string): boolean {
-  const own = folderOf(file.path)
-  for (let context = own; ; context = folderOf(context)) {
+export function copiesIntoImage({ file, sources }: ParsedImageScript, path: string): boolean {
+  const dockerfileFolder = dirName(file.path)
+  for (let context = dockerfileFolder; ; context = dirName(context)) {
     for (const source of sources) {
-      const from = joinPath(context, source.replace(/^\/+/, ''))
-      if (from === context && context !== own) continue
-      if (isCovered(path, from)) return true
+      const sourcePath = joinPath(context, source.replace(/^\/+/, ''))
+      if (sourcePath === context && context !== dockerfileFolder) continue
+      if (matchesSource(path, sourcePath)) return true
     }
     if (context === '') return false
   }
 }
 
 /** By its own path, that of a folder above it, or a pattern with `*` in its last part. */
-function isCovered(path: string, from: string): boolean {
-  if (from === '' || path === from || path.startsWith(`${from}/`)) return true
-  const star = from.indexOf('*')
+function matchesSource(path: string, sourcePath: string): boolean {
+  if (sourcePath === '' || path === sourcePath || path.startsWith(`${sourcePath}/`)) return true
+  const star = sourcePath.indexOf('*')
   if (star < 0) return false
-  const rest = from.slice(star + 1)
-  return path.startsWith(from.slice(0, star)) && (rest.includes('*') || path.endsWith(rest))
+  const rest = sourcePath.slice(star + 1)
+  return path.startsWith(sourcePath.slice(0, star)) && (rest.includes('*') || path.endsWith(rest))
 }

@@ -11,11 +11,11 @@ export interface MergeConflict {
 
 /** The first conflict, from its opening mark to the end of its closing line; undefined when there is none. */
 export function findMergeConflict(file: SourceFile): MergeConflict | undefined {
-  const opening = lineBeginningWith(file.text, '<<<<<<< ', 0)
+  const opening = findLineStartingWith(file.text, '<<<<<<< ', 0)
   if (opening < 0) return undefined
-  const middle = lineBeginningWith(file.text, '=======', opening)
-  if (middle < 0) return undefined
-  const closing = lineBeginningWith(file.text, '>>>>>>> ', middle)
+  const separator = findLineStartingWith(file.text, '=======', opening)
+  if (separator < 0) return undefined
+  const closing = findLineStartingWith(file.text, '>>>>>>> ', separator)
   if (closing < 0) return undefined
   const lineEnd = file.text.slice(opening, opening + 400).search(/[\r\n]/)
   return {
@@ -24,10 +24,10 @@ export function findMergeConflict(file: SourceFile): MergeConflict | undefined {
   }
 }
 
-function lineBeginningWith(text: string, mark: string, from: number): number {
-  for (let at = text.indexOf(mark, from); at >= 0; at = text.indexOf(mark, at + 1)) {
-    const before = text[at - 1]
-    if (before === undefined || before === '\n' || before === '\r') return at
+function findLineStartingWith(text: string, marker: string, from: number): number {
+  for (let offset = text.indexOf(marker, from); offset >= 0; offset = text.indexOf(marker, offset + 1)) {
+    const previous = text[offset - 1]
+    if (previous === undefined || previous === '\n' || previous === '\r') return offset
   }
   return -1
 }

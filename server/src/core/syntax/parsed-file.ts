@@ -21,7 +21,7 @@ export interface ParsedCassandraYaml {
   /** Loops, includes or whole-line expressions, or a fragment: "key is absent" is unknown. */
   readonly keysMayBeElsewhere: boolean
   /** Newest names of the settings of which "is absent" is unknown: scripts of an image write them. */
-  readonly keysElsewhere?: ReadonlySet<string>
+  readonly keysSetByImage?: ReadonlySet<string>
   /** The shell script that fills the file in for each node, or gives the same file to several nodes. */
   readonly provisioning?: { readonly script: string; readonly action: 'fills' | 'shares' }
   /**
@@ -39,12 +39,12 @@ export interface ParsedForetellYaml {
   readonly problems: readonly (YamlProblem | MergeConflict)[]
 }
 
-export interface Unrecognised {
+export interface UnrecognizedFile {
   readonly kind: 'unrecognised'
   readonly file: SourceFile
   readonly problems: readonly never[]
   /** What its reader threw. */
-  readonly failure?: unknown
+  readonly error?: unknown
 }
 
 export type ParsedFile = (
@@ -56,7 +56,7 @@ export type ParsedFile = (
   | ParsedEnvironmentScript
   | ParsedForetellYaml
   | ParsedImageScript
-  | Unrecognised
+  | UnrecognizedFile
 ) & {
   /** The text cannot be read as it stands: its kind is that of its name, and all that it says is unknown. */
   readonly encryption?: Encryption

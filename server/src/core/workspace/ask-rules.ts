@@ -3,56 +3,56 @@
  * of the same thing.
  */
 
-import { memo, memoizeGenerator, once } from '../cache/memo.ts'
-import type { Release } from '../catalog/release.ts'
+import { lazy, memoize, memoizeGenerator } from '../cache/memo.ts'
+import type { CassandraVersion } from '../catalog/release.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import type { Pair } from '../changes/pair-up.ts'
-import type { Slices } from '../control-flow/in-slices.ts'
-import type { UnnamedFinding } from '../findings/finding.ts'
-import { findingOf } from '../findings/finding-of-report.ts'
+import type { Task } from '../control-flow/in-slices.ts'
+import type { RawFinding } from '../findings/finding.ts'
+import { createFinding } from '../findings/finding-of-report.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
-import type { ForetellSubject } from '../model/foretell-subject.ts'
+import type { ProjectSubject } from '../model/foretell-subject.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
-import { fileThing, type Thing } from '../model/thing.ts'
+import { type Entity, fileEntity } from '../model/thing.ts'
 import { allRules } from '../rules/all-rules.ts'
-import type { AnyRule, Report, Rule, Scope, Subjects } from '../rules/rule.ts'
+import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
-import { foreignDistribution } from '../validation/cassandra-yaml/other-products.ts'
-import { failedRule, placeOfSubject } from './failed-rule.ts'
+import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
+import { createRuleErrorFinding, getSubjectSpan } from './failed-rule.ts'
 
 /** What a rule asks of one kind of subject. */
-interface Question<S extends Scope> {
+interface RuleCheck<S extends RuleScope> {
   readonly rule: AnyRule
-  readonly ask: (subject: Subjects[S]) => Iterable<Report>
+  readonly run: (subject: RuleSubjects[S]) => Iterable<Violation>
 }
 
-function questionsOfRule(rule: AnyRule, scope: Scope): readonly Question<Scope>[] {
+function listRuleChecks(rule: AnyRule, scope: RuleScope): readonly RuleCheck<RuleScope>[] {
   const { checkFile } = rule
   return [
-    ...(rule.scope === scope ? [{ rule, ask: (rule as unknown as Rule<Scope>).check }] : []),
-    ...(checkFile && scope === 'file' ? [{ rule, ask: checkFile as Question<Scope>['ask'] }] : []),
+    ...(rule.scope === scope ? [{ rule, run: (rule as unknown as Rule<RuleScope>).check }] : []),
+    ...(checkFile && scope === 'file' ? [{ rule, run: checkFile as RuleCheck<RuleScope>['run'] }] : []),
   ]
 }
 
-const questions = once(() => new Map<Scope, readonly Question<Scope>[]>())
+const getChecksByScope = lazy(() => new Map<RuleScope, readonly RuleCheck<RuleScope>[]>())
 
-function questionsOf<S extends Scope>(scope: S): readonly Question<S>[] {
-  const known = questions().get(scope) ?? allRules.flatMap(rule => questionsOfRule(rule, scope))
-  questions().set(scope, known)
-  return known as readonly Question<S>[]
+function getChecks<S extends RuleScope>(scope: S): readonly RuleCheck<S>[] {
+  const checks = getChecksByScope().get(scope) ?? allRules.flatMap(rule => listRuleChecks(rule, scope))
+  getChecksByScope().set(scope, checks)
+  return checks as readonly RuleCheck<S>[]
 }
 
-export const checkFile = memo((subject: FileSubject) => check('file', subject, subject.release))
-export const checkNode = memo((node: Node) => {
-  const found = check('node', node, node.release)
-  return isForeign(node) ? withoutSettings(found) : found
+export const checkFile = memoize((subject: FileSubject) => checkSubject('file', subject, subject.version))
+export const checkNode = memoize((node: Node) => {
+  const findings = checkSubject('node', node, node.version)
+  return isOtherProduct(node) ? dropSettingsFindings(findings) : findings
 })
-export const checkTemplate = memo((template: Node) =>
-  (template.standing === 'template' ? (allRules as readonly AnyRule[]) : []).flatMap(rule =>
+export const checkTemplate = memoize((template: Node) =>
+  (template.role === 'template' ? (allRules as readonly AnyRule[]) : []).flatMap(rule =>
     rule.checkTemplate
-      ? answersOf(
+      ? collectFindings(
           rule,
           () => rule.checkTemplate!(template),
           () => template.span,
@@ -61,12 +61,12 @@ export const checkTemplate = memo((template: Node) =>
       : [],
   ),
 )
-export const checkTemplateEdit = memo((edit: Pair<Node>) =>
-  edit.after.standing !== 'template' || edit.before === edit.after
-    ? nothingFound
+export const checkTemplateEdit = memoize((edit: Pair<Node>) =>
+  edit.after.role !== 'template' || edit.before === edit.after
+    ? noFindings
     : (allRules as readonly AnyRule[]).flatMap(rule =>
         rule.checkTemplateEdit
-          ? answersOf(
+          ? collectFindings(
               rule,
               () => rule.checkTemplateEdit!(edit),
               () => edit.after.span,
@@ -79,104 +79,107 @@ export const checkTemplateEdit = memo((edit: Pair<Node>) =>
  * What is said of a node by its settings: of another product's file that would be guesses
  * (`migration/unsupported-distribution`).
  */
-const ofSettings = /^(?:settings|disk|hints|timeouts|compaction|streaming|detection)\//
-const withoutSettings = (found: readonly UnnamedFinding[]) => found.filter(({ rule }) => !ofSettings.test(rule))
-const isForeign = (node: Node) =>
-  node.yaml !== undefined && !node.release.stated && foreignDistribution(node.yaml) !== undefined
-export const checkMesh = memo((mesh: Mesh) => check('mesh', mesh, undefined))
-export const checkForetell = memo((subject: ForetellSubject) => check('foretell', subject, undefined))
-export const checkKeyspace = memo((keyspace: Keyspace) => check('keyspace', keyspace, keyspace.release))
-export const checkChange = memo((change: ChangedCluster) => check('change', change, change.after.release))
-const checkDatacenter = memo((datacenter: Datacenter) => check('datacenter', datacenter, datacenter.cluster.release))
+const settingsRulePattern = /^(?:settings|disk|hints|timeouts|compaction|streaming|detection)\//
+const dropSettingsFindings = (findings: readonly RawFinding[]) =>
+  findings.filter(({ rule }) => !settingsRulePattern.test(rule))
+const isOtherProduct = (node: Node) =>
+  node.yaml !== undefined && !node.version.stated && detectOtherProduct(node.yaml) !== undefined
+export const checkMesh = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
+export const checkProject = memoize((subject: ProjectSubject) => checkSubject('foretell', subject, undefined))
+export const checkKeyspace = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
+export const checkChange = memoize((change: ChangedCluster) => checkSubject('change', change, change.after.version))
+const checkDatacenter = memoize((datacenter: Datacenter) =>
+  checkSubject('datacenter', datacenter, datacenter.cluster.version),
+)
 
 /** In slices: rules about a cluster ask all of its nodes, and what each of its keyspaces survives. */
-export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Slices<readonly UnnamedFinding[]> {
-  const found: UnnamedFinding[] = []
-  const asked: Asked<'cluster'> = {
+export const checkCluster = memoizeGenerator(function* (cluster: Cluster): Task<readonly RawFinding[]> {
+  const findings: RawFinding[] = []
+  const context: CheckContext<'cluster'> = {
     scope: 'cluster',
     subject: cluster,
-    release: cluster.release,
-    things: thingsOfSubject('cluster', cluster),
+    version: cluster.version,
+    entities: getSubjectEntities('cluster', cluster),
   }
-  for (const question of questionsOf('cluster')) {
-    found.push(...answersTo(question, asked))
-    yield `asking ${question.rule.id} of ${cluster.name}`
+  for (const ruleCheck of getChecks('cluster')) {
+    findings.push(...runCheck(ruleCheck, context))
+    yield `asking ${ruleCheck.rule.id} of ${cluster.name}`
   }
   for (const datacenter of cluster.datacenters) {
-    found.push(...checkDatacenter(datacenter))
+    findings.push(...checkDatacenter(datacenter))
     yield `judging datacenter ${datacenter.name}`
   }
   for (const keyspace of cluster.keyspaces) {
-    found.push(...checkKeyspace(keyspace))
+    findings.push(...checkKeyspace(keyspace))
     yield `judging keyspace ${keyspace.name}`
   }
-  return cluster.nodes.every(isForeign) ? withoutSettings(found) : found
+  return cluster.nodes.every(isOtherProduct) ? dropSettingsFindings(findings) : findings
 })
 
-const nothingFound: readonly UnnamedFinding[] = []
+const noFindings: readonly RawFinding[] = []
 
 /** Nobody reads more of one rule about one thing; a hostile file would have millions. */
-const mostOfOneRule = 2000
+const maxFindingsPerRule = 2000
 
-function check<S extends Scope>(
+function checkSubject<S extends RuleScope>(
   scope: S,
-  subject: Subjects[S],
-  release: Release | undefined,
-): readonly UnnamedFinding[] {
-  const found: UnnamedFinding[] = []
-  const asked: Asked<S> = { scope, subject, release, things: thingsOfSubject(scope, subject) }
-  for (const question of questionsOf(scope)) for (const finding of answersTo(question, asked)) found.push(finding)
-  return found
+  subject: RuleSubjects[S],
+  version: CassandraVersion | undefined,
+): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  const context: CheckContext<S> = { scope, subject, version, entities: getSubjectEntities(scope, subject) }
+  for (const ruleCheck of getChecks(scope)) for (const finding of runCheck(ruleCheck, context)) findings.push(finding)
+  return findings
 }
 
-interface Asked<S extends Scope> {
+interface CheckContext<S extends RuleScope> {
   readonly scope: S
-  readonly subject: Subjects[S]
-  readonly release: Release | undefined
+  readonly subject: RuleSubjects[S]
+  readonly version: CassandraVersion | undefined
   /** What a finding is about when its rule does not say. */
-  readonly things: readonly Thing[]
+  readonly entities: readonly Entity[]
 }
 
 /** A rule of some releases speaks only when every line that the subject may be is among them. */
-function answersTo<S extends Scope>(
-  { rule, ask }: Question<S>,
-  { scope, subject, release, things }: Asked<S>,
-): readonly UnnamedFinding[] {
-  const { releases } = rule
-  if (releases !== 'all' && release && !release.candidates.every(line => releases.includes(line))) return nothingFound
-  return answersOf(
+function runCheck<S extends RuleScope>(
+  { rule, run }: RuleCheck<S>,
+  { scope, subject, version, entities }: CheckContext<S>,
+): readonly RawFinding[] {
+  const { versions } = rule
+  if (versions !== 'all' && version && !version.candidates.every(series => versions.includes(series))) return noFindings
+  return collectFindings(
     rule,
-    () => ask(subject),
-    () => placeOfSubject(scope, subject),
-    things,
+    () => run(subject),
+    () => getSubjectSpan(scope, subject),
+    entities,
   )
 }
 
 /** What one rule reports, and where it fails, that it did: the others go on. */
-function answersOf(
+function collectFindings(
   rule: AnyRule,
-  ask: () => Iterable<Report>,
-  place: () => Span,
-  things: readonly Thing[],
-): readonly UnnamedFinding[] {
+  run: () => Iterable<Violation>,
+  getErrorSpan: () => Span,
+  entities: readonly Entity[],
+): readonly RawFinding[] {
   // Most rules have nothing to say of most things.
-  let found: UnnamedFinding[] | undefined
+  let findings: RawFinding[] | undefined
   try {
-    for (const report of ask()) {
-      found ??= []
-      if (found.length === mostOfOneRule) break
-      found.push(findingOf(rule, report, things))
+    for (const violation of run()) {
+      findings ??= []
+      if (findings.length === maxFindingsPerRule) break
+      findings.push(createFinding(rule, violation, entities))
     }
   } catch (error) {
-    found ??= []
-    found.push(failedRule(rule, error, place(), things))
+    findings ??= []
+    findings.push(createRuleErrorFinding(rule, error, getErrorSpan(), entities))
   }
-  return found ?? nothingFound
+  return findings ?? noFindings
 }
 
-function thingsOfSubject<S extends Scope>(scope: S, subject: Subjects[S]): readonly Thing[] {
-  if (scope === 'file') return [fileThing((subject as FileSubject).parsed.file)]
-  if (scope === 'foretell') return [fileThing((subject as ForetellSubject).declared.file!)]
+function getSubjectEntities<S extends RuleScope>(scope: S, subject: RuleSubjects[S]): readonly Entity[] {
+  if (scope === 'file') return [fileEntity((subject as FileSubject).parsed.file)]
+  if (scope === 'foretell') return [fileEntity((subject as ProjectSubject).config.file!)]
   if (scope === 'change') return [(subject as ChangedCluster).after]
   return scope === 'mesh' ? (subject as Mesh).hosts.slice(0, 1) : [subject as Node | Datacenter | Cluster | Keyspace]
 }

@@ -1,11 +1,11 @@
 /** Every file of a model as rules about files are shown it. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
-import type { Release } from '../catalog/release.ts'
+import type { CassandraVersion } from '../catalog/release.ts'
 import { type Model, serializeRelease } from '../model/build-model.ts'
-import type { FileSubject, UnreadFile } from '../model/file-subject.ts'
-import { nodesByFile } from '../model/node/node.ts'
-import { declarationsOf } from '../model/project-config/foretell-yaml.ts'
+import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
+import { indexNodesByFile } from '../model/node/node.ts'
+import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 /**
@@ -19,24 +19,24 @@ export function createFileSubjects(
   cache: GenerationalCache,
 ): ReadonlyMap<ParsedFile, FileSubject> {
   const subjects = new Map<ParsedFile, FileSubject>()
-  const [nodesOf, templatesOf] = [nodesByFile(model.nodes), nodesByFile(model.templates)]
-  const releases = new Map<string, Release>()
+  const [getNodes, getTemplates] = [indexNodesByFile(model.nodes), indexNodesByFile(model.templates)]
+  const schemaVersions = new Map<string, CassandraVersion>()
   for (const keyspace of model.keyspaces)
-    if (keyspace.cluster) releases.set(keyspace.statement.file.path, keyspace.release)
-  const whyUnread = new Map<string, string>()
-  for (const { file } of files) if (file.unread !== undefined) whyUnread.set(file.path, file.unread)
+    if (keyspace.cluster) schemaVersions.set(keyspace.statement.file.path, keyspace.version)
+  const readErrors = new Map<string, string>()
+  for (const { file } of files) if (file.readError !== undefined) readErrors.set(file.path, file.readError)
   for (const parsed of files) {
     const { path } = parsed.file
-    const declared = model.declared.declaredFor(path)
-    const unread = unreadFilesOf(parsed, whyUnread)
-    const underlayMtu = declared.underlayMtu?.value
-    const owner = nodesOf(path).at(-1) ?? templatesOf(path).at(-1)
-    const release = owner?.release ?? releases.get(path) ?? model.releaseOfOthers(path)
-    const wireguardTools = owner?.declared.wireguardTools ?? declared.wireguardTools
-    const isCassandraNodes = isolated ? undefined : owner !== undefined
-    const reasons = unread.map(({ why }) => why).join()
-    const inputs = [parsed, serializeRelease(release), wireguardTools, isCassandraNodes, underlayMtu, reasons]
-    const create = (): FileSubject => ({ parsed, release, wireguardTools, isCassandraNodes, underlayMtu, unread })
+    const config = model.configs.getConfig(path)
+    const unreadableFiles = listUnreadFiles(parsed, readErrors)
+    const underlayMtu = config.underlayMtu?.value
+    const owner = getNodes(path).at(-1) ?? getTemplates(path).at(-1)
+    const version = owner?.version ?? schemaVersions.get(path) ?? model.getFallbackVersion(path)
+    const wireguardTools = owner?.config.wireguardTools ?? config.wireguardTools
+    const belongsToNode = isolated ? undefined : owner !== undefined
+    const reasons = unreadableFiles.map(({ reason }) => reason).join()
+    const inputs = [parsed, serializeRelease(version), wireguardTools, belongsToNode, underlayMtu, reasons]
+    const create = (): FileSubject => ({ parsed, version, wireguardTools, belongsToNode, underlayMtu, unreadableFiles })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
   cache.endGeneration()
@@ -46,15 +46,15 @@ export function createFileSubjects(
 /** The subject for an edited version of its file. Undefined if the subject has spans in the old text. */
 export function withParsedFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
   if (subject.parsed === parsed) return subject
-  return subject.unread?.length ? undefined : { ...subject, parsed }
+  return subject.unreadableFiles?.length ? undefined : { ...subject, parsed }
 }
 
-const noFiles: readonly UnreadFile[] = []
+const noFiles: readonly UnreadableFile[] = []
 
-function unreadFilesOf(parsed: ParsedFile, whyUnread: ReadonlyMap<string, string>): readonly UnreadFile[] {
-  if (parsed.kind !== 'foretell-yaml' || whyUnread.size === 0) return noFiles
-  return declarationsOf(parsed).files.flatMap(one => {
-    const why = whyUnread.get(one.path)
-    return why === undefined ? [] : [{ ...one, why }]
+function listUnreadFiles(parsed: ParsedFile, readErrors: ReadonlyMap<string, string>): readonly UnreadableFile[] {
+  if (parsed.kind !== 'foretell-yaml' || readErrors.size === 0) return noFiles
+  return getProjectConfig(parsed).files.flatMap(reference => {
+    const reason = readErrors.get(reference.path)
+    return reason === undefined ? [] : [{ ...reference, reason }]
   })
 }

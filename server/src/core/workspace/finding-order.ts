@@ -1,21 +1,21 @@
 /** The order in which findings are shown everywhere: by file, by place in it, by rule. */
-import type { UnnamedFinding } from '../findings/finding.ts'
-import { compareTexts } from '../strings/text-order.ts'
+import type { RawFinding } from '../findings/finding.ts'
+import { compareStrings } from '../strings/text-order.ts'
 
 /** `nameOf`: what a path is shown as, where the list shows another path than the workspace has. */
-export function compareByPlace(
-  a: UnnamedFinding,
-  b: UnnamedFinding,
-  nameOf: (path: string) => string = asItIs,
+export function compareByLocation(
+  a: RawFinding,
+  b: RawFinding,
+  toDisplayPath: (path: string) => string = identity,
 ): number {
   return (
-    compareTexts(nameOf(a.span.file.path), nameOf(b.span.file.path)) ||
+    compareStrings(toDisplayPath(a.span.file.path), toDisplayPath(b.span.file.path)) ||
     a.span.start - b.span.start ||
     a.span.end - b.span.end ||
-    compareTexts(a.rule, b.rule)
+    compareStrings(a.rule, b.rule)
   )
 }
 
-function asItIs(path: string): string {
+function identity(path: string): string {
   return path
 }

@@ -3,35 +3,35 @@
  * number of nodes, although it has neither the name nor the placeholder syntax of a template.
  */
 
-import { memoByKey } from '../cache/memo.ts'
+import { memoizeByKey } from '../cache/memo.ts'
 import {
   type ProvisioningScript,
   parseProvisioningScript,
   type Substitution,
 } from '../deployments/provisioning-script.ts'
-import { isLoopback, normaliseAddress } from '../ip/ip-network.ts'
-import { seedsScalar } from '../model/node/identity-settings.ts'
-import { lineText, positionAt } from '../source/line-index.ts'
-import { folderOf, joinPath } from '../source/source-file.ts'
+import { isLoopback, normalizeIpAddress } from '../ip/ip-network.ts'
+import { findSeedsScalar } from '../model/node/identity-settings.ts'
+import { getLineText, offsetToPosition } from '../source/line-index.ts'
+import { dirName, joinPath } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
-import { entryOf, type YamlMapping, type YamlNode } from '../syntax/yaml/yaml-tree.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from '../syntax/yaml/yaml-tree.ts'
 
 interface ScriptInWorkspace extends ProvisioningScript {
   /** Workspace paths that the script's paths can mean. */
-  readonly named: ReadonlySet<string>
-  readonly shared: ReadonlySet<string>
+  readonly referencedYamls: ReadonlySet<string>
+  readonly sharedYamls: ReadonlySet<string>
   /** Search texts that can only be placeholders, such as `NODE_IP` and `%seeds%`. */
   readonly markers: readonly string[]
 }
 
-export function withProvisioningScripts(files: readonly ParsedFile[]): readonly ParsedFile[] {
+export function applyProvisioningScripts(files: readonly ParsedFile[]): readonly ParsedFile[] {
   const parsedScripts = files.flatMap(({ file }) => parseProvisioningScript(file) ?? [])
   if (parsedScripts.length === 0) return files
   const yamlPaths = new Set(files.filter(({ kind }) => kind === 'cassandra-yaml').map(({ file }) => file.path))
   const scripts = parsedScripts
     .map(script => resolveScript(script, yamlPaths))
-    .filter(({ substitutions, shared }) => substitutions.length > 0 || shared.size > 0)
+    .filter(({ substitutions, sharedYamls }) => substitutions.length > 0 || sharedYamls.size > 0)
   if (scripts.length === 0) return files
   return files.map(file => {
     if (file.kind !== 'cassandra-yaml' || file.encryption) return file
@@ -47,7 +47,7 @@ export function withProvisioningScripts(files: readonly ParsedFile[]): readonly 
 function resolveScript(script: ProvisioningScript, yamlPaths: ReadonlySet<string>): ScriptInWorkspace {
   // A script runs in its own folder or in one above it.
   const resolve = (path: string): readonly string[] => {
-    for (let folder = folderOf(script.file.path); ; folder = folderOf(folder)) {
+    for (let folder = dirName(script.file.path); ; folder = dirName(folder)) {
       const candidate = joinPath(folder, path.replace(/^\/vagrant\//, ''))
       if (yamlPaths.has(candidate)) return [candidate]
       if (folder === '') return []
@@ -56,8 +56,8 @@ function resolveScript(script: ProvisioningScript, yamlPaths: ReadonlySet<string
   const isMarker = (text: string) => /^(?:[A-Z][A-Z0-9_]+|[%@#<{_=][^\s:]+[%@#>}_=])$/.test(text)
   return {
     ...script,
-    named: new Set(script.paths.flatMap(resolve)),
-    shared: new Set(script.sharedPaths.flatMap(resolve)),
+    referencedYamls: new Set(script.paths.flatMap(resolve)),
+    sharedYamls: new Set(script.sharedPaths.flatMap(resolve)),
     markers: [...new Set(script.substitutions.map(({ literal }) => literal).filter(isMarker))],
   }
 }
@@ -73,13 +73,13 @@ interface Identity {
 
 function readIdentity(yaml: ParsedCassandraYaml): Identity {
   const readValue = (key: string) => {
-    const value = entryOf(yaml.root, key)?.value
+    const value = findYamlEntry(yaml.root, key)?.value
     return value?.kind === 'scalar' ? value.text : ''
   }
   const addressKeys = ['listen_address', 'broadcast_address', 'listen_interface']
   const addresses = addressKeys.map(readValue)
-  const seeds = seedsScalar(yaml)?.text ?? ''
-  const literals = addresses.flatMap(value => normaliseAddress(value) ?? [])
+  const seeds = findSeedsScalar(yaml)?.text ?? ''
+  const literals = addresses.flatMap(value => normalizeIpAddress(value) ?? [])
   return {
     addressLines: addressKeys.map((key, i) => `# ${key}: ${addresses[i]}`).join('\n'),
     seedLine: `- seeds: ${seeds}`,
@@ -90,7 +90,7 @@ function readIdentity(yaml: ParsedCassandraYaml): Identity {
 }
 
 function readLine({ file, start }: Span): string {
-  return lineText(file, positionAt(file, start).line)
+  return getLineText(file, offsetToPosition(file, start).line)
 }
 
 /** Shorter search texts match a setting by accident. */
@@ -100,12 +100,14 @@ function findAction(script: ScriptInWorkspace, path: string, identity: Identity,
   const { addressLines, seedLine, values, hasOwnAddress } = identity
   if (script.markers.some(marker => values.some(value => containsMarker(value, marker)))) return 'fills'
   // A script that edits /etc/cassandra/cassandra.yaml means the file in the workspace only if there is no other.
-  const isTarget = hasOwnAddress ? script.named.has(path) && isOnlyYaml : script.named.has(path) || isOnlyYaml
+  const isTarget = hasOwnAddress
+    ? script.referencedYamls.has(path) && isOnlyYaml
+    : script.referencedYamls.has(path) || isOnlyYaml
   const lines = hasOwnAddress ? addressLines : `${addressLines}\n${seedLine}`
   const changesIdentity = ({ literal, isVariable }: Substitution) =>
     isVariable && literal.length >= minSearchLength && lines.includes(literal)
   if (isTarget && script.substitutions.some(changesIdentity)) return 'fills'
-  return script.shared.has(path) && !hasOwnAddress ? 'shares' : undefined
+  return script.sharedYamls.has(path) && !hasOwnAddress ? 'shares' : undefined
 }
 
 /** The marker must not be part of a longer word. */
@@ -115,7 +117,7 @@ function containsMarker(text: string, marker: string): boolean {
 }
 
 /** The key holds all arguments as JSON, so an unchanged file stays the same object. */
-const markProvisioned = memoByKey((yaml: ParsedCassandraYaml, key: string): ParsedCassandraYaml => {
+const markProvisioned = memoizeByKey((yaml: ParsedCassandraYaml, key: string): ParsedCassandraYaml => {
   const [script, action, markers] = JSON.parse(key) as [string, 'fills' | 'shares', string[]]
   const hasMarker = (text: string) => markers.some(marker => containsMarker(text, marker))
   const problems = yaml.problems.filter(({ span }) => !hasMarker(readLine(span)))

@@ -8,139 +8,144 @@
  * Rows of unit numbers, one row for each range (or each different one), put together from columns of one or more
  * sources.
  */
-import { type FatalRows, type SmallestSets, shownSets, type UnitRows } from './cut-set-rows.ts'
-import { countLimit, distinctCounter, setNumbers } from './distinct-sets.ts'
-import { compareSets, keepFirst } from './node-co-occurrence.ts'
+import { type CutCondition, maxListedSets, type ReplicaMatrix, type UnitCutSets } from './cut-set-rows.ts'
+import { createDistinctCounter, createSetEncoder, maxCountedSets } from './distinct-sets.ts'
+import { compareUnitSets, keepFirstSets } from './node-co-occurrence.ts'
 
 /** One row's units with their weights (how many of the row's elements each takes away), ascending by unit. */
-interface WeighedRow {
-  count: number
-  elements: number
+interface WeightedRow {
+  unitCount: number
+  replicaCount: number
   readonly units: Int32Array
   readonly weights: Int32Array
 }
 
-function widthOf(rows: UnitRows): number {
-  return rows.sources.reduce((sum, source) => sum + source.width, 0)
+function getMatrixWidth(matrix: ReplicaMatrix): number {
+  return matrix.blocks.reduce((sum, block) => sum + block.width, 0)
 }
 
-function weighedRow(rows: UnitRows): WeighedRow {
-  const width = widthOf(rows)
-  return { count: 0, elements: 0, units: new Int32Array(width), weights: new Int32Array(width) }
+function createWeightedRow(matrix: ReplicaMatrix): WeightedRow {
+  const width = getMatrixWidth(matrix)
+  return { unitCount: 0, replicaCount: 0, units: new Int32Array(width), weights: new Int32Array(width) }
 }
 
-function readRow(rows: UnitRows, row: number, into: WeighedRow): void {
-  into.count = 0
-  into.elements = 0
-  for (const source of rows.sources) {
-    const from = (source.index ? source.index[row]! : row) * source.width
-    const until = source.until ?? source.width
-    for (let c = 0; c < until; c++) {
-      const element = source.elements[from + c]!
-      if (rows.inScope && !rows.inScope(element)) continue
-      into.elements++
-      const unit = rows.unitOf[element]!
-      if (unit >= 0) addUnit(into, unit)
+function readRow(matrix: ReplicaMatrix, row: number, result: WeightedRow): void {
+  result.unitCount = 0
+  result.replicaCount = 0
+  for (const block of matrix.blocks) {
+    const offset = (block.rowIndex ? block.rowIndex[row]! : row) * block.width
+    const columnCount = block.columnLimit ?? block.width
+    for (let column = 0; column < columnCount; column++) {
+      const node = block.nodes[offset + column]!
+      if (matrix.inScope && !matrix.inScope(node)) continue
+      result.replicaCount++
+      const unit = matrix.unitByNode[node]!
+      if (unit >= 0) addUnit(result, unit)
     }
   }
 }
 
 /** Keeps the units of the row ascending; one that is there already weighs more. */
-function addUnit(row: WeighedRow, unit: number): void {
+function addUnit(row: WeightedRow, unit: number): void {
   const { units, weights } = row
-  let place = row.count
-  while (place > 0 && units[place - 1]! > unit) place--
-  if (place > 0 && units[place - 1] === unit) {
-    weights[place - 1]!++
+  let index = row.unitCount
+  while (index > 0 && units[index - 1]! > unit) index--
+  if (index > 0 && units[index - 1] === unit) {
+    weights[index - 1]!++
     return
   }
-  for (let k = row.count; k > place; k--) {
+  for (let k = row.unitCount; k > index; k--) {
     units[k] = units[k - 1]!
     weights[k] = weights[k - 1]!
   }
-  units[place] = unit
-  weights[place] = 1
-  row.count++
+  units[index] = unit
+  weights[index] = 1
+  row.unitCount++
 }
 
 /** How many units it takes at least to take away `enough` elements; Infinity when all together do not. */
-function sizeNeeded(row: WeighedRow, enough: number): number {
-  if (enough <= 0) return 0
-  const sorted = [...row.weights.subarray(0, row.count)].sort((a, b) => b - a)
+function countUnitsToCut(row: WeightedRow, replicasToFail: number): number {
+  if (replicasToFail <= 0) return 0
+  const sorted = [...row.weights.subarray(0, row.unitCount)].sort((a, b) => b - a)
   let sum = 0
   for (let i = 0; i < sorted.length; i++) {
     sum += sorted[i]!
-    if (sum >= enough) return i + 1
+    if (sum >= replicasToFail) return i + 1
   }
   return Number.POSITIVE_INFINITY
 }
 
 /** The smallest fatal sets over all rows of all of `fatal`. */
-export function smallestSets(fatal: readonly FatalRows[]): SmallestSets {
-  const sizes = fatal.map(each => smallestSizeOf(each))
+export function findUnitCutSets(conditions: readonly CutCondition[]): UnitCutSets {
+  const sizes = conditions.map(condition => findMinCutSize(condition))
   const size = Math.min(Number.POSITIVE_INFINITY, ...sizes)
   if (size === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [] }
   if (size === 0) return { size: 0, count: 1, sets: [[]] }
-  const chosen = fatal.filter((_, i) => sizes[i] === size)
-  const count = distinctSets(chosen, size)
-  return { size, count: count > countLimit ? null : count, sets: firstSets(chosen, size) }
+  const tightest = conditions.filter((_, i) => sizes[i] === size)
+  const count = countDistinctSets(tightest, size)
+  return { size, count: count > maxCountedSets ? null : count, sets: listFirstSets(tightest, size) }
 }
 
-function smallestSizeOf({ rows, needed }: FatalRows): number {
-  const width = widthOf(rows)
-  if (rows.rows === 0 || width === 0) return needed(0) > 0 ? 0 : Number.POSITIVE_INFINITY
-  const row = weighedRow(rows)
-  let best = Number.POSITIVE_INFINITY
-  for (let i = 0; i < rows.rows; i++) {
-    readRow(rows, i, row)
-    best = Math.min(best, sizeNeeded(row, row.elements - needed(row.elements) + 1))
-    if (best === 0) return 0
+function findMinCutSize({ matrix, needed }: CutCondition): number {
+  const width = getMatrixWidth(matrix)
+  if (matrix.rowCount === 0 || width === 0) return needed(0) > 0 ? 0 : Number.POSITIVE_INFINITY
+  const row = createWeightedRow(matrix)
+  let minSize = Number.POSITIVE_INFINITY
+  for (let i = 0; i < matrix.rowCount; i++) {
+    readRow(matrix, i, row)
+    minSize = Math.min(minSize, countUnitsToCut(row, row.replicaCount - needed(row.replicaCount) + 1))
+    if (minSize === 0) return 0
   }
-  return best
+  return minSize
 }
 
 /** Sets of so many units that take away enough elements. */
-interface SetSize {
+interface CutTarget {
   readonly size: number
-  readonly enough: number
+  readonly replicasToFail: number
 }
 
 /**
  * Calls back with each set of `size` units of the row that takes away `enough` elements, in ascending order, until it
  * returns false.
  */
-function eachSet(row: WeighedRow, { size, enough }: SetSize, set: Int32Array, visit: () => boolean): boolean {
-  const { units, weights, count } = row
-  let heaviest = 0
-  for (let i = 0; i < count; i++) heaviest = Math.max(heaviest, weights[i]!)
-  const step = (from: number, depth: number, left: number): boolean => {
-    if (depth === size) return left > 0 || visit()
-    if (left > heaviest * (size - depth)) return true
-    for (let i = from; i <= count - (size - depth); i++) {
+function forEachCutSet(
+  row: WeightedRow,
+  { size, replicasToFail }: CutTarget,
+  set: Int32Array,
+  visit: () => boolean,
+): boolean {
+  const { units, weights, unitCount } = row
+  let maxWeight = 0
+  for (let i = 0; i < unitCount; i++) maxWeight = Math.max(maxWeight, weights[i]!)
+  const extend = (start: number, depth: number, remaining: number): boolean => {
+    if (depth === size) return remaining > 0 || visit()
+    if (remaining > maxWeight * (size - depth)) return true
+    for (let i = start; i <= unitCount - (size - depth); i++) {
       set[depth] = units[i]!
-      if (!step(i + 1, depth + 1, left - weights[i]!)) return false
+      if (!extend(i + 1, depth + 1, remaining - weights[i]!)) return false
     }
     return true
   }
-  return step(0, 0, enough)
+  return extend(0, 0, replicasToFail)
 }
 
-function distinctSets(fatal: readonly FatalRows[], size: number): number {
-  const units = Math.max(1, ...fatal.map(each => each.rows.units))
-  const numbers = setNumbers(units, size)
-  const add = distinctCounter(numbers.keys)
+function countDistinctSets(conditions: readonly CutCondition[], size: number): number {
+  const unitCount = Math.max(1, ...conditions.map(condition => condition.matrix.unitCount))
+  const encoder = createSetEncoder(unitCount, size)
+  const add = createDistinctCounter(encoder.keyCount)
   const set = new Int32Array(size)
   let count = 0
-  for (const { rows, needed } of fatal) {
-    const row = weighedRow(rows)
-    for (let i = 0; i < rows.rows; i++) {
-      readRow(rows, i, row)
-      const wanted = { size, enough: row.elements - needed(row.elements) + 1 }
-      const isBelow = eachSet(row, wanted, set, () => {
-        count = add(numbers.startOf(set) + set[size - 1]!)
-        return count <= countLimit
+  for (const { matrix, needed } of conditions) {
+    const row = createWeightedRow(matrix)
+    for (let i = 0; i < matrix.rowCount; i++) {
+      readRow(matrix, i, row)
+      const target = { size, replicasToFail: row.replicaCount - needed(row.replicaCount) + 1 }
+      const isWithinLimit = forEachCutSet(row, target, set, () => {
+        count = add(encoder.encodePrefix(set) + set[size - 1]!)
+        return count <= maxCountedSets
       })
-      if (!isBelow) return countLimit + 1
+      if (!isWithinLimit) return maxCountedSets + 1
     }
   }
   return count
@@ -150,44 +155,50 @@ function distinctSets(fatal: readonly FatalRows[], size: number): number {
  * The first ten sets in the order of unit numbers. Looks at rows unit by unit: those that hold the first unit give the
  * first sets.
  */
-function firstSets(fatal: readonly FatalRows[], size: number): readonly (readonly number[])[] {
-  const found = new Map<string, readonly number[]>()
-  const units = Math.max(0, ...fatal.map(each => each.rows.units))
-  for (let unit = 0; unit < units && found.size < shownSets; unit++)
-    for (const set of firstWith(fatal, size, unit)) if (found.size < shownSets) found.set(set.join(), set)
-  return [...found.values()]
+function listFirstSets(conditions: readonly CutCondition[], size: number): readonly (readonly number[])[] {
+  const sets = new Map<string, readonly number[]>()
+  const unitCount = Math.max(0, ...conditions.map(condition => condition.matrix.unitCount))
+  for (let unit = 0; unit < unitCount && sets.size < maxListedSets; unit++)
+    for (const set of listSetsStartingWith(conditions, size, unit))
+      if (sets.size < maxListedSets) sets.set(set.join(), set)
+  return [...sets.values()]
 }
 
 /** Sets whose first unit is this one, the first ten in order. */
-function firstWith(fatal: readonly FatalRows[], size: number, unit: number): readonly (readonly number[])[] {
-  const here = new Map<string, readonly number[]>()
+function listSetsStartingWith(
+  conditions: readonly CutCondition[],
+  size: number,
+  unit: number,
+): readonly (readonly number[])[] {
+  const sets = new Map<string, readonly number[]>()
   const set = new Int32Array(size)
-  let last: readonly number[] | undefined
-  const note = (): boolean => {
+  let cutoff: readonly number[] | undefined
+  const collect = (): boolean => {
     if (set[0]! > unit) return false
     if (set[0]! < unit) return true
-    if (last && compareSets(set, last) >= 0) return false
-    here.set(set.join(), [...set])
-    if (here.size >= shownSets * 4) last = keepFirst(here)
+    if (cutoff && compareUnitSets(set, cutoff) >= 0) return false
+    sets.set(set.join(), [...set])
+    if (sets.size >= maxListedSets * 4) cutoff = keepFirstSets(sets)
     return true
   }
-  for (const { rows, needed } of fatal) {
-    const row = weighedRow(rows)
-    for (const i of rowsWith(rows, unit)) {
-      readRow(rows, i, row)
-      eachSet(row, { size, enough: row.elements - needed(row.elements) + 1 }, set, note)
+  for (const { matrix, needed } of conditions) {
+    const row = createWeightedRow(matrix)
+    for (const i of scanRowsWithUnit(matrix, unit)) {
+      readRow(matrix, i, row)
+      forEachCutSet(row, { size, replicasToFail: row.replicaCount - needed(row.replicaCount) + 1 }, set, collect)
     }
   }
-  keepFirst(here)
-  return [...here.values()]
+  keepFirstSets(sets)
+  return [...sets.values()]
 }
 
 /** Rows in which the unit occurs. */
-function* rowsWith({ rows, sources, unitOf }: UnitRows, unit: number): Generator<number> {
-  for (let row = 0; row < rows; row++) {
-    const occurs = sources.some(source => {
-      const from = (source.index ? source.index[row]! : row) * source.width
-      for (let c = 0; c < source.width; c++) if (unitOf[source.elements[from + c]!] === unit) return true
+function* scanRowsWithUnit({ rowCount, blocks, unitByNode }: ReplicaMatrix, unit: number): Generator<number> {
+  for (let row = 0; row < rowCount; row++) {
+    const occurs = blocks.some(block => {
+      const offset = (block.rowIndex ? block.rowIndex[row]! : row) * block.width
+      for (let column = 0; column < block.width; column++)
+        if (unitByNode[block.nodes[offset + column]!] === unit) return true
       return false
     })
     if (occurs) yield row

@@ -1,36 +1,36 @@
 /** Input and result types of the co-occurrence searches for minimal cut sets. */
 
-export interface UnitRows {
-  readonly rows: number
-  readonly sources: readonly UnitSource[]
+export interface ReplicaMatrix {
+  readonly rowCount: number
+  readonly blocks: readonly ReplicaBlock[]
   /** Unit number of each element that the sources hold; -1: no unit can take it away. Numbers ascend with names. */
-  readonly unitOf: Int32Array
-  readonly units: number
+  readonly unitByNode: Int32Array
+  readonly unitCount: number
   /** Keeps an element in the row; all are kept when missing. */
-  readonly inScope?: (element: number) => boolean
+  readonly inScope?: (node: number) => boolean
 }
 
-export interface UnitSource {
-  readonly elements: Int32Array
+export interface ReplicaBlock {
+  readonly nodes: Int32Array
   readonly width: number
   /** For each row, the row of `elements`; the same number when missing. */
-  readonly index?: Int32Array
+  readonly rowIndex?: Int32Array
   /**
    * For each row of `elements` the last of the rows that have it (they follow each other); needed with `index` for
    * nodes.
    */
-  readonly at?: Int32Array
+  readonly lastRows?: Int32Array
   /** Leave out columns from this on (transient replicas). */
-  readonly until?: number
+  readonly columnLimit?: number
 }
 
 /** Taking away so many elements of a row that fewer than `needed` are left is fatal. */
-export interface FatalRows {
-  readonly rows: UnitRows
-  readonly needed: (elements: number) => number
+export interface CutCondition {
+  readonly matrix: ReplicaMatrix
+  readonly needed: (replicaCount: number) => number
 }
 
-export interface SmallestSets {
+export interface UnitCutSets {
   /** null: no set of these units is fatal. */
   readonly size: number | null
   /** Different sets of that size; null above the limit. */
@@ -39,4 +39,4 @@ export interface SmallestSets {
   readonly sets: readonly (readonly number[])[]
 }
 
-export const shownSets = 10
+export const maxListedSets = 10

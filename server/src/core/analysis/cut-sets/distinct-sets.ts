@@ -1,16 +1,16 @@
 /** Counts different sets of units without keeping them: hundreds of thousands of ranges have millions of subsets. */
 
 /** So many different sets are counted; `counted` is then null. */
-export const countLimit = 100_000
+export const maxCountedSets = 100_000
 
 /** Takes a set as a number below `keys`, and says how many different ones there were so far. */
 export type DistinctCounter = (key: number) => number
 
 /** A bitmap where the numbers are small, else a hash table, which holds a little more than the limit. */
-export function distinctCounter(keys: number): DistinctCounter {
+export function createDistinctCounter(keyCount: number): DistinctCounter {
   let count = 0
-  if (keys <= 1 << 22) {
-    const seen = new Uint8Array(keys)
+  if (keyCount <= 1 << 22) {
+    const seen = new Uint8Array(keyCount)
     return key => {
       if (seen[key] === 0) {
         seen[key] = 1
@@ -19,12 +19,12 @@ export function distinctCounter(keys: number): DistinctCounter {
       return count
     }
   }
-  const slots = 1 << 18
-  const table = new Float64Array(slots).fill(-1)
+  const slotCount = 1 << 18
+  const table = new Float64Array(slotCount).fill(-1)
   return key => {
     let slot = (Math.imul(key | 0, 0x9e3779b1) ^ Math.imul((key / 4294967296) | 0, 0x85ebca6b)) >>> 14
-    while (table[slot] !== -1 && table[slot] !== key) slot = (slot + 1) & (slots - 1)
-    if (table[slot] === -1 && count <= countLimit) {
+    while (table[slot] !== -1 && table[slot] !== key) slot = (slot + 1) & (slotCount - 1)
+    if (table[slot] === -1 && count <= maxCountedSets) {
       table[slot] = key
       count++
     }
@@ -36,31 +36,31 @@ export function distinctCounter(keys: number): DistinctCounter {
  * Sets of `size` units as numbers: all but the last unit make the first part of the number, to be multiplied by `units`
  * and completed by the last one.
  */
-export interface SetNumbers {
-  readonly keys: number
-  readonly startOf: (units: ArrayLike<number>) => number
+export interface SetEncoder {
+  readonly keyCount: number
+  readonly encodePrefix: (units: ArrayLike<number>) => number
 }
 
 /** Positional, or, where that is more than numbers hold exactly, by order of appearance. */
-export function setNumbers(units: number, size: number): SetNumbers {
-  const keys = units ** size
-  if (keys < 2 ** 53)
+export function createSetEncoder(unitCount: number, size: number): SetEncoder {
+  const keyCount = unitCount ** size
+  if (keyCount < 2 ** 53)
     return {
-      keys,
-      startOf: set => {
-        let start = 0
-        for (let i = 0; i < size - 1; i++) start = start * units + set[i]!
-        return start * units
+      keyCount,
+      encodePrefix: set => {
+        let prefix = 0
+        for (let i = 0; i < size - 1; i++) prefix = prefix * unitCount + set[i]!
+        return prefix * unitCount
       },
     }
-  const numbers = new Map<string, number>()
+  const prefixIds = new Map<string, number>()
   return {
-    keys: 2 ** 53,
-    startOf: set => {
+    keyCount: 2 ** 53,
+    encodePrefix: set => {
       const text = Array.prototype.slice.call(set, 0, size - 1).join()
-      const number = numbers.get(text) ?? numbers.size
-      numbers.set(text, number)
-      return number * units
+      const prefixId = prefixIds.get(text) ?? prefixIds.size
+      prefixIds.set(text, prefixId)
+      return prefixId * unitCount
     },
   }
 }

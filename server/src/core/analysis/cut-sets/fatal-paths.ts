@@ -4,281 +4,314 @@
  * once for each kind of replica set that the network tells apart; the sets of all alike ones follow by exchange.
  */
 
-import { memo } from '../../cache/memo.ts'
-import type { ClusterView } from '../failure/cluster-view.ts'
-import { coordinatorsAfter } from '../failure/coordinators-after-loss.ts'
-import { judgedForSure, requestJudge } from '../failure/request-judge.ts'
-import { nothingLost, route } from '../network/reachability.ts'
-import { type RouteClasses, routeClasses } from '../network/route-classes.ts'
-import { waysTaken } from '../network/routes.ts'
-import { type PlacementPart, placementParts } from '../replicas/replica-placement.ts'
+import { memoize } from '../../cache/memo.ts'
+import type { SimulatedCluster } from '../failure/cluster-view.ts'
+import { getLiveCoordinators } from '../failure/coordinators-after-loss.ts'
+import { createRequestEvaluator, findCertainOutcome } from '../failure/request-judge.ts'
+import { noFailure, routeKind } from '../network/reachability.ts'
+import { getRouteClasses, type RouteClasses } from '../network/route-classes.ts'
+import { getDistinctRoutes } from '../network/routes.ts'
+import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
 import type { Operation } from '../requests/consistency-level.ts'
-import type { Check } from '../requests/request-checks.ts'
-import type { PlacedReplication } from '../ring/cluster-shape.ts'
+import type { Requirement } from '../requests/request-checks.ts'
+import type { RingReplication } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { shownSets } from './cut-set-rows.ts'
-import { countLimit } from './distinct-sets.ts'
-import { type SearchBudget, type SearchResult, searchFatalSets } from './fatal-path-search.ts'
-import { fewestByReach } from './fewest-by-reach.ts'
-import { tunnelCount } from './many-tunnels.ts'
-import { passingChoices } from './passing-choices.ts'
-import { loneCoordinator, type PathQuestion, pathCoordinators } from './path-coordinators.ts'
-import { isFixedUnit, nameSets, type PatternSets } from './path-set-names.ts'
-import { type Pattern, patternsOfRing, possiblePatterns } from './replica-patterns.ts'
-import type { FatalSets, UnitKind } from './unit-rows.ts'
+import { maxListedSets } from './cut-set-rows.ts'
+import { maxCountedSets } from './distinct-sets.ts'
+import { type CutSetSearchResult, type SearchBudget, searchCutSets } from './fatal-path-search.ts'
+import { computeCutSizeLowerBound } from './fewest-by-reach.ts'
+import { computeTunnelCutSize } from './many-tunnels.ts'
+import { listForwarderChoices } from './passing-choices.ts'
+import { buildIsolatedCoordinator, buildPathCoordinators, type PathQuery } from './path-coordinators.ts'
+import { expandCutSets, isFixedUnit, type PatternCutSets } from './path-set-names.ts'
+import { listPossiblePatterns, listRingPatterns, type ReplicaPattern } from './replica-patterns.ts'
+import type { FailureUnitKind, MinimalCutSets } from './unit-rows.ts'
 
 export interface PathContext {
   readonly classes: RouteClasses | undefined
-  readonly tunnels: number
+  readonly tunnelCount: number
   readonly gateways: readonly number[]
   /** Whether some pair of nodes does not talk as it is. */
-  readonly hasGaps: boolean
+  readonly hasUnreachablePairs: boolean
   /** Whether some node routes on for others. */
-  readonly nodesRoute: boolean
+  readonly hasGatewayNodes: boolean
 }
 
-export function pathContext({ shape, network }: ClusterView): PathContext {
-  if (!network) return { classes: undefined, tunnels: 0, gateways: [], hasGaps: false, nodesRoute: false }
-  const classes = routeClasses(shape, network)
-  const size = shape.nodes.length
+export function createPathContext({ topology, network }: SimulatedCluster): PathContext {
+  if (!network)
+    return { classes: undefined, tunnelCount: 0, gateways: [], hasUnreachablePairs: false, hasGatewayNodes: false }
+  const classes = getRouteClasses(topology, network)
+  const nodeCount = topology.nodes.length
   return {
     classes,
-    tunnels: classes.tunnels,
+    tunnelCount: classes.tunnelCount,
     gateways: classes.gateways,
-    hasGaps: waysTaken(network.routes).has(route.none),
-    nodesRoute: classes.gateways.some(host => host < size),
+    hasUnreachablePairs: getDistinctRoutes(network.routes).has(routeKind.none),
+    hasGatewayNodes: classes.gateways.some(host => host < nodeCount),
   }
 }
 
 /** Whether losing units of this kind can cut paths, or some pair does not talk as it is. */
-export function needsPaths(paths: PathContext, kind: UnitKind): boolean {
+export function needsPathAnalysis(paths: PathContext, kind: FailureUnitKind): boolean {
   if (!paths.classes) return false
-  if (kind === 'tunnels') return paths.tunnels > 0 || paths.hasGaps
-  if (kind === 'gateways') return paths.gateways.length > 0 || paths.hasGaps
-  return paths.nodesRoute || paths.hasGaps
+  if (kind === 'tunnels') return paths.tunnelCount > 0 || paths.hasUnreachablePairs
+  if (kind === 'gateways') return paths.gateways.length > 0 || paths.hasUnreachablePairs
+  return paths.hasGatewayNodes || paths.hasUnreachablePairs
 }
 
-export interface FatalQuestion {
-  readonly cluster: ClusterView
+export interface CutSetQuery {
+  readonly cluster: SimulatedCluster
   readonly paths: PathContext
-  readonly replication: PlacedReplication
-  readonly client: string
-  readonly checks: readonly Check[]
+  readonly replication: RingReplication
+  readonly clientDatacenter: string
+  readonly requirements: readonly Requirement[]
   readonly operation: Operation
 }
 
 /** Sets of more units than this are not searched for unless a larger loss is known to be fatal. */
-const deepest = 6
+const maxSearchDepth = 6
 /** Replicas that are looked at for one answer. */
-const mostSteps = 400_000
+const maxSearchSteps = 400_000
 /** Coordinators times replica sets that a scan is searched over. */
-const mostForScan = 2_000
+const maxScanPairs = 2_000
 
 /** `atMost`: a fatal set that is known to be one whatever the paths are; nodes, racks and datacenters have one. */
-export function fatalPaths(question: FatalQuestion, kind: UnitKind, atMost: FatalSets | undefined): FatalSets {
-  const found = searchedPaths(question, kind, atMost)
-  if (found.atLeast === undefined) return found
-  const counted = fewestByReach(question, kind)
-  if (counted <= found.atLeast) return found
+export function findPathCutSets(
+  query: CutSetQuery,
+  kind: FailureUnitKind,
+  upperBound: MinimalCutSets | undefined,
+): MinimalCutSets {
+  const result = searchPathCutSets(query, kind, upperBound)
+  if (result.atLeast === undefined) return result
+  const lowerBound = computeCutSizeLowerBound(query, kind)
+  if (lowerBound <= result.atLeast) return result
   // All units together take too few copies.
-  return counted === Number.POSITIVE_INFINITY
+  return lowerBound === Number.POSITIVE_INFINITY
     ? { size: null, count: 0, sets: [], basis: 'exact' }
-    : endedAt(counted, atMost)
+    : createBoundedResult(lowerBound, upperBound)
 }
 
-function searchedPaths(question: FatalQuestion, kind: UnitKind, atMost: FatalSets | undefined): FatalSets {
-  const { cluster, paths, replication, client, checks, operation } = question
-  const { shape, ring } = cluster
-  const atRest = servedAtRest(question)
-  if (atRest === 'no') return { size: 0, count: 1, sets: [[]], basis: 'exact' }
-  const classes = kind === 'racks' ? routeClasses(shape, cluster.network!, true) : paths.classes!
-  const asked: PathQuestion = { shape, classes, client, checks, operation, kind, cutters: new Map() }
-  const parts = ring ? placementParts(ring, replication) : []
-  const told = { classOf: classes.classOf, classes: classes.members.length }
-  const patterns = ring ? patternsOfRing(ring, parts, told) : possiblePatterns(shape, replication, classes.classOf)
-  const atLeast = atRest === 'yes' ? 1 : 0
-  if (!patterns) return endedAt(atLeast, atMost)
-  const single = searchPatterns(asked, patterns, { atLeast, atMost: atMost?.size ?? undefined })
-  const range = answerOf(asked, single, ring && { ring, parts }, atMost)
+function searchPathCutSets(
+  query: CutSetQuery,
+  kind: FailureUnitKind,
+  upperBound: MinimalCutSets | undefined,
+): MinimalCutSets {
+  const { cluster, paths, replication, clientDatacenter, requirements, operation } = query
+  const { topology, ring } = cluster
+  const healthyAvailability = getHealthyAvailability(query)
+  if (healthyAvailability === 'no') return { size: 0, count: 1, sets: [[]], basis: 'exact' }
+  const classes = kind === 'racks' ? getRouteClasses(topology, cluster.network!, true) : paths.classes!
+  const pathQuery: PathQuery = {
+    topology,
+    classes,
+    clientDatacenter,
+    requirements,
+    operation,
+    kind,
+    pathCache: new Map(),
+  }
+  const parts = ring ? getPlacementParts(ring, replication) : []
+  const nodeClasses = { classByNode: classes.classByNode, classCount: classes.members.length }
+  const patterns = ring
+    ? listRingPatterns(ring, parts, nodeClasses)
+    : listPossiblePatterns(topology, replication, classes.classByNode)
+  const atLeast = healthyAvailability === 'yes' ? 1 : 0
+  if (!patterns) return createBoundedResult(atLeast, upperBound)
+  const results = searchPatterns(pathQuery, patterns, { atLeast, atMost: upperBound?.size ?? undefined })
+  const rangeCuts = combineResults(pathQuery, results, ring && { ring, parts }, upperBound)
   // One coordinator must serve every range.
-  return operation === 'scan' && range.size !== 0
-    ? fatalToScans(asked, patterns, range, ring && { ring, parts })
-    : range
+  return operation === 'scan' && rangeCuts.size !== 0
+    ? findScanCutSets(pathQuery, patterns, rangeCuts, ring && { ring, parts })
+    : rangeCuts
 }
 
 /** Whether every range is served with nothing lost; without tokens, for every assignment of them or for none. */
-const servedAtRest = memo((question: FatalQuestion): 'yes' | 'no' | 'unknown' => {
-  const { cluster, replication, client, checks, operation } = question
-  const groups = coordinatorsAfter(cluster, nothingLost, client)
-  const request = { operation, checks, copies: replication }
-  const judged = groups.length > 0 ? judgedForSure(cluster, requestJudge(cluster), groups, request) : undefined
-  if (!judged) return 'unknown'
-  return judged.verdict === 'survives' ? 'yes' : 'no'
+const getHealthyAvailability = memoize((query: CutSetQuery): 'yes' | 'no' | 'unknown' => {
+  const { cluster, replication, clientDatacenter, requirements, operation } = query
+  const groups = getLiveCoordinators(cluster, noFailure, clientDatacenter)
+  const request = { operation, requirements, replication }
+  const outcome =
+    groups.length > 0 ? findCertainOutcome(cluster, createRequestEvaluator(cluster), groups, request) : undefined
+  if (!outcome) return 'unknown'
+  return outcome.verdict === 'survives' ? 'yes' : 'no'
 })
 
 interface PatternResult {
-  readonly pattern: Pattern
-  readonly result: SearchResult | { readonly kind: 'counted'; readonly size: number }
+  readonly pattern: ReplicaPattern
+  readonly result: CutSetSearchResult | { readonly kind: 'counted'; readonly size: number }
 }
 
 /** Sizes that are known before any search. */
-interface KnownSizes {
+interface SizeBounds {
   readonly atLeast: number
   readonly atMost: number | undefined
 }
 
 function searchPatterns(
-  question: PathQuestion,
-  patterns: readonly Pattern[],
-  { atLeast, atMost }: KnownSizes,
+  query: PathQuery,
+  patterns: readonly ReplicaPattern[],
+  { atLeast, atMost }: SizeBounds,
 ): readonly PatternResult[] {
-  const budget: SearchBudget = { left: mostSteps }
-  const first = atMost ?? deepest
-  let limit = first
+  const budget: SearchBudget = { remaining: maxSearchSteps }
+  const initialLimit = atMost ?? maxSearchDepth
+  let limit = initialLimit
   return patterns.map(pattern => {
-    const { members } = pattern
-    if (budget.left <= 0) return { pattern, result: { kind: 'unfinished', atLeast } }
-    const choices = passingChoices(question, members)
+    const { replicas } = pattern
+    if (budget.remaining <= 0) return { pattern, result: { kind: 'unfinished', atLeast } }
+    const choices = listForwarderChoices(query, replicas)
     if (!choices) return { pattern, result: { kind: 'unfinished', atLeast } }
-    const isPassedOn = choices.length > 1
-    const counted = isLargeMesh(question) && !isPassedOn ? tunnelCount(question, members, budget) : undefined
-    if (counted) return { pattern, result: resultOf(counted, 0) }
-    const coordinators = pathCoordinators(question, [members], { limit, choices })
+    const isForwarded = choices.length > 1
+    const tunnelCut = isLargeMesh(query) && !isForwarded ? computeTunnelCutSize(query, replicas, budget) : undefined
+    if (tunnelCut) return { pattern, result: toPatternResult(tunnelCut, 0) }
+    const coordinators = buildPathCoordinators(query, [replicas], { limit, choices })
     // To find what cuts them off costs more than a look at them.
-    budget.left -= 5 * coordinators.length * members.length
-    const result = searchFatalSets(coordinators, limit, budget)
+    budget.remaining -= 5 * coordinators.length * replicas.length
+    const result = searchCutSets(coordinators, limit, budget)
     if (result.kind === 'found') limit = Math.min(limit, result.size)
-    const searched = limit === first ? fewestTunnels(question, result, limit) : 0
-    if (searched <= limit) return { pattern, result }
-    if (isPassedOn) return { pattern, result: { kind: 'unfinished', atLeast: searched } }
-    return { pattern, result: resultOf(tunnelCount(question, members, budget), searched) }
+    const lowerBound = limit === initialLimit ? getTunnelLowerBound(query, result, limit) : 0
+    if (lowerBound <= limit) return { pattern, result }
+    if (isForwarded) return { pattern, result: { kind: 'unfinished', atLeast: lowerBound } }
+    return { pattern, result: toPatternResult(computeTunnelCutSize(query, replicas, budget), lowerBound) }
   })
 }
 
 /** So many tunnels it takes at least, where a search of up to `limit` leaves that open; else 0. */
-function fewestTunnels(question: PathQuestion, result: SearchResult, limit: number): number {
-  if (question.kind !== 'tunnels') return 0
+function getTunnelLowerBound(query: PathQuery, result: CutSetSearchResult, limit: number): number {
+  if (query.kind !== 'tunnels') return 0
   if (result.kind === 'unfinished') return result.atLeast
   // A node that stands for more than `limit` others keeps its own tunnels: all of them may lose theirs.
-  return result.kind === 'never' && coordinatesMore(question, limit) ? limit + 1 : 0
+  return result.kind === 'never' && hasMoreCoordinatorsThan(query, limit) ? limit + 1 : 0
 }
 
 /** In a mesh every coordinator has a tunnel to each node: counting is exact, and quicker than searching. */
-function isLargeMesh(question: PathQuestion): boolean {
-  return question.kind === 'tunnels' && question.classes.mesh && coordinatesMore(question, 2 * deepest)
+function isLargeMesh(query: PathQuery): boolean {
+  return query.kind === 'tunnels' && query.classes.isFullMesh && hasMoreCoordinatorsThan(query, 2 * maxSearchDepth)
 }
 
 /** Whether the client's datacenter has more nodes than this. */
-function coordinatesMore({ shape, client }: PathQuestion, nodes: number): boolean {
-  return shape.nodesOfDatacenter[shape.datacenters.indexOf(client)]!.length > nodes
+function hasMoreCoordinatorsThan({ topology, clientDatacenter }: PathQuery, count: number): boolean {
+  return topology.nodesByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!.length > count
 }
 
-function resultOf(count: ReturnType<typeof tunnelCount>, searched: number): PatternResult['result'] {
-  if (count === 'never') return { kind: 'never' }
-  if ('size' in count) return { kind: 'counted', size: count.size }
-  return { kind: 'unfinished', atLeast: Math.max(searched, count.atLeast) }
+function toPatternResult(
+  tunnelCut: ReturnType<typeof computeTunnelCutSize>,
+  lowerBound: number,
+): PatternResult['result'] {
+  if (tunnelCut === 'never') return { kind: 'never' }
+  if ('size' in tunnelCut) return { kind: 'counted', size: tunnelCut.size }
+  return { kind: 'unfinished', atLeast: Math.max(lowerBound, tunnelCut.atLeast) }
 }
 
 /** Known replica sets, to which what was found for one of a kind is carried over. */
-interface PlacedRing {
+interface RingPlacement {
   readonly ring: TokenRing
   readonly parts: readonly PlacementPart[]
 }
 
 /** The smallest of all patterns; as far as the searches went, else what is known without them. */
-function answerOf(
-  question: PathQuestion,
+function combineResults(
+  query: PathQuery,
   results: readonly PatternResult[],
-  placed: PlacedRing | 'as found' | undefined,
-  atMost: FatalSets | undefined,
-): FatalSets {
+  placement: RingPlacement | 'as found' | undefined,
+  upperBound: MinimalCutSets | undefined,
+): MinimalCutSets {
   const sizes = results.map(({ result }) => ('size' in result ? result.size : Number.POSITIVE_INFINITY))
-  const size = least(sizes)
-  const unsure = least(
+  const size = findMin(sizes)
+  const minUnfinished = findMin(
     results.map(({ result }) => (result.kind === 'unfinished' ? result.atLeast : Number.POSITIVE_INFINITY)),
   )
-  if (size > unsure) return endedAt(unsure, atMost)
+  if (size > minUnfinished) return createBoundedResult(minUnfinished, upperBound)
   if (size === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
   // Without tokens some assignment has each pattern, and none has to have it but the only one.
-  const basis = placed || sizes.every(each => each === size) ? 'exact' : 'bounds'
+  const basis = placement || sizes.every(patternSize => patternSize === size) ? 'exact' : 'bounds'
   if (size === 0) return { size: 0, count: basis === 'exact' ? 1 : null, sets: basis === 'exact' ? [[]] : [], basis }
-  const found = results.flatMap(({ pattern, result }): readonly PatternSets[] =>
+  const patternSets = results.flatMap(({ pattern, result }): readonly PatternCutSets[] =>
     result.kind === 'found' && result.size === size ? [{ pattern, sets: result.sets }] : [],
   )
-  if (!placed) return { size, count: null, sets: basis === 'exact' ? certainSets(question, found) : [], basis }
-  const { sets, complete } = nameSets(question, found, placed === 'as found' ? undefined : placed)
-  const isAll =
-    complete && size < unsure && results.every(({ result }) => result.kind !== 'counted' || result.size > size)
-  return { size, count: isAll && sets.length <= countLimit ? sets.length : null, sets: sets.slice(0, shownSets), basis }
+  if (!placement)
+    return { size, count: null, sets: basis === 'exact' ? findCertainSets(query, patternSets) : [], basis }
+  const { sets, isComplete } = expandCutSets(query, patternSets, placement === 'as found' ? undefined : placement)
+  const isCountExact =
+    isComplete && size < minUnfinished && results.every(({ result }) => result.kind !== 'counted' || result.size > size)
+  return {
+    size,
+    count: isCountExact && sets.length <= maxCountedSets ? sets.length : null,
+    sets: sets.slice(0, maxListedSets),
+    basis,
+  }
 }
 
-function least(sizes: readonly number[]): number {
+function findMin(sizes: readonly number[]): number {
   return sizes.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY)
 }
 
 /** Without tokens: sets that are fatal to every pattern, and whose hosts no other could stand for. */
-function certainSets(question: PathQuestion, found: readonly PatternSets[]): FatalSets['sets'] {
-  const [first, ...others] = found.map(({ sets }) => new Map(sets.map(set => [set.join(), set])))
+function findCertainSets(query: PathQuery, patternSets: readonly PatternCutSets[]): MinimalCutSets['sets'] {
+  const [first, ...rest] = patternSets.map(({ sets }) => new Map(sets.map(set => [set.join(), set])))
   const certain = [...(first ?? [])].flatMap(([key, set]) =>
-    others.every(sets => sets.has(key)) && set.every(unit => isFixedUnit(question, unit)) ? [set] : [],
+    rest.every(sets => sets.has(key)) && set.every(unit => isFixedUnit(query, unit)) ? [set] : [],
   )
-  return nameSets(question, [{ pattern: { members: [] }, sets: certain }], undefined).sets.slice(0, shownSets)
+  return expandCutSets(query, [{ pattern: { replicas: [] }, sets: certain }], undefined).sets.slice(0, maxListedSets)
 }
 
 /** No smaller set is fatal. Where a fatal set of that very size is known, that is the answer. */
-function endedAt(atLeast: number, atMost: FatalSets | undefined): FatalSets {
-  if (atMost && atMost.size !== null && atMost.size <= atLeast) return { ...atMost, count: null }
+function createBoundedResult(atLeast: number, upperBound: MinimalCutSets | undefined): MinimalCutSets {
+  if (upperBound && upperBound.size !== null && upperBound.size <= atLeast) return { ...upperBound, count: null }
   return { size: null, atLeast, count: null, sets: [], basis: 'bounds' }
 }
 
 // Scans
 
 /** `range`: the answer for single ranges, whose sets are fatal to a scan, too. */
-function fatalToScans(
-  question: PathQuestion,
-  patterns: readonly Pattern[],
-  range: FatalSets,
-  placed: PlacedRing | undefined,
-): FatalSets {
-  const { shape, client, classes } = question
-  const nodes = shape.nodesOfDatacenter[shape.datacenters.indexOf(client)]!
-  const budget: SearchBudget = { left: mostSteps }
-  const single = { classOf: Int32Array.from(shape.nodes.keys()), classes: shape.nodes.length }
-  const ranges = placed ? patternsOfRing(placed.ring, placed.parts, single) : []
-  if (placed && ranges && ranges.length * nodes.length <= mostForScan) {
-    const limit = range.size ?? deepest
-    const coordinators = pathCoordinators(
-      question,
-      ranges.map(({ members }) => members),
+function findScanCutSets(
+  query: PathQuery,
+  patterns: readonly ReplicaPattern[],
+  rangeCuts: MinimalCutSets,
+  placement: RingPlacement | undefined,
+): MinimalCutSets {
+  const { topology, clientDatacenter, classes } = query
+  const nodes = topology.nodesByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
+  const budget: SearchBudget = { remaining: maxSearchSteps }
+  const singletonClasses = { classByNode: Int32Array.from(topology.nodes.keys()), classCount: topology.nodes.length }
+  const ranges = placement ? listRingPatterns(placement.ring, placement.parts, singletonClasses) : []
+  if (placement && ranges && ranges.length * nodes.length <= maxScanPairs) {
+    const limit = rangeCuts.size ?? maxSearchDepth
+    const coordinators = buildPathCoordinators(
+      query,
+      ranges.map(({ replicas }) => replicas),
       { limit, choices: [new Map()] },
     )
-    const result = searchFatalSets(coordinators, limit, budget)
-    return answerOf(question, [{ pattern: ranges[0]!, result }], 'as found', range)
+    const result = searchCutSets(coordinators, limit, budget)
+    return combineResults(query, [{ pattern: ranges[0]!, result }], 'as found', rangeCuts)
   }
-  const search = { limit: range.size ?? deepest, budget }
-  const alike = [...new Set(nodes.map(node => classes.classOf[node]!))]
-  const fewest = least(alike.map(number => fewestForOne(question, classes.members[number]!, patterns, search)))
-  return fewest === Number.POSITIVE_INFINITY ? range : endedAt(fewest, range)
+  const search = { limit: rangeCuts.size ?? maxSearchDepth, budget }
+  const classIds = [...new Set(nodes.map(node => classes.classByNode[node]!))]
+  const lowerBound = findMin(
+    classIds.map(classId => boundScanCutForClass(query, classes.members[classId]!, patterns, search)),
+  )
+  return lowerBound === Number.POSITIVE_INFINITY ? rangeCuts : createBoundedResult(lowerBound, rangeCuts)
 }
 
 /** What it takes at least until one coordinator of a class is short of some range: a replica of it, or not. */
-function fewestForOne(
-  question: PathQuestion,
-  alike: readonly number[],
-  patterns: readonly Pattern[],
+function boundScanCutForClass(
+  query: PathQuery,
+  classMembers: readonly number[],
+  patterns: readonly ReplicaPattern[],
   { limit, budget }: { readonly limit: number; readonly budget: SearchBudget },
 ): number {
-  const costs = patterns.flatMap(({ members }) => {
-    const isReplica = (node: number) => members.some(member => member.node === node)
-    const nodes = [alike.find(isReplica), alike.find(node => !isReplica(node))].filter(node => node !== undefined)
+  const costs = patterns.flatMap(({ replicas }) => {
+    const isReplica = (node: number) => replicas.some(replica => replica.node === node)
+    const nodes = [classMembers.find(isReplica), classMembers.find(node => !isReplica(node))].filter(
+      node => node !== undefined,
+    )
     return nodes.map(node => {
       // Nothing is known of a coordinator that is not looked at.
-      if (budget.left <= 0) return 0
-      budget.left -= members.length
-      const result = searchFatalSets([loneCoordinator(question, node, [members])], limit, budget)
+      if (budget.remaining <= 0) return 0
+      budget.remaining -= replicas.length
+      const result = searchCutSets([buildIsolatedCoordinator(query, node, [replicas])], limit, budget)
       if (result.kind === 'never') return Number.POSITIVE_INFINITY
       return result.kind === 'found' ? result.size : result.atLeast
     })
   })
-  return least(costs)
+  return findMin(costs)
 }

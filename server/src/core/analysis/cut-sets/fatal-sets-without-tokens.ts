@@ -1,19 +1,24 @@
 /** Smallest fatal sets when tokens are not known: what racks and factors alone decide. */
 
 import type { Interval } from '../failure/interval.ts'
-import { copiesByRack } from '../failure/token-free-bounds.ts'
-import { neededOf } from '../requests/request-answer.ts'
-import { type ClusterShape, factorIn, type PlacedReplication, type ReplicationFactor } from '../ring/cluster-shape.ts'
-import { smallestSets } from './co-occurrence.ts'
-import type { FatalRows } from './cut-set-rows.ts'
+import { boundReplicasPerRack } from '../failure/token-free-bounds.ts'
+import { countNeededReplicas } from '../requests/request-answer.ts'
 import {
-  countsIn,
-  type FatalSets,
+  type ClusterTopology,
+  getDatacenterRf,
+  type ReplicationFactor,
+  type RingReplication,
+} from '../ring/cluster-shape.ts'
+import { findUnitCutSets } from './co-occurrence.ts'
+import type { CutCondition } from './cut-set-rows.ts'
+import {
+  getFailureUnits,
   type HostUnitKind,
-  type Need,
-  named,
-  type UnitQuestion,
-  unitsOf,
+  isDatacenterCounted,
+  type MinimalCutSets,
+  nameCutSets,
+  type ReplicaThreshold,
+  type UnitQuery,
 } from './unit-rows.ts'
 
 /**
@@ -21,17 +26,18 @@ import {
  * are unknown. Racks: exact where every assignment puts as many copies on each rack. Datacenters: exact with
  * NetworkTopologyStrategy.
  */
-export function fatalSetsWithoutTokens(question: UnitQuestion, needs: readonly Need[]): FatalSets {
-  const byCopies = fatalToCopies(question, needs)
-  const full = needs.find(need => need.fullOnly)
-  if (!full || byCopies.size === 0) return byCopies
-  const { kind, client, replication } = question
-  if (kind === 'datacenters' && full.datacenter === client && replication.kind !== 'simple') return byCopies
-  const isLocalSimple = replication.kind === 'simple' && full.datacenter !== null
+export function findCutSetsWithoutTokens(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
+  const cutSets = findReplicaCutSets(query, thresholds)
+  const fullThreshold = thresholds.find(threshold => threshold.fullOnly)
+  if (!fullThreshold || cutSets.size === 0) return cutSets
+  const { kind, clientDatacenter, replication } = query
+  if (kind === 'datacenters' && fullThreshold.datacenter === clientDatacenter && replication.kind !== 'simple')
+    return cutSets
+  const isLocalSimple = replication.kind === 'simple' && fullThreshold.datacenter !== null
   // Which copies are the full ones is the tokens' matter: one unit may hold all of them, and each node holds one.
-  const fewest = kind === 'nodes' ? fullCopies(question, full) : 1
-  const atLeast = isLocalSimple ? 0 : Math.min(fewest, byCopies.size ?? byCopies.atLeast ?? fewest)
-  if (atLeast === byCopies.size) return byCopies
+  const minUnits = kind === 'nodes' ? countFullReplicas(query, fullThreshold) : 1
+  const atLeast = isLocalSimple ? 0 : Math.min(minUnits, cutSets.size ?? cutSets.atLeast ?? minUnits)
+  if (atLeast === cutSets.size) return cutSets
   const isExact = kind === 'nodes' && !isLocalSimple
   return isExact
     ? { size: atLeast, count: null, sets: [], basis: 'exact' }
@@ -39,62 +45,71 @@ export function fatalSetsWithoutTokens(question: UnitQuestion, needs: readonly N
 }
 
 /** Full copies of every range that count. */
-function fullCopies({ shape, replication }: UnitQuestion, need: Need): number {
-  const full = ({ all, transient }: ReplicationFactor, nodes: number) => {
-    const placed = Math.min(all, nodes)
+function countFullReplicas({ topology, replication }: UnitQuery, threshold: ReplicaThreshold): number {
+  const countFull = ({ total, transient }: ReplicationFactor, nodeCount: number) => {
+    const placed = Math.min(total, nodeCount)
     // With fewer nodes than copies there are fewer transient ones.
-    return placed - Math.max(0, transient - (all - placed))
+    return placed - Math.max(0, transient - (total - placed))
   }
-  if (replication.kind === 'simple') return full(replication.factor, shape.ownersOfDatacenter.flat().length)
-  return [...replication.factors]
-    .filter(([name]) => countsIn(need, name))
+  if (replication.kind === 'simple') return countFull(replication.rf, topology.ownersByDatacenter.flat().length)
+  return [...replication.rfByDatacenter]
+    .filter(([name]) => isDatacenterCounted(threshold, name))
     .reduce(
-      (sum, [name, factor]) =>
-        sum + full(factor, shape.ownersOfDatacenter[shape.datacenters.indexOf(name)]?.length ?? 0),
+      (sum, [name, rf]) =>
+        sum + countFull(rf, topology.ownersByDatacenter[topology.datacenters.indexOf(name)]?.length ?? 0),
       0,
     )
 }
 
-function fatalToCopies(question: UnitQuestion, needs: readonly Need[]): FatalSets {
-  const { shape, replication, kind } = question
-  const copies = shape.datacenters.map((name, d) =>
-    Math.min(factorIn(replication, name), shape.ownersOfDatacenter[d]!.length),
+function findReplicaCutSets(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
+  const { topology, replication, kind } = query
+  const replicaCounts = topology.datacenters.map((name, datacenter) =>
+    Math.min(getDatacenterRf(replication, name), topology.ownersByDatacenter[datacenter]!.length),
   )
-  if (replication.kind === 'simple') return simpleWithoutTokens(question, needs)
-  const forced = forcedRow(shape, replication, copies, kind)
-  if (forced) return fatalToRow(question, forced, needs)
-  let least = Number.POSITIVE_INFINITY
-  let most = Number.POSITIVE_INFINITY
-  for (const need of needs) {
-    if (need.fullOnly) continue
-    const inScope = shape.datacenters.flatMap((name, d) => (countsIn(need, name) ? [d] : []))
-    const placed = inScope.reduce((sum, d) => sum + copies[d]!, 0)
-    const enough = placed - neededOf(need.needed, placed) + 1
-    if (enough <= 0) return { size: 0, count: 1, sets: [[]], basis: 'exact' }
-    if (enough > placed) continue
-    const sizes = kind === 'nodes' ? { least: enough, most: enough } : racksFor(shape, replication, inScope, enough)
-    least = Math.min(least, sizes.least)
-    most = Math.min(most, sizes.most)
+  if (replication.kind === 'simple') return findSimpleStrategyCutSets(query, thresholds)
+  const fixedRow = findFixedRow(topology, replication, replicaCounts, kind)
+  if (fixedRow) return findRowCutSets(query, fixedRow, thresholds)
+  let minSize = Number.POSITIVE_INFINITY
+  let maxSize = Number.POSITIVE_INFINITY
+  for (const threshold of thresholds) {
+    if (threshold.fullOnly) continue
+    const inScope = topology.datacenters.flatMap((name, datacenter) =>
+      isDatacenterCounted(threshold, name) ? [datacenter] : [],
+    )
+    const placed = inScope.reduce((sum, datacenter) => sum + replicaCounts[datacenter]!, 0)
+    const replicasToFail = placed - countNeededReplicas(threshold.needed, placed) + 1
+    if (replicasToFail <= 0) return { size: 0, count: 1, sets: [[]], basis: 'exact' }
+    if (replicasToFail > placed) continue
+    const sizes =
+      kind === 'nodes'
+        ? { min: replicasToFail, max: replicasToFail }
+        : boundRacksToFail(topology, replication, inScope, replicasToFail)
+    minSize = Math.min(minSize, sizes.min)
+    maxSize = Math.min(maxSize, sizes.max)
   }
-  if (least === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
-  return { size: least, count: null, sets: [], basis: least === most ? 'exact' : 'bounds' }
+  if (minSize === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
+  return { size: minSize, count: null, sets: [], basis: minSize === maxSize ? 'exact' : 'bounds' }
 }
 
 /** Every range has its replicas on as many of each unit as the row says. */
-function fatalToRow(question: UnitQuestion, row: readonly number[], needs: readonly Need[]): FatalSets {
-  const { shape, kind, client } = question
-  const units = unitsOf(shape, kind, client)
-  const fatal = needs.map((need): FatalRows => {
-    const elements = row.filter(node => countsIn(need, shape.nodes[node]!.datacenter))
-    const rows = {
-      rows: elements.length > 0 ? 1 : 0,
-      sources: [{ elements: Int32Array.from(elements), width: elements.length }],
-      unitOf: units.of,
-      units: units.names.length,
+function findRowCutSets(
+  query: UnitQuery,
+  row: readonly number[],
+  thresholds: readonly ReplicaThreshold[],
+): MinimalCutSets {
+  const { topology, kind, clientDatacenter } = query
+  const units = getFailureUnits(topology, kind, clientDatacenter)
+  const conditions = thresholds.map((threshold): CutCondition => {
+    const nodes = row.filter(node => isDatacenterCounted(threshold, topology.nodes[node]!.datacenter))
+    const matrix = {
+      rowCount: nodes.length > 0 ? 1 : 0,
+      blocks: [{ nodes: Int32Array.from(nodes), width: nodes.length }],
+      unitByNode: units.unitByNode,
+      unitCount: units.names.length,
     }
-    return { rows, needed: count => (need.fullOnly ? 0 : neededOf(need.needed, count)) }
+    return { matrix, needed: count => (threshold.fullOnly ? 0 : countNeededReplicas(threshold.needed, count)) }
   })
-  const sets = named(question, smallestSets(fatal))
+  const sets = nameCutSets(query, findUnitCutSets(conditions))
   // The sets are sure; how many there are is said for known tokens only.
   return sets.size ? { ...sets, count: null } : sets
 }
@@ -103,85 +118,85 @@ function fatalToRow(question: UnitQuestion, row: readonly number[], needs: reado
  * The racks that hold `enough` copies of some range: the fewest when copies lie as close together as some assignment of
  * tokens puts them, and when they are spread as evenly as they can be, which no assignment undercuts.
  */
-function racksFor(
-  shape: ClusterShape,
-  replication: PlacedReplication,
+function boundRacksToFail(
+  topology: ClusterTopology,
+  replication: RingReplication,
   datacenters: readonly number[],
-  enough: number,
-): { readonly least: number; readonly most: number } {
-  const close: number[] = []
+  replicasToFail: number,
+): { readonly min: number; readonly max: number } {
+  const concentrated: number[] = []
   const even: number[] = []
   for (const datacenter of datacenters) {
-    const racks = shape.ownersOfRack.flatMap((owners, rack) =>
-      shape.racks[rack]!.datacenter === datacenter ? [owners.length] : [],
+    const rackSizes = topology.ownersByRack.flatMap((owners, rack) =>
+      topology.racks[rack]!.datacenter === datacenter ? [owners.length] : [],
     )
-    const factor = factorIn(replication, shape.datacenters[datacenter]!)
-    const bounds = copiesByRack(factor, racks)
-    const copies = Math.min(factor, shape.ownersOfDatacenter[datacenter]!.length)
-    close.push(...copiesCloseTogether(bounds, copies))
-    even.push(...copiesSpread(bounds, copies))
+    const rf = getDatacenterRf(replication, topology.datacenters[datacenter]!)
+    const bounds = boundReplicasPerRack(rf, rackSizes)
+    const replicaCount = Math.min(rf, topology.ownersByDatacenter[datacenter]!.length)
+    concentrated.push(...concentrateReplicas(bounds, replicaCount))
+    even.push(...spreadReplicas(bounds, replicaCount))
   }
-  return { least: fewestThatHold(close, enough), most: fewestThatHold(even, enough) }
+  return { min: countUnitsHolding(concentrated, replicasToFail), max: countUnitsHolding(even, replicasToFail) }
 }
 
-function copiesCloseTogether(bounds: readonly Interval[], copies: number): readonly number[] {
-  let left = copies - bounds.reduce((sum, { least }) => sum + least, 0)
+function concentrateReplicas(bounds: readonly Interval[], replicaCount: number): readonly number[] {
+  let remaining = replicaCount - bounds.reduce((sum, { min }) => sum + min, 0)
   return [...bounds]
-    .sort((a, b) => b.most - a.most)
-    .map(({ least, most }) => {
-      const more = Math.min(left, most - least)
-      left -= more
-      return least + more
+    .sort((a, b) => b.max - a.max)
+    .map(({ min, max }) => {
+      const extra = Math.min(remaining, max - min)
+      remaining -= extra
+      return min + extra
     })
 }
 
-function copiesSpread(bounds: readonly Interval[], copies: number): readonly number[] {
-  const held = bounds.map(({ least }) => least)
-  for (let left = copies - held.reduce((sum, each) => sum + each, 0); left > 0; left--) {
-    const open = [...held.keys()].filter(rack => held[rack]! < bounds[rack]!.most)
-    const emptiest = open.reduce((a, b) => (held[b]! < held[a]! ? b : a))
-    held[emptiest]!++
+function spreadReplicas(bounds: readonly Interval[], replicaCount: number): readonly number[] {
+  const counts = bounds.map(({ min }) => min)
+  for (let remaining = replicaCount - counts.reduce((sum, count) => sum + count, 0); remaining > 0; remaining--) {
+    const racksWithRoom = [...counts.keys()].filter(rack => counts[rack]! < bounds[rack]!.max)
+    const emptiest = racksWithRoom.reduce((a, b) => (counts[b]! < counts[a]! ? b : a))
+    counts[emptiest]!++
   }
-  return held
+  return counts
 }
 
-function fewestThatHold(held: readonly number[], enough: number): number {
-  let left = enough
-  let racks = 0
-  for (const copies of [...held].sort((a, b) => b - a)) {
-    if (left <= 0) break
-    left -= copies
-    racks++
+function countUnitsHolding(counts: readonly number[], replicasToFail: number): number {
+  let remaining = replicasToFail
+  let unitCount = 0
+  for (const replicaCount of [...counts].sort((a, b) => b - a)) {
+    if (remaining <= 0) break
+    remaining -= replicaCount
+    unitCount++
   }
-  return racks
+  return unitCount
 }
 
 /**
  * One node for each replica, standing for its unit, where tokens decide nothing: every assignment places as many copies
  * on each unit.
  */
-function forcedRow(
-  shape: ClusterShape,
-  replication: PlacedReplication,
-  copies: readonly number[],
+function findFixedRow(
+  topology: ClusterTopology,
+  replication: RingReplication,
+  replicaCounts: readonly number[],
   kind: HostUnitKind,
 ): readonly number[] | undefined {
   const row: number[] = []
-  for (let d = 0; d < shape.datacenters.length; d++) {
-    const owners = shape.ownersOfDatacenter[d]!
-    if (copies[d] === 0) continue
-    if (copies[d] === owners.length) row.push(...owners)
-    else if (kind === 'datacenters') row.push(...owners.slice(0, copies[d]))
+  for (let datacenter = 0; datacenter < topology.datacenters.length; datacenter++) {
+    const owners = topology.ownersByDatacenter[datacenter]!
+    if (replicaCounts[datacenter] === 0) continue
+    if (replicaCounts[datacenter] === owners.length) row.push(...owners)
+    else if (kind === 'datacenters') row.push(...owners.slice(0, replicaCounts[datacenter]))
     else if (kind === 'nodes') return undefined
     else {
-      const racks = shape.ownersOfRack.filter((_, rack) => shape.racks[rack]!.datacenter === d)
-      const bounds = copiesByRack(
-        factorIn(replication, shape.datacenters[d]!),
-        racks.map(each => each.length),
+      const racks = topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter)
+      const bounds = boundReplicasPerRack(
+        getDatacenterRf(replication, topology.datacenters[datacenter]!),
+        racks.map(rackOwners => rackOwners.length),
       )
-      if (bounds.some(bound => bound.least !== bound.most)) return undefined
+      if (bounds.some(bound => bound.min !== bound.max)) return undefined
       bounds.forEach((bound, rack) => {
-        row.push(...racks[rack]!.slice(0, bound.most))
+        row.push(...racks[rack]!.slice(0, bound.max))
       })
     }
   }
@@ -189,42 +204,55 @@ function forcedRow(
 }
 
 /** SimpleStrategy ignores places: any nodes may hold a range together. */
-function simpleWithoutTokens(question: UnitQuestion, needs: readonly Need[]): FatalSets {
-  const { shape, replication, kind } = question
-  const nodes = shape.ownersOfDatacenter.flat().length
-  const copies = Math.min(factorIn(replication, ''), nodes)
-  let least = Number.POSITIVE_INFINITY
-  let certain = true
-  for (const need of needs) {
-    if (need.fullOnly) continue
-    const scope = need.datacenter === null ? undefined : shape.datacenters.indexOf(need.datacenter)
+function findSimpleStrategyCutSets(query: UnitQuery, thresholds: readonly ReplicaThreshold[]): MinimalCutSets {
+  const { topology, replication, kind } = query
+  const nodeCount = topology.ownersByDatacenter.flat().length
+  const replicaCount = Math.min(getDatacenterRf(replication, ''), nodeCount)
+  let minSize = Number.POSITIVE_INFINITY
+  let isExact = true
+  for (const threshold of thresholds) {
+    if (threshold.fullOnly) continue
+    const scope = threshold.datacenter === null ? undefined : topology.datacenters.indexOf(threshold.datacenter)
     // A range may have none of its replicas in the datacenter, unless there are too few nodes elsewhere.
-    const local =
-      scope === undefined ? copies : Math.max(0, copies - (nodes - (shape.ownersOfDatacenter[scope]?.length ?? 0)))
-    const enough = Math.max(0, local - neededOf(need.needed, local) + 1)
-    if (enough > local) continue
-    const units = fewestUnitsWith(question, scope, enough)
-    if (units < least) {
-      least = units
-      certain = scope === undefined && (kind === 'nodes' || copies === nodes)
+    const replicasInScope =
+      scope === undefined
+        ? replicaCount
+        : Math.max(0, replicaCount - (nodeCount - (topology.ownersByDatacenter[scope]?.length ?? 0)))
+    const replicasToFail = Math.max(0, replicasInScope - countNeededReplicas(threshold.needed, replicasInScope) + 1)
+    if (replicasToFail > replicasInScope) continue
+    const unitCount = countUnitsContaining(query, scope, replicasToFail)
+    if (unitCount < minSize) {
+      minSize = unitCount
+      isExact = scope === undefined && (kind === 'nodes' || replicaCount === nodeCount)
     }
   }
-  if (least === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
-  const already = least === 0 && certain
-  return { size: least, count: already ? 1 : null, sets: already ? [[]] : [], basis: certain ? 'exact' : 'bounds' }
+  if (minSize === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
+  const isAlreadyUnavailable = minSize === 0 && isExact
+  return {
+    size: minSize,
+    count: isAlreadyUnavailable ? 1 : null,
+    sets: isAlreadyUnavailable ? [[]] : [],
+    basis: isExact ? 'exact' : 'bounds',
+  }
 }
 
 /** The fewest units that have so many nodes (of one datacenter, where it is given) together. */
-function fewestUnitsWith({ shape, kind, client }: UnitQuestion, scope: number | undefined, nodes: number): number {
-  const units = unitsOf(shape, kind, client)
+function countUnitsContaining(
+  { topology, kind, clientDatacenter }: UnitQuery,
+  scope: number | undefined,
+  nodeCount: number,
+): number {
+  const units = getFailureUnits(topology, kind, clientDatacenter)
   const sizes = new Map<number, number>()
-  for (const [datacenter, owners] of shape.ownersOfDatacenter.entries()) {
+  for (const [datacenter, owners] of topology.ownersByDatacenter.entries()) {
     if (scope !== undefined && datacenter !== scope) continue
     for (const node of owners) {
-      const unit = units.of[node]!
+      const unit = units.unitByNode[node]!
       if (unit >= 0) sizes.set(unit, (sizes.get(unit) ?? 0) + 1)
     }
   }
-  const all = [...sizes.values()]
-  return all.reduce((sum, size) => sum + size, 0) < nodes ? Number.POSITIVE_INFINITY : fewestThatHold(all, nodes)
+  const unitSizes = [...sizes.values()]
+  return unitSizes.reduce((sum, size) => sum + size, 0) < nodeCount
+    ? Number.POSITIVE_INFINITY
+    : countUnitsHolding(unitSizes, nodeCount)
 }

@@ -3,66 +3,81 @@
  * coordinator that is no replica must lose its own; the replicas of the datacenter share those among themselves.
  */
 
-import { route, tunnelEnds } from '../network/reachability.ts'
-import { wayBetween } from '../network/routes.ts'
-import { type SearchBudget, searchFatalSets } from './fatal-path-search.ts'
-import { decidingNodes, loneCoordinator, type Member, type PathQuestion, replicaNeeds } from './path-coordinators.ts'
-import { needsOf } from './unit-rows.ts'
+import { getTunnelEnds, routeKind } from '../network/reachability.ts'
+import { getRoute } from '../network/routes.ts'
+import { type SearchBudget, searchCutSets } from './fatal-path-search.ts'
+import {
+  buildIsolatedCoordinator,
+  listDecidingNodes,
+  type PathQuery,
+  type PatternReplica,
+  resolveReplicaThresholds,
+} from './path-coordinators.ts'
+import { listReplicaThresholds } from './unit-rows.ts'
 
 /** So many are the fewest; or it takes at least so many; or no loss of tunnels is enough. */
-export type TunnelCount = { readonly size: number } | { readonly atLeast: number } | 'never'
+export type TunnelCutSize = { readonly size: number } | { readonly atLeast: number } | 'never'
 
 /** Tunnels that are searched for one coordinator, or for the replicas among themselves. */
-const mostSearched = 12
+const maxSearchDepth = 12
 
 /** How many tunnels must be lost until no coordinator of the client's datacenter serves one replica set. */
-export function tunnelCount(question: PathQuestion, members: readonly Member[], budget: SearchBudget): TunnelCount {
-  const { shape, client, checks } = question
-  const count = sumOverCoordinators(question, members, budget)
-  if (!checks.some(({ kind }) => kind === 'batchlog')) return count
-  const isShortAlone = needsOf(checks).some(
-    ({ datacenter, needed }) => datacenter === client && typeof needed === 'number' && needed > 1,
+export function computeTunnelCutSize(
+  query: PathQuery,
+  replicas: readonly PatternReplica[],
+  budget: SearchBudget,
+): TunnelCutSize {
+  const { topology, clientDatacenter, requirements } = query
+  const cutSize = sumOverCoordinators(query, replicas, budget)
+  if (!requirements.some(({ kind }) => kind === 'batchlog')) return cutSize
+  const failsWhenIsolated = listReplicaThresholds(requirements).some(
+    ({ datacenter, needed }) => datacenter === clientDatacenter && typeof needed === 'number' && needed > 1,
   )
   // A node that no other of its datacenter reaches has no place for the batchlog. That takes a tunnel to each of them.
-  const isolated = shape.ownersOfDatacenter[shape.datacenters.indexOf(client)]!.length - 1
-  if (count === 'never') return { atLeast: isolated }
-  if ('atLeast' in count) return { atLeast: Math.min(count.atLeast, isolated) }
-  return isShortAlone || count.size <= isolated ? count : { atLeast: isolated }
+  const isolationCost = topology.ownersByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!.length - 1
+  if (cutSize === 'never') return { atLeast: isolationCost }
+  if ('atLeast' in cutSize) return { atLeast: Math.min(cutSize.atLeast, isolationCost) }
+  return failsWhenIsolated || cutSize.size <= isolationCost ? cutSize : { atLeast: isolationCost }
 }
 
-function sumOverCoordinators(question: PathQuestion, members: readonly Member[], budget: SearchBudget): TunnelCount {
-  const { classes } = question
-  const replicas = new Set(members.map(({ node }) => node))
-  const nodes = decidingNodes(question, replicas)
+function sumOverCoordinators(
+  query: PathQuery,
+  replicas: readonly PatternReplica[],
+  budget: SearchBudget,
+): TunnelCutSize {
+  const { classes } = query
+  const replicaNodes = new Set(replicas.map(({ node }) => node))
+  const nodes = listDecidingNodes(query, replicaNodes)
   const deciding = new Set(nodes)
-  const groups = [{ nodes: nodes.filter(node => replicas.has(node)), times: 1 }]
-  for (const number of new Set(nodes.map(node => classes.classOf[node]!))) {
-    const rest = classes.members[number]!.filter(node => !replicas.has(node) && deciding.has(node))
-    if (rest.length > 0) groups.push({ nodes: [rest[0]!], times: rest.length })
+  const groups = [{ nodes: nodes.filter(node => replicaNodes.has(node)), multiplicity: 1 }]
+  for (const classId of new Set(nodes.map(node => classes.classByNode[node]!))) {
+    const nonReplicas = classes.members[classId]!.filter(node => !replicaNodes.has(node) && deciding.has(node))
+    if (nonReplicas.length > 0) groups.push({ nodes: [nonReplicas[0]!], multiplicity: nonReplicas.length })
   }
   let size = 0
   for (const group of groups) {
     if (group.nodes.length === 0) continue
-    const cost = directCost(question, members, group.nodes) ?? searchedCost(question, members, group.nodes, budget)
+    const cost =
+      computeDirectCutSize(query, replicas, group.nodes) ?? searchGroupCutSize(query, replicas, group.nodes, budget)
     if (cost === 'never' || 'atLeast' in cost) return cost
-    size += cost.size * group.times
+    size += cost.size * group.multiplicity
   }
   return { size }
 }
 
 /** By searching, where no tunnel on the way serves a coordinator outside of the group. */
-function searchedCost(
-  question: PathQuestion,
-  members: readonly Member[],
+function searchGroupCutSize(
+  query: PathQuery,
+  replicas: readonly PatternReplica[],
   group: readonly number[],
   budget: SearchBudget,
-): TunnelCount {
-  const hosts = question.classes.network.hosts.length
-  const coordinators = group.map(node => loneCoordinator(question, node, [members]))
-  const isPrivate = (tunnel: number) => tunnelEnds(hosts, tunnel).some(end => group.includes(end))
-  if (!coordinators.every(({ needs }) => needs.every(need => need.members.flat().every(isPrivate))))
+): TunnelCutSize {
+  const hostCount = query.classes.network.hosts.length
+  const coordinators = group.map(node => buildIsolatedCoordinator(query, node, [replicas]))
+  const isPrivate = (tunnel: number) => getTunnelEnds(hostCount, tunnel).some(end => group.includes(end))
+  if (!coordinators.every(({ thresholds }) => thresholds.every(threshold => threshold.paths.flat().every(isPrivate))))
     return { atLeast: 1 }
-  const result = searchFatalSets(coordinators, mostSearched, budget)
+  const result = searchCutSets(coordinators, maxSearchDepth, budget)
   if (result.kind === 'never') return 'never'
   return result.kind === 'found' ? { size: result.size } : { atLeast: result.atLeast }
 }
@@ -71,43 +86,43 @@ function searchedCost(
  * Where every way to a replica is one tunnel: a coordinator outside of a scope loses a tunnel for each copy too many;
  * those within share the tunnels between them. Undefined where some way is another.
  */
-function directCost(
-  question: PathQuestion,
-  members: readonly Member[],
+function computeDirectCutSize(
+  query: PathQuery,
+  replicas: readonly PatternReplica[],
   group: readonly number[],
-): TunnelCount | undefined {
-  const { classes } = question
+): TunnelCutSize | undefined {
+  const { classes } = query
   const { routes } = classes.network
   const isTunnel = (a: number, b: number) =>
-    a === b || (wayBetween(routes, a, b) === route.tunnel && wayBetween(routes, b, a) === route.tunnel)
-  if (!group.every(a => members.every(({ node }) => isTunnel(a, node)))) return undefined
-  let outside = Number.POSITIVE_INFINITY
-  let inside = Number.POSITIVE_INFINITY
-  for (const need of replicaNeeds(question, members)) {
-    const cut = need.members.length - need.needed + 1
+    a === b || (getRoute(routes, a, b) === routeKind.tunnel && getRoute(routes, b, a) === routeKind.tunnel)
+  if (!group.every(a => replicas.every(({ node }) => isTunnel(a, node)))) return undefined
+  let outsideCut = Number.POSITIVE_INFINITY
+  let insideCut = Number.POSITIVE_INFINITY
+  for (const threshold of resolveReplicaThresholds(query, replicas)) {
+    const cut = threshold.nodes.length - threshold.needed + 1
     if (cut <= 0) return { size: 0 }
-    const within = group.filter(node => need.members.includes(node)).length
-    if (within === 0) outside = Math.min(outside, cut)
-    else if (within < group.length) return undefined
+    const insideCount = group.filter(node => threshold.nodes.includes(node)).length
+    if (insideCount === 0) outsideCut = Math.min(outsideCut, cut)
+    else if (insideCount < group.length) return undefined
     // Its own copy is never cut off.
-    else if (need.needed > 1) inside = Math.min(inside, cut)
+    else if (threshold.needed > 1) insideCut = Math.min(insideCut, cut)
   }
-  return cheapestSplit(group.length, inside, outside)
+  return findCheapestSplit(group.length, insideCut, outsideCut)
 }
 
 /** Some of the nodes come short of copies that they are among, and share tunnels; the others of copies elsewhere. */
-function cheapestSplit(nodes: number, inside: number, outside: number): TunnelCount {
-  let best = Number.POSITIVE_INFINITY
-  for (let sharing = 0; sharing <= nodes; sharing++) {
-    const shared = sharing === 0 ? 0 : tunnelsAmong(sharing, inside)
-    const alone = sharing === nodes ? 0 : (nodes - sharing) * outside
-    best = Math.min(best, shared + alone)
+function findCheapestSplit(nodeCount: number, insideCut: number, outsideCut: number): TunnelCutSize {
+  let minSize = Number.POSITIVE_INFINITY
+  for (let sharing = 0; sharing <= nodeCount; sharing++) {
+    const sharedCost = sharing === 0 ? 0 : countSharedTunnels(sharing, insideCut)
+    const separateCost = sharing === nodeCount ? 0 : (nodeCount - sharing) * outsideCut
+    minSize = Math.min(minSize, sharedCost + separateCost)
   }
-  return best === Number.POSITIVE_INFINITY ? 'never' : { size: best }
+  return minSize === Number.POSITIVE_INFINITY ? 'never' : { size: minSize }
 }
 
 /** The fewest tunnels such that each of `nodes` loses `cut`, when those between them count for both ends. */
-function tunnelsAmong(nodes: number, cut: number): number {
-  const between = (nodes * (nodes - 1)) / 2
-  return cut >= nodes - 1 ? between + nodes * (cut - nodes + 1) : Math.ceil((nodes * cut) / 2)
+function countSharedTunnels(nodeCount: number, cut: number): number {
+  const pairCount = (nodeCount * (nodeCount - 1)) / 2
+  return cut >= nodeCount - 1 ? pairCount + nodeCount * (cut - nodeCount + 1) : Math.ceil((nodeCount * cut) / 2)
 }

@@ -3,150 +3,168 @@
  * replicas are fatal, and only counting them and finding the first by name takes thought. Same answers as
  * co-occurrence.ts, for hundreds of thousands of ranges.
  */
-import { memo, memoizeWithKey } from '../../cache/memo.ts'
-import { type FatalRows, type SmallestSets, shownSets, type UnitRows, type UnitSource } from './cut-set-rows.ts'
-import { countLimit, distinctCounter, setNumbers } from './distinct-sets.ts'
+import { memoize, memoizeWithKey } from '../../cache/memo.ts'
+import {
+  type CutCondition,
+  maxListedSets,
+  type ReplicaBlock,
+  type ReplicaMatrix,
+  type UnitCutSets,
+} from './cut-set-rows.ts'
+import { createDistinctCounter, createSetEncoder, maxCountedSets } from './distinct-sets.ts'
 
 /**
  * For rows whose elements are units (nodes), all of which count: each node at most once in a row, and as many in each.
  */
-export function smallestNodeSets(fatal: readonly FatalRows[]): SmallestSets {
-  const sized = fatal.map(each => ({ ...each, size: enoughOf(each) }))
-  const size = Math.min(Number.POSITIVE_INFINITY, ...sized.map(each => each.size))
+export function findNodeCutSets(conditions: readonly CutCondition[]): UnitCutSets {
+  const sized = conditions.map(condition => ({ ...condition, size: countNodesToCut(condition) }))
+  const size = Math.min(Number.POSITIVE_INFINITY, ...sized.map(condition => condition.size))
   if (size === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [] }
   if (size === 0) return { size: 0, count: 1, sets: [[]] }
-  const chosen = withoutContained(sized.filter(each => each.size === size).map(each => each.rows))
-  return listSets(chosen, size)
+  const matrices = removeContained(
+    sized.filter(condition => condition.size === size).map(condition => condition.matrix),
+  )
+  return listSets(matrices, size)
 }
 
 /** The size alone, of the same rows. */
-export function smallestNodeSetSize(fatal: readonly FatalRows[]): number | null {
-  const size = Math.min(Number.POSITIVE_INFINITY, ...fatal.map(enoughOf))
+export function findNodeCutSize(conditions: readonly CutCondition[]): number | null {
+  const size = Math.min(Number.POSITIVE_INFINITY, ...conditions.map(countNodesToCut))
   return size === Number.POSITIVE_INFINITY ? null : size
 }
 
 /** Memoized by the rows that count: QUORUM is the same from every datacenter, and many keyspaces are placed alike. */
 const listSets = memoizeWithKey(
-  (chosen: readonly UnitRows[], size: number): SmallestSets => ({
+  (matrices: readonly ReplicaMatrix[], size: number): UnitCutSets => ({
     size,
-    count: countOf(chosen, size),
-    sets: firstOf(chosen, size),
+    count: countCutSets(matrices, size),
+    sets: listFirstSets(matrices, size),
   }),
-  (chosen, size) => {
-    const keyOf = (rows: UnitRows) =>
-      rows.sources.map(source => `${numberOf(rows, source)}/${keptOf(source)}`).join('+')
-    return [chosen[0]!.unitOf, `${size}: ${chosen.map(keyOf).join()}`]
+  (matrices, size) => {
+    const getMatrixKey = (rows: ReplicaMatrix) =>
+      rows.blocks.map(block => `${getBlockId(rows, block)}/${countColumns(block)}`).join('+')
+    return [matrices[0]!.unitByNode, `${size}: ${matrices.map(getMatrixKey).join()}`]
   },
 )
 
-const createSourceNumbering = memo((_unitOf: Int32Array) => {
+const createSourceNumbering = memoize((_unitOf: Int32Array) => {
   let count = 0
-  return memo((_elements: Int32Array) => count++)
+  return memoize((_elements: Int32Array) => count++)
 })
 
 /** Tells the sources of one cluster's units apart, for as long as the units are known. */
-export function numberOf({ unitOf }: Pick<UnitRows, 'unitOf'>, { elements }: UnitSource): number {
-  return createSourceNumbering(unitOf)(elements)
+export function getBlockId({ unitByNode }: Pick<ReplicaMatrix, 'unitByNode'>, { nodes }: ReplicaBlock): number {
+  return createSourceNumbering(unitByNode)(nodes)
 }
 
-const keptOf = (source: UnitSource) => source.until ?? source.width
+const countColumns = (block: ReplicaBlock) => block.columnLimit ?? block.width
 
-function enoughOf({ rows, needed }: FatalRows): number {
-  const placed = rows.rows === 0 ? 0 : rows.sources.reduce((sum, source) => sum + keptOf(source), 0)
-  const enough = placed - needed(placed) + 1
-  return enough > placed ? Number.POSITIVE_INFINITY : Math.max(0, enough)
+function countNodesToCut({ matrix, needed }: CutCondition): number {
+  const placed = matrix.rowCount === 0 ? 0 : matrix.blocks.reduce((sum, block) => sum + countColumns(block), 0)
+  const replicasToFail = placed - needed(placed) + 1
+  return replicasToFail > placed ? Number.POSITIVE_INFINITY : Math.max(0, replicasToFail)
 }
 
 /** Drops rows whose every source is among another's: what is fatal there is fatal here. */
-function withoutContained(all: readonly UnitRows[]): readonly UnitRows[] {
-  const within = (a: UnitRows, b: UnitRows) =>
-    a.sources.every(x => b.sources.some(y => y.elements === x.elements && keptOf(x) <= keptOf(y)))
-  return all.filter(
-    (rows, i) => !all.some((other, j) => i !== j && within(rows, other) && (!within(other, rows) || j < i)),
+function removeContained(matrices: readonly ReplicaMatrix[]): readonly ReplicaMatrix[] {
+  const isContainedIn = (a: ReplicaMatrix, b: ReplicaMatrix) =>
+    a.blocks.every(x => b.blocks.some(y => y.nodes === x.nodes && countColumns(x) <= countColumns(y)))
+  return matrices.filter(
+    (matrix, i) =>
+      !matrices.some((other, j) => i !== j && isContainedIn(matrix, other) && (!isContainedIn(other, matrix) || j < i)),
   )
 }
 
 // Counting
 
-function countOf(chosen: readonly UnitRows[], size: number): number | null {
+function countCutSets(matrices: readonly ReplicaMatrix[], size: number): number | null {
   let count = 0
-  const shared =
-    new Set(chosen.flatMap(rows => rows.sources.map(source => source.elements))).size <
-    chosen.reduce((sum, rows) => sum + rows.sources.length, 0)
+  const sharesBlocks =
+    new Set(matrices.flatMap(matrix => matrix.blocks.map(block => block.nodes))).size <
+    matrices.reduce((sum, matrix) => sum + matrix.blocks.length, 0)
   // Rows of different datacenters have no node in common, so their sets are different ones.
-  if (shared) count = distinctOf(chosen, size)
-  else for (const rows of chosen) count = Math.min(countLimit + 1, count + countRows(rows, size))
-  return count > countLimit ? null : count
+  if (sharesBlocks) count = countDistinctSubsets(matrices, size)
+  else for (const matrix of matrices) count = Math.min(maxCountedSets + 1, count + countMatrixSubsets(matrix, size))
+  return count > maxCountedSets ? null : count
 }
 
-function countRows(rows: UnitRows, size: number): number {
-  if (rows.sources.length === 1) return subsetsOf(rows, rows.sources[0]!, size)
-  if (size === 1) return rows.sources.reduce((sum, source) => sum + subsetsOf(rows, source, 1), 0)
-  const width = rows.sources.reduce((sum, source) => sum + keptOf(source), 0)
-  for (const source of rows.sources) {
+function countMatrixSubsets(matrix: ReplicaMatrix, size: number): number {
+  if (matrix.blocks.length === 1) return countBlockSubsets(matrix, matrix.blocks[0]!, size)
+  if (size === 1) return matrix.blocks.reduce((sum, block) => sum + countBlockSubsets(matrix, block, 1), 0)
+  const width = matrix.blocks.reduce((sum, block) => sum + countColumns(block), 0)
+  for (const block of matrix.blocks) {
     // Every subset of one datacenter's replicas is completed by some subset of the others'.
-    const own = Math.min(size, keptOf(source))
-    if (size - own <= width - keptOf(source) && subsetsOf(rows, source, own) > countLimit) return countLimit + 1
+    const blockSize = Math.min(size, countColumns(block))
+    if (size - blockSize <= width - countColumns(block) && countBlockSubsets(matrix, block, blockSize) > maxCountedSets)
+      return maxCountedSets + 1
   }
-  return distinctOf([rows], size)
+  return countDistinctSubsets([matrix], size)
 }
 
 /**
  * Different subsets of so many nodes in the rows of one source; counting stops above the limit. Kept for the life of
  * the placement.
  */
-const subsetsOf = memoizeWithKey(
-  (rows: UnitRows, source: UnitSource, size: number): number => {
-    const own: UnitSource = { elements: source.elements, width: source.width, until: keptOf(source) }
-    return distinctOf(
-      [{ rows: source.elements.length / source.width, sources: [own], unitOf: rows.unitOf, units: rows.units }],
+const countBlockSubsets = memoizeWithKey(
+  (matrix: ReplicaMatrix, block: ReplicaBlock, size: number): number => {
+    const plainBlock: ReplicaBlock = { nodes: block.nodes, width: block.width, columnLimit: countColumns(block) }
+    return countDistinctSubsets(
+      [
+        {
+          rowCount: block.nodes.length / block.width,
+          blocks: [plainBlock],
+          unitByNode: matrix.unitByNode,
+          unitCount: matrix.unitCount,
+        },
+      ],
       size,
     )
   },
-  (_rows, source, size) => [source.elements, `${size} ${keptOf(source)}`],
+  (_rows, block, size) => [block.nodes, `${size} ${countColumns(block)}`],
 )
 
 /** Different subsets in all rows; stops above the limit. */
-function distinctOf(all: readonly UnitRows[], size: number): number {
-  if (size === 1) return nodesOf(all)
-  const units = Math.max(1, ...all.map(rows => rows.units))
-  const numbers = setNumbers(units, size)
-  const add = distinctCounter(numbers.keys)
+function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number): number {
+  if (size === 1) return countDistinctNodes(matrices)
+  const unitCount = Math.max(1, ...matrices.map(matrix => matrix.unitCount))
+  const encoder = createSetEncoder(unitCount, size)
+  const add = createDistinctCounter(encoder.keyCount)
   let count = 0
   const subset = new Int32Array(size)
-  const picked = new Int32Array(size - 1)
+  const indexes = new Int32Array(size - 1)
   /** Subsets of a line: every choice of all but the last, and each that may follow. */
-  const addSubsets = (line: Int32Array) => {
-    for (let i = 0; i < picked.length; i++) picked[i] = i
+  const addSubsets = (rowUnits: Int32Array) => {
+    for (let i = 0; i < indexes.length; i++) indexes[i] = i
     do {
-      for (let i = 0; i < picked.length; i++) subset[i] = line[picked[i]!]!
-      const start = numbers.startOf(subset)
-      for (let last = picked[picked.length - 1]! + 1; last < line.length; last++) count = add(start + line[last]!)
-    } while (count <= countLimit && advance(picked, line.length - 1))
+      for (let i = 0; i < indexes.length; i++) subset[i] = rowUnits[indexes[i]!]!
+      const prefix = encoder.encodePrefix(subset)
+      for (let last = indexes[indexes.length - 1]! + 1; last < rowUnits.length; last++)
+        count = add(prefix + rowUnits[last]!)
+    } while (count <= maxCountedSets && nextCombination(indexes, rowUnits.length - 1))
   }
-  for (const rows of all) {
-    const line = new Int32Array(rows.sources.reduce((sum, source) => sum + keptOf(source), 0))
-    if (line.length < size) continue
-    for (let row = 0; row < rows.rows; row++) {
-      readLine(rows, row, line)
-      addSubsets(line)
-      if (count > countLimit) return count
+  for (const matrix of matrices) {
+    const rowUnits = new Int32Array(matrix.blocks.reduce((sum, block) => sum + countColumns(block), 0))
+    if (rowUnits.length < size) continue
+    for (let row = 0; row < matrix.rowCount; row++) {
+      readSortedRow(matrix, row, rowUnits)
+      addSubsets(rowUnits)
+      if (count > maxCountedSets) return count
     }
   }
   return count
 }
 
 /** How many nodes occur; every row of a source is the row of some range. */
-function nodesOf(all: readonly UnitRows[]): number {
+function countDistinctNodes(matrices: readonly ReplicaMatrix[]): number {
   let count = 0
-  const seen = new Uint8Array(Math.max(0, ...all.map(rows => rows.unitOf.length)))
-  for (const { sources } of all) {
-    for (const source of sources) {
-      const { elements, width } = source
-      const until = keptOf(source)
-      for (let row = 0; row < elements.length; row += width) {
-        for (let c = 0; c < until; c++) {
-          const node = elements[row + c]!
+  const seen = new Uint8Array(Math.max(0, ...matrices.map(matrix => matrix.unitByNode.length)))
+  for (const { blocks } of matrices) {
+    for (const block of blocks) {
+      const { nodes, width } = block
+      const columnCount = countColumns(block)
+      for (let row = 0; row < nodes.length; row += width) {
+        for (let column = 0; column < columnCount; column++) {
+          const node = nodes[row + column]!
           count += 1 - seen[node]!
           seen[node] = 1
         }
@@ -157,30 +175,30 @@ function nodesOf(all: readonly UnitRows[]): number {
 }
 
 /** The next combination of positions below `width`, in ascending order; false after the last. */
-function advance(picked: Int32Array, width: number): boolean {
-  const size = picked.length
+function nextCombination(indexes: Int32Array, width: number): boolean {
+  const size = indexes.length
   let i = size - 1
-  while (i >= 0 && picked[i] === width - size + i) i--
+  while (i >= 0 && indexes[i] === width - size + i) i--
   if (i < 0) return false
-  picked[i]!++
-  for (let k = i + 1; k < size; k++) picked[k] = picked[k - 1]! + 1
+  indexes[i]!++
+  for (let k = i + 1; k < size; k++) indexes[k] = indexes[k - 1]! + 1
   return true
 }
 
 /** The units of one row, ascending. */
-function readLine({ sources, unitOf }: UnitRows, row: number, into: Int32Array): void {
+function readSortedRow({ blocks, unitByNode }: ReplicaMatrix, row: number, result: Int32Array): void {
   let count = 0
-  for (const source of sources) {
-    const from = (source.index ? source.index[row]! : row) * source.width
-    const until = keptOf(source)
-    for (let c = 0; c < until; c++) {
-      const unit = unitOf[source.elements[from + c]!]!
-      let place = count++
-      while (place > 0 && into[place - 1]! > unit) {
-        into[place] = into[place - 1]!
-        place--
+  for (const block of blocks) {
+    const offset = (block.rowIndex ? block.rowIndex[row]! : row) * block.width
+    const columnCount = countColumns(block)
+    for (let column = 0; column < columnCount; column++) {
+      const unit = unitByNode[block.nodes[offset + column]!]!
+      let index = count++
+      while (index > 0 && result[index - 1]! > unit) {
+        result[index] = result[index - 1]!
+        index--
       }
-      into[place] = unit
+      result[index] = unit
     }
   }
 }
@@ -188,97 +206,102 @@ function readLine({ sources, unitOf }: UnitRows, row: number, into: Int32Array):
 // The first by name
 
 /** The first sets in order: those that begin with the first node, then with the next, until there are ten. */
-function firstOf(chosen: readonly UnitRows[], size: number): readonly (readonly number[])[] {
-  const found: (readonly number[])[] = []
-  const units = Math.max(0, ...chosen.map(rows => rows.units))
-  for (let unit = 0; unit < units && found.length < shownSets; unit++)
-    found.push(...firstWith(chosen, size, unit).slice(0, shownSets - found.length))
-  return found
+function listFirstSets(matrices: readonly ReplicaMatrix[], size: number): readonly (readonly number[])[] {
+  const sets: (readonly number[])[] = []
+  const unitCount = Math.max(0, ...matrices.map(matrix => matrix.unitCount))
+  for (let unit = 0; unit < unitCount && sets.length < maxListedSets; unit++)
+    sets.push(...listSetsStartingWith(matrices, size, unit).slice(0, maxListedSets - sets.length))
+  return sets
 }
 
 /** Sets whose first node is this one, the first ten in order. */
-function firstWith(chosen: readonly UnitRows[], size: number, unit: number): readonly (readonly number[])[] {
-  const here = new Map<string, readonly number[]>()
-  let worst: readonly number[] | undefined
-  for (const rows of chosen) {
-    const line = new Int32Array(rows.sources.reduce((sum, source) => sum + keptOf(source), 0))
-    for (const row of rowsWith(rows, unit)) {
-      if (size === 1 && here.size > 0) break
-      readLine(rows, row, line)
-      for (const picked of startingWith(line, size, unit)) {
-        if (worst && after(picked, line, worst)) break
-        const set = Array.from(picked, i => line[i]!)
-        here.set(set.join(), set)
-        if (here.size > shownSets * 3) worst = keepFirst(here)
+function listSetsStartingWith(
+  matrices: readonly ReplicaMatrix[],
+  size: number,
+  unit: number,
+): readonly (readonly number[])[] {
+  const sets = new Map<string, readonly number[]>()
+  let cutoff: readonly number[] | undefined
+  for (const matrix of matrices) {
+    const rowUnits = new Int32Array(matrix.blocks.reduce((sum, block) => sum + countColumns(block), 0))
+    for (const row of findRowsWithUnit(matrix, unit)) {
+      if (size === 1 && sets.size > 0) break
+      readSortedRow(matrix, row, rowUnits)
+      for (const indexes of enumerateSubsets(rowUnits, size, unit)) {
+        if (cutoff && isAtOrAfter(indexes, rowUnits, cutoff)) break
+        const set = Array.from(indexes, i => rowUnits[i]!)
+        sets.set(set.join(), set)
+        if (sets.size > maxListedSets * 3) cutoff = keepFirstSets(sets)
       }
     }
   }
-  keepFirst(here)
-  return [...here.values()]
+  keepFirstSets(sets)
+  return [...sets.values()]
 }
 
 /** Positions of each subset of a line whose first node is this one, in ascending order; always the same array. */
-function* startingWith(line: Int32Array, size: number, unit: number): Generator<Int32Array> {
-  const first = line.indexOf(unit)
-  if (first < 0 || first > line.length - size) return
-  const picked = Int32Array.from({ length: size }, (_, i) => first + i)
-  do yield picked
-  while (advance(picked, line.length) && picked[0] === first)
+function* enumerateSubsets(rowUnits: Int32Array, size: number, unit: number): Generator<Int32Array> {
+  const first = rowUnits.indexOf(unit)
+  if (first < 0 || first > rowUnits.length - size) return
+  const indexes = Int32Array.from({ length: size }, (_, i) => first + i)
+  do yield indexes
+  while (nextCombination(indexes, rowUnits.length) && indexes[0] === first)
 }
 
-function after(picked: Int32Array, line: Int32Array, set: readonly number[]): boolean {
-  for (let i = 0; i < picked.length; i++) {
-    const here = line[picked[i]!]!
-    if (here !== set[i]) return here > set[i]!
+function isAtOrAfter(indexes: Int32Array, rowUnits: Int32Array, set: readonly number[]): boolean {
+  for (let i = 0; i < indexes.length; i++) {
+    const unit = rowUnits[indexes[i]!]!
+    if (unit !== set[i]) return unit > set[i]!
   }
   return true
 }
 
 /** Leaves the first ten in the map, in order; the last of them, when there are as many. */
-export function keepFirst(sets: Map<string, readonly number[]>): readonly number[] | undefined {
-  const kept = [...sets.values()].sort(compareSets).slice(0, shownSets)
+export function keepFirstSets(sets: Map<string, readonly number[]>): readonly number[] | undefined {
+  const kept = [...sets.values()].sort(compareUnitSets).slice(0, maxListedSets)
   sets.clear()
   for (const set of kept) sets.set(set.join(), set)
-  return kept.length === shownSets ? kept[shownSets - 1] : undefined
+  return kept.length === maxListedSets ? kept[maxListedSets - 1] : undefined
 }
 
-export function compareSets(a: ArrayLike<number>, b: ArrayLike<number>): number {
+export function compareUnitSets(a: ArrayLike<number>, b: ArrayLike<number>): number {
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return a[i]! - b[i]!
   return 0
 }
 
-interface Occurrences {
+interface InvertedIndex {
   /** Rows in which each unit occurs: `rows` from `starts[unit]` to before `starts[unit + 1]`. */
   readonly starts: Int32Array
   readonly rows: Int32Array
 }
 
-const occurrences = memoizeWithKey(
-  (rows: UnitRows, source: UnitSource): Occurrences => {
-    const { elements, width } = source
-    const starts = new Int32Array(rows.units + 2)
-    for (let i = 0; i < elements.length; i++) starts[rows.unitOf[elements[i]!]! + 2]!++
+const getInvertedIndex = memoizeWithKey(
+  (matrix: ReplicaMatrix, block: ReplicaBlock): InvertedIndex => {
+    const { nodes, width } = block
+    const starts = new Int32Array(matrix.unitCount + 2)
+    for (let i = 0; i < nodes.length; i++) starts[matrix.unitByNode[nodes[i]!]! + 2]!++
     for (let unit = 2; unit < starts.length; unit++) starts[unit]! += starts[unit - 1]!
-    const list = new Int32Array(elements.length)
-    for (let i = 0; i < elements.length; i++) list[starts[rows.unitOf[elements[i]!]! + 1]!++] = Math.floor(i / width)
-    return { starts: starts.subarray(0, rows.units + 1), rows: list }
+    const blockRows = new Int32Array(nodes.length)
+    for (let i = 0; i < nodes.length; i++)
+      blockRows[starts[matrix.unitByNode[nodes[i]!]! + 1]!++] = Math.floor(i / width)
+    return { starts: starts.subarray(0, matrix.unitCount + 1), rows: blockRows }
   },
-  (_rows, source) => [source.elements],
+  (_rows, block) => [block.nodes],
 )
 
 /** Rows in which the unit occurs in some source. */
-export function* rowsWith(rows: UnitRows, unit: number): Generator<number> {
-  for (const source of rows.sources) {
-    const { starts, rows: list } = occurrences(rows, source)
+export function* findRowsWithUnit(matrix: ReplicaMatrix, unit: number): Generator<number> {
+  for (const block of matrix.blocks) {
+    const { starts, rows: blockRows } = getInvertedIndex(matrix, block)
     for (let i = starts[unit]!; i < starts[unit + 1]!; i++) {
-      if (source.index) yield* positionsOf(source.at!, list[i]!, rows.rows)
-      else yield list[i]!
+      if (block.rowIndex) yield* listRingPositions(block.lastRows!, blockRows[i]!, matrix.rowCount)
+      else yield blockRows[i]!
     }
   }
 }
 
 /** The ranges between the datacenter's previous token and this one; for the first also those after its last. */
-function* positionsOf(at: Int32Array, own: number, rows: number): Generator<number> {
-  for (let row = own === 0 ? 0 : at[own - 1]! + 1; row <= at[own]!; row++) yield row
-  if (own === 0) for (let row = at[at.length - 1]! + 1; row < rows; row++) yield row
+function* listRingPositions(lastRows: Int32Array, blockRow: number, rowCount: number): Generator<number> {
+  for (let row = blockRow === 0 ? 0 : lastRows[blockRow - 1]! + 1; row <= lastRows[blockRow]!; row++) yield row
+  if (blockRow === 0) for (let row = lastRows[lastRows.length - 1]! + 1; row < rowCount; row++) yield row
 }

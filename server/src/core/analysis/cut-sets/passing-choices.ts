@@ -3,40 +3,48 @@
  * as some choice of these replicas does, so it is looked at once for each choice.
  */
 
-import { neededOf } from '../requests/request-answer.ts'
-import { isPassedOn } from '../requests/request-checks.ts'
-import { cuttersOf, type Member, type PassingReplicas, type PathQuestion, unitOf } from './path-coordinators.ts'
-import { needsOf } from './unit-rows.ts'
+import { countNeededReplicas } from '../requests/request-answer.ts'
+import { isForwardedWrite } from '../requests/request-checks.ts'
+import {
+  getHostUnit,
+  getPathUnits,
+  type PassingReplicas,
+  type PathQuery,
+  type PatternReplica,
+} from './path-coordinators.ts'
+import { listReplicaThresholds } from './unit-rows.ts'
 
 /** More choices than these are not looked at. */
-const mostChoices = 27
+const maxChoices = 27
 
 /** Undefined where they are too many; one empty choice where nothing depends on it. */
-export function passingChoices(
-  question: PathQuestion,
-  members: readonly Member[],
+export function listForwarderChoices(
+  query: PathQuery,
+  replicas: readonly PatternReplica[],
 ): readonly PassingReplicas[] | undefined {
-  const { shape, checks, client } = question
-  if (!isPassedOn(checks)) return [new Map()]
+  const { topology, requirements, clientDatacenter } = query
+  if (!isForwardedWrite(requirements)) return [new Map()]
   let choices: readonly PassingReplicas[] = [new Map()]
-  for (const [datacenter, name] of shape.datacenters.entries()) {
-    const there = members.map(({ node }) => node).filter(node => shape.datacenterOf[node] === datacenter)
-    const isCounted = needsOf(checks).some(
-      need => (need.datacenter === null || need.datacenter === name) && neededOf(need.needed, there.length) > 1,
+  for (const [datacenter, name] of topology.datacenters.entries()) {
+    const nodes = replicas.map(({ node }) => node).filter(node => topology.datacenterByNode[node] === datacenter)
+    const needsSeveral = listReplicaThresholds(requirements).some(
+      threshold =>
+        (threshold.datacenter === null || threshold.datacenter === name) &&
+        countNeededReplicas(threshold.needed, nodes.length) > 1,
     )
-    if (name === client || !isCounted || !canPart(question, there)) continue
-    if (choices.length * there.length > mostChoices) return undefined
-    choices = choices.flatMap(choice => there.map(first => new Map([...choice, [datacenter, first]])))
+    if (name === clientDatacenter || !needsSeveral || !canPartition(query, nodes)) continue
+    if (choices.length * nodes.length > maxChoices) return undefined
+    choices = choices.flatMap(choice => nodes.map(forwarder => new Map([...choice, [datacenter, forwarder]])))
   }
   return choices
 }
 
 /** Whether a loss can part two of these, or they do not talk as it is. */
-function canPart(question: PathQuestion, nodes: readonly number[]): boolean {
+function canPartition(query: PathQuery, nodes: readonly number[]): boolean {
   return nodes.some(a => {
     return nodes.some(b => {
-      const cutters = cuttersOf(question, a, b)
-      return !cutters || cutters.some(unit => unit !== unitOf(question, a) && unit !== unitOf(question, b))
+      const path = getPathUnits(query, a, b)
+      return !path || path.some(unit => unit !== getHostUnit(query, a) && unit !== getHostUnit(query, b))
     })
   })
 }

@@ -1,43 +1,43 @@
 /** What each coordinator of a datacenter must reach for a request, and which units cut it off from that. */
 
-import { route, tunnelEnds, tunnelKey, tunnelsOfChain } from '../network/reachability.ts'
+import { getTunnelEnds, getTunnelKey, listChainTunnels, routeKind } from '../network/reachability.ts'
 import type { RouteClasses } from '../network/route-classes.ts'
-import { wayBetween } from '../network/routes.ts'
+import { getRoute } from '../network/routes.ts'
 import type { Operation } from '../requests/consistency-level.ts'
-import { neededOf } from '../requests/request-answer.ts'
-import type { Check } from '../requests/request-checks.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
-import type { PathCoordinator, PathNeed } from './fatal-path-search.ts'
-import { countsIn, needsOf, type UnitKind } from './unit-rows.ts'
+import { countNeededReplicas } from '../requests/request-answer.ts'
+import type { Requirement } from '../requests/request-checks.ts'
+import type { ClusterTopology } from '../ring/cluster-shape.ts'
+import type { PathCoordinator, PathThreshold } from './fatal-path-search.ts'
+import { type FailureUnitKind, isDatacenterCounted, listReplicaThresholds } from './unit-rows.ts'
 
-export interface Member {
+export interface PatternReplica {
   readonly node: number
-  readonly full: boolean
+  readonly isFull: boolean
 }
 
 /** One request from one datacenter, and the kind of units that are lost. */
-export interface PathQuestion {
-  readonly shape: ClusterShape
+export interface PathQuery {
+  readonly topology: ClusterTopology
   readonly classes: RouteClasses
-  readonly client: string
-  readonly checks: readonly Check[]
+  readonly clientDatacenter: string
+  readonly requirements: readonly Requirement[]
   readonly operation: Operation
-  readonly kind: UnitKind
+  readonly kind: FailureUnitKind
   /** Units that cut one node off from another; undefined where the two do not talk as it is. Kept between patterns. */
-  readonly cutters: Map<number, readonly number[] | undefined>
+  readonly pathCache: Map<number, readonly number[] | undefined>
 }
 
 /**
  * Who decides whether a range is served: the nodes of the client's datacenter; of a counter those that hold it, where
  * some do.
  */
-export function decidingNodes(
-  { shape, client, operation }: PathQuestion,
-  replicas: ReadonlySet<number>,
+export function listDecidingNodes(
+  { topology, clientDatacenter, operation }: PathQuery,
+  replicaNodes: ReadonlySet<number>,
 ): readonly number[] {
-  const nodes = shape.nodesOfDatacenter[shape.datacenters.indexOf(client)]!
-  const holders = operation === 'counter' ? nodes.filter(node => replicas.has(node)) : []
-  return holders.length > 0 ? holders : nodes
+  const nodes = topology.nodesByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
+  const leaders = operation === 'counter' ? nodes.filter(node => replicaNodes.has(node)) : []
+  return leaders.length > 0 ? leaders : nodes
 }
 
 /**
@@ -45,102 +45,112 @@ export function decidingNodes(
  * `limit` nodes that are no replicas some node keeps all that is its own, whatever is lost: one such node stands for
  * the class. Each is there once for every choice of who passes its writes on.
  */
-export function pathCoordinators(
-  question: PathQuestion,
-  ranges: readonly (readonly Member[])[],
+export function buildPathCoordinators(
+  query: PathQuery,
+  ranges: readonly (readonly PatternReplica[])[],
   { limit, choices }: { readonly limit: number; readonly choices: readonly PassingReplicas[] },
 ): readonly PathCoordinator[] {
-  const { shape, classes } = question
-  const replicas = new Set(ranges.flatMap(members => members.map(({ node }) => node)))
-  const deciding = new Set(decidingNodes(question, replicas))
+  const { topology, classes } = query
+  const replicaNodes = new Set(ranges.flatMap(replicas => replicas.map(({ node }) => node)))
+  const deciding = new Set(listDecidingNodes(query, replicaNodes))
   // Tunnels take no node, so that those that decide stay.
   const nodes =
-    question.kind === 'tunnels' ? [...deciding] : shape.nodesOfDatacenter[shape.datacenters.indexOf(question.client)]!
+    query.kind === 'tunnels'
+      ? [...deciding]
+      : topology.nodesByDatacenter[topology.datacenters.indexOf(query.clientDatacenter)]!
   const coordinators = new Set(nodes)
-  const single = nodes.filter(node => replicas.has(node))
-  const untouched: number[] = []
+  const individual = nodes.filter(node => replicaNodes.has(node))
+  const representatives: number[] = []
   // The batchlog is lost with all nodes but one.
-  const losable = question.checks.some(({ kind }) => kind === 'batchlog') ? limit + 1 : limit
-  for (const number of new Set(nodes.map(node => classes.classOf[node]!))) {
+  const maxFailed = query.requirements.some(({ kind }) => kind === 'batchlog') ? limit + 1 : limit
+  for (const classId of new Set(nodes.map(node => classes.classByNode[node]!))) {
     // A class is of those that talk alike: new nodes are among them, and coordinate nothing yet.
-    const rest = classes.members[number]!.filter(node => coordinators.has(node) && !replicas.has(node))
-    if (rest.length > losable) untouched.push(rest[0]!)
-    else single.push(...rest)
+    const nonReplicas = classes.members[classId]!.filter(node => coordinators.has(node) && !replicaNodes.has(node))
+    if (nonReplicas.length > maxFailed) representatives.push(nonReplicas[0]!)
+    else individual.push(...nonReplicas)
   }
-  const others = { untouched: new Set(untouched), limit }
-  const needs = ranges.flatMap(members => replicaNeeds(question, members))
-  return [...single, ...untouched].flatMap(node =>
-    choices.map(passing => {
-      const coordinator = coordinatorOf(question, node, needs, { ...others, passing })
-      return deciding.has(node) ? coordinator : { ...coordinator, standsIn: true }
+  const options = { representatives: new Set(representatives), limit }
+  const thresholds = ranges.flatMap(replicas => resolveReplicaThresholds(query, replicas))
+  return [...individual, ...representatives].flatMap(node =>
+    choices.map(forwarders => {
+      const coordinator = buildCoordinator(query, node, thresholds, { ...options, forwarders })
+      return deciding.has(node) ? coordinator : { ...coordinator, isFallback: true }
     }),
   )
 }
 
-interface Others {
+interface CoordinatorOptions {
   /** Nodes that stand for a class. */
-  readonly untouched: ReadonlySet<number>
+  readonly representatives: ReadonlySet<number>
   readonly limit: number
-  readonly passing?: PassingReplicas
+  readonly forwarders?: PassingReplicas
 }
 
 /** One coordinator, whatever else is alive: `own` is never lost. */
-export function loneCoordinator(
-  question: PathQuestion,
+export function buildIsolatedCoordinator(
+  query: PathQuery,
   node: number,
-  ranges: readonly (readonly Member[])[],
+  ranges: readonly (readonly PatternReplica[])[],
 ): PathCoordinator {
-  const needs = ranges.flatMap(members => replicaNeeds(question, members))
-  return { ...coordinatorOf(question, node, needs, { untouched: new Set(), limit: 0 }), own: -1 }
+  const thresholds = ranges.flatMap(replicas => resolveReplicaThresholds(query, replicas))
+  return { ...buildCoordinator(query, node, thresholds, { representatives: new Set(), limit: 0 }), ownUnit: -1 }
 }
 
-function coordinatorOf(
-  question: PathQuestion,
+function buildCoordinator(
+  query: PathQuery,
   node: number,
-  wanted: readonly NodesNeeded[],
-  others: Others,
+  replicaThresholds: readonly NodeThreshold[],
+  options: CoordinatorOptions,
 ): PathCoordinator {
-  const { kind, classes } = question
-  const isUntouched = others.untouched.has(node)
-  const losesAlone = kind === 'racks' || kind === 'datacenters'
-  const ways = (to: number): readonly number[] | undefined => {
-    const cutters = cuttersOf(question, node, to)
-    if (!isUntouched || losesAlone) return cutters
+  const { kind, classes } = query
+  const isRepresentative = options.representatives.has(node)
+  const failsAsGroup = kind === 'racks' || kind === 'datacenters'
+  const getDirectPath = (to: number): readonly number[] | undefined => {
+    const path = getPathUnits(query, node, to)
+    if (!isRepresentative || failsAsGroup) return path
     if (to === node) return []
-    return kind === 'tunnels' ? cutters?.filter(key => !touches(classes, key, node)) : cutters
+    return kind === 'tunnels' ? path?.filter(key => !isTunnelEnd(classes, key, node)) : path
   }
-  const waysPassedOn = (to: number): readonly number[] | undefined => {
-    const first = others.passing?.get(question.shape.datacenterOf[to]!)
-    if (first === undefined || first === to) return ways(to)
-    const [there, onwards, direct] = [ways(first), cuttersOf(question, first, to), ways(to)]
-    return there && onwards && direct && [...new Set([...there, ...onwards, ...direct])]
+  const getForwardedPath = (to: number): readonly number[] | undefined => {
+    const forwarder = options.forwarders?.get(query.topology.datacenterByNode[to]!)
+    if (forwarder === undefined || forwarder === to) return getDirectPath(to)
+    const [toForwarder, fromForwarder, direct] = [
+      getDirectPath(forwarder),
+      getPathUnits(query, forwarder, to),
+      getDirectPath(to),
+    ]
+    return toForwarder && fromForwarder && direct && [...new Set([...toForwarder, ...fromForwarder, ...direct])]
   }
-  const needOf = ({ members, needed }: NodesNeeded, cuttersTo: typeof ways): PathNeed => ({
-    members: members.flatMap(member => {
-      const cutters = cuttersTo(member)
-      return cutters ? [cutters] : []
+  const toPathThreshold = ({ nodes, needed }: NodeThreshold, getPath: typeof getDirectPath): PathThreshold => ({
+    paths: nodes.flatMap(target => {
+      const path = getPath(target)
+      return path ? [path] : []
     }),
     needed,
   })
-  const needs = [
-    ...wanted.map(need => needOf(need, waysPassedOn)),
-    ...nodeNeeds(question, node, others).map(need => needOf(need, ways)),
+  const thresholds = [
+    ...replicaThresholds.map(threshold => toPathThreshold(threshold, getForwardedPath)),
+    ...listNodeThresholds(query, node, options).map(threshold => toPathThreshold(threshold, getDirectPath)),
   ]
-  return { own: isUntouched && !losesAlone ? -1 : unitOf(question, node), needs }
+  return { ownUnit: isRepresentative && !failsAsGroup ? -1 : getHostUnit(query, node), thresholds }
 }
 
-interface NodesNeeded {
-  readonly members: readonly number[]
+interface NodeThreshold {
+  readonly nodes: readonly number[]
   readonly needed: number
 }
 
-export function replicaNeeds({ shape, checks }: PathQuestion, members: readonly Member[]): readonly NodesNeeded[] {
-  return needsOf(checks).flatMap(need => {
-    const scope = members.filter(
-      ({ node, full }) => countsIn(need, shape.nodes[node]!.datacenter) && (full || !need.fullOnly),
+export function resolveReplicaThresholds(
+  { topology, requirements }: PathQuery,
+  replicas: readonly PatternReplica[],
+): readonly NodeThreshold[] {
+  return listReplicaThresholds(requirements).flatMap(threshold => {
+    const counted = replicas.filter(
+      ({ node, isFull }) =>
+        isDatacenterCounted(threshold, topology.nodes[node]!.datacenter) && (isFull || !threshold.fullOnly),
     )
-    const count = neededOf(need.needed, scope.length)
-    return count > 0 ? [{ members: scope.map(({ node }) => node), needed: count }] : []
+    const count = countNeededReplicas(threshold.needed, counted.length)
+    return count > 0 ? [{ nodes: counted.map(({ node }) => node), needed: count }] : []
   })
 }
 
@@ -148,72 +158,76 @@ export function replicaNeeds({ shape, checks }: PathQuestion, members: readonly 
  * What is needed besides replicas: a second node of the datacenter for the batchlog, every node for TRUNCATE. Of many
  * alike nodes a few more than can be lost one by one tell as much as all.
  */
-function nodeNeeds({ shape, classes, checks, client }: PathQuestion, node: number, others: Others): NodesNeeded[] {
-  const needs: NodesNeeded[] = []
-  if (checks.some(check => check.kind === 'every node'))
-    needs.push({ members: [...shape.nodes.keys()], needed: shape.nodes.length })
-  const owners = shape.ownersOfDatacenter[shape.datacenters.indexOf(client)]!
-  if (checks.some(check => check.kind === 'batchlog') && owners.length > 1) {
-    const taken = new Map<number, number>()
-    const members = owners.filter(owner => {
+function listNodeThresholds(
+  { topology, classes, requirements, clientDatacenter }: PathQuery,
+  node: number,
+  options: CoordinatorOptions,
+): NodeThreshold[] {
+  const thresholds: NodeThreshold[] = []
+  if (requirements.some(requirement => requirement.kind === 'every node'))
+    thresholds.push({ nodes: [...topology.nodes.keys()], needed: topology.nodes.length })
+  const owners = topology.ownersByDatacenter[topology.datacenters.indexOf(clientDatacenter)]!
+  if (requirements.some(requirement => requirement.kind === 'batchlog') && owners.length > 1) {
+    const takenByClass = new Map<number, number>()
+    const nodes = owners.filter(owner => {
       if (owner === node) return true
-      const alike = taken.get(classes.classOf[owner]!) ?? 0
-      if (others.untouched.has(owner) || (others.limit > 0 && alike > others.limit + 1)) return false
-      taken.set(classes.classOf[owner]!, alike + 1)
+      const taken = takenByClass.get(classes.classByNode[owner]!) ?? 0
+      if (options.representatives.has(owner) || (options.limit > 0 && taken > options.limit + 1)) return false
+      takenByClass.set(classes.classByNode[owner]!, taken + 1)
       return true
     })
-    needs.push({ members, needed: 2 })
+    thresholds.push({ nodes, needed: 2 })
   }
-  return needs
+  return thresholds
 }
 
-function touches(classes: RouteClasses, tunnel: number, host: number): boolean {
-  const [a, b] = tunnelEnds(classes.network.hosts.length, tunnel)
+function isTunnelEnd(classes: RouteClasses, tunnel: number, host: number): boolean {
+  const [a, b] = getTunnelEnds(classes.network.hosts.length, tunnel)
   return a === host || b === host
 }
 
 /** The number of the unit that a host is lost with, or -1. Tunnels: none is lost with a host. */
-export function unitOf({ shape, classes, kind, client }: PathQuestion, host: number): number {
+export function getHostUnit({ topology, classes, kind, clientDatacenter }: PathQuery, host: number): number {
   if (kind === 'tunnels') return -1
   if (kind === 'gateways') return classes.gateways.includes(host) ? host : -1
-  if (host >= shape.nodes.length) return -1
+  if (host >= topology.nodes.length) return -1
   if (kind === 'nodes') return host
-  if (kind === 'racks') return shape.rackOf[host]!
-  return shape.nodes[host]!.datacenter === client ? -1 : shape.datacenterOf[host]!
+  if (kind === 'racks') return topology.rackByNode[host]!
+  return topology.nodes[host]!.datacenter === clientDatacenter ? -1 : topology.datacenterByNode[host]!
 }
 
 /** Units that cut one node off from another, `to` itself among them; undefined where they do not talk as it is. */
-export function cuttersOf(question: PathQuestion, from: number, to: number): readonly number[] | undefined {
-  const { cutters, shape } = question
-  const key = from * shape.nodes.length + to
-  if (cutters.has(key)) return cutters.get(key)
-  const made = cuttersBetween(question, from, to)
-  cutters.set(key, made)
-  return made
+export function getPathUnits(query: PathQuery, from: number, to: number): readonly number[] | undefined {
+  const { pathCache, topology } = query
+  const key = from * topology.nodes.length + to
+  if (pathCache.has(key)) return pathCache.get(key)
+  const units = collectPathUnits(query, from, to)
+  pathCache.set(key, units)
+  return units
 }
 
-function cuttersBetween(question: PathQuestion, from: number, to: number): readonly number[] | undefined {
-  const { classes, kind } = question
-  const found = new Set<number>()
+function collectPathUnits(query: PathQuery, from: number, to: number): readonly number[] | undefined {
+  const { classes, kind } = query
+  const units = new Set<number>()
   const add = (unit: number) => {
-    if (unit >= 0) found.add(unit)
+    if (unit >= 0) units.add(unit)
   }
-  add(unitOf(question, to))
-  if (from === to) return [...found]
+  add(getHostUnit(query, to))
+  if (from === to) return [...units]
   const { network } = classes
   for (const [a, b] of [
     [from, to],
     [to, from],
   ] as const) {
-    const way = wayBetween(network.routes, a, b)
-    if (way === route.none) return undefined
-    if (way === route.tunnel && kind === 'tunnels') add(tunnelKey(network.hosts.length, a, b))
-    if (way < 0) continue
-    const chain = network.chains[way]!
-    for (const host of chain.via) add(unitOf(question, host))
-    if (kind === 'tunnels') for (const tunnel of tunnelsOfChain(network, chain, a, b)) add(tunnel)
+    const route = getRoute(network.routes, a, b)
+    if (route === routeKind.none) return undefined
+    if (route === routeKind.tunnel && kind === 'tunnels') add(getTunnelKey(network.hosts.length, a, b))
+    if (route < 0) continue
+    const chain = network.chains[route]!
+    for (const host of chain.via) add(getHostUnit(query, host))
+    if (kind === 'tunnels') for (const tunnel of listChainTunnels(network, chain, a, b)) add(tunnel)
   }
-  return [...found]
+  return [...units]
 }
 
 /** By datacenter: the replica that passes writes on there. None where that makes no difference. */

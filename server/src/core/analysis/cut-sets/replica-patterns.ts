@@ -4,70 +4,81 @@
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
-import { copiesByRack } from '../failure/token-free-bounds.ts'
-import { refine } from '../replicas/range-states.ts'
+import { boundReplicasPerRack } from '../failure/token-free-bounds.ts'
+import { refinePartition } from '../replicas/range-states.ts'
 import type { PlacementPart } from '../replicas/replica-placement.ts'
-import { type ClusterShape, factorIn, type PlacedReplication, replicationKey } from '../ring/cluster-shape.ts'
+import {
+  type ClusterTopology,
+  getDatacenterRf,
+  getReplicationKey,
+  type RingReplication,
+} from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import type { Member } from './path-coordinators.ts'
+import type { PatternReplica } from './path-coordinators.ts'
 
-export interface Pattern {
-  readonly members: readonly Member[]
+export interface ReplicaPattern {
+  readonly replicas: readonly PatternReplica[]
   /** Ring positions with such a set; undefined without a ring, or where all positions have it. */
   readonly positions?: readonly number[]
 }
 
 /** Classes of nodes by node, and how many there are. */
 export interface NodeClasses {
-  readonly classOf: Int32Array
-  readonly classes: number
+  readonly classByNode: Int32Array
+  readonly classCount: number
 }
 
 /** More patterns than these are not looked at one by one: hardly two nodes are alike. */
-const mostPatternsOfRing = 3_000
+const maxRingPatterns = 3_000
 
 /** Undefined where they are too many. Kept for as long as the placement: every request asks for the same. */
-export const patternsOfRing = memoizeWithKey(occurringPatterns, (_ring, parts, { classOf }) => [parts, classOf])
+export const listRingPatterns = memoizeWithKey(collectRingPatterns, (_ring, parts, { classByNode }) => [
+  parts,
+  classByNode,
+])
 
-function occurringPatterns(
+function collectRingPatterns(
   ring: TokenRing,
   parts: readonly PlacementPart[],
-  { classOf, classes }: NodeClasses,
-): readonly Pattern[] | undefined {
-  const { shape } = ring
-  const oneClass = shape.ownersOfDatacenter.every(owners => owners.every(node => classOf[node] === classOf[owners[0]!]))
-  if (oneClass && parts.every(part => part.datacenter !== undefined) && ring.owners.length > 0) {
-    return [{ members: membersAt(parts, 0) }]
+  { classByNode, classCount }: NodeClasses,
+): readonly ReplicaPattern[] | undefined {
+  const { topology } = ring
+  const hasOneClassPerDatacenter = topology.ownersByDatacenter.every(owners =>
+    owners.every(node => classByNode[node] === classByNode[owners[0]!]),
+  )
+  if (hasOneClassPerDatacenter && parts.every(part => part.datacenter !== undefined) && ring.owners.length > 0) {
+    return [{ replicas: getPatternReplicas(parts, 0) }]
   }
-  const alike = new Map<string, { members: readonly Member[]; positions: number[] }>()
-  for (const here of positionsByClasses(ring, parts, { classOf, classes })) {
-    if (here.length === 0) continue
-    const members = membersAt(parts, here[0]!)
-    const key = members
-      .map(({ node, full }) => classOf[node]! * 2 + Number(full))
+  const patterns = new Map<string, { replicas: readonly PatternReplica[]; positions: number[] }>()
+  for (const positions of groupPositionsByClasses(ring, parts, { classByNode, classCount })) {
+    if (positions.length === 0) continue
+    const replicas = getPatternReplicas(parts, positions[0]!)
+    const key = replicas
+      .map(({ node, isFull }) => classByNode[node]! * 2 + Number(isFull))
       .sort((a, b) => a - b)
       .join()
-    const known = alike.get(key)
-    if (known) for (const position of here) known.positions.push(position)
-    else alike.set(key, { members, positions: here })
-    if (alike.size > mostPatternsOfRing) return undefined
+    const existing = patterns.get(key)
+    if (existing) for (const position of positions) existing.positions.push(position)
+    else patterns.set(key, { replicas, positions })
+    if (patterns.size > maxRingPatterns) return undefined
   }
-  return [...alike.values()]
+  return [...patterns.values()]
 }
 
 /** Positions whose replicas are of the same classes in the same order. */
-function positionsByClasses(
+function groupPositionsByClasses(
   ring: TokenRing,
   parts: readonly PlacementPart[],
-  { classOf, classes }: NodeClasses,
+  { classByNode, classCount }: NodeClasses,
 ): readonly number[][] {
   let codes: Int32Array = new Int32Array(ring.owners.length)
   let count = 1
   for (const part of parts) {
-    for (let c = 0; c < part.copies; c++) {
+    for (let replica = 0; replica < part.replicaCount; replica++) {
       const values = new Int32Array(ring.owners.length)
-      for (let i = 0; i < values.length; i++) values[i] = classOf[part.members[part.indexOf[i]! * part.copies + c]!]!
-      const next = refine(codes, count, values, classes)
+      for (let i = 0; i < values.length; i++)
+        values[i] = classByNode[part.replicas[part.indexOf[i]! * part.replicaCount + replica]!]!
+      const next = refinePartition(codes, count, values, classCount)
       codes = next.codes
       count = next.count
     }
@@ -77,126 +88,131 @@ function positionsByClasses(
   return positions
 }
 
-export function membersAt(parts: readonly PlacementPart[], position: number): Member[] {
+export function getPatternReplicas(parts: readonly PlacementPart[], position: number): PatternReplica[] {
   return parts.flatMap(part => {
-    const from = part.indexOf[position]! * part.copies
-    return Array.from({ length: part.copies }, (_, c) => ({ node: part.members[from + c]!, full: c < part.full }))
+    const offset = part.indexOf[position]! * part.replicaCount
+    return Array.from({ length: part.replicaCount }, (_, replica) => ({
+      node: part.replicas[offset + replica]!,
+      isFull: replica < part.fullCount,
+    }))
   })
 }
 
 // Without tokens
 
-const mostPatterns = 300
+const maxPossiblePatterns = 300
 
 /**
  * Every pattern that some assignment of tokens makes; undefined where they are too many, or transient copies leave open
  * which node is full. Kept for as long as the classes: every request asks for the same.
  */
-export const possiblePatterns = memoizeWithKey(patternsWithoutTokens, (_shape, replication, classOf) => [
-  classOf,
-  replicationKey(replication),
+export const listPossiblePatterns = memoizeWithKey(enumeratePatterns, (_shape, replication, classByNode) => [
+  classByNode,
+  getReplicationKey(replication),
 ])
 
-function patternsWithoutTokens(
-  shape: ClusterShape,
-  replication: PlacedReplication,
-  classOf: Int32Array,
-): readonly Pattern[] | undefined {
+function enumeratePatterns(
+  topology: ClusterTopology,
+  replication: RingReplication,
+  classByNode: Int32Array,
+): readonly ReplicaPattern[] | undefined {
   if (replication.kind === 'simple') {
-    const owners = shape.ownersOfDatacenter.flat()
-    const copies = Math.min(replication.factor.all, owners.length)
-    if (replication.factor.transient > 0) return undefined
-    return choices([{ owners, least: copies, most: copies }], copies, classOf)?.map(patternOf)
+    const owners = topology.ownersByDatacenter.flat()
+    const replicaCount = Math.min(replication.rf.total, owners.length)
+    if (replication.rf.transient > 0) return undefined
+    return enumerateChoices([{ owners, min: replicaCount, max: replicaCount }], replicaCount, classByNode)?.map(
+      toPattern,
+    )
   }
-  if ([...replication.factors.values()].some(factor => factor.transient > 0)) return undefined
-  let all: readonly (readonly number[])[] = [[]]
-  for (const [datacenter, name] of shape.datacenters.entries()) {
-    const factor = factorIn(replication, name)
-    const racks = shape.ownersOfRack.filter((_, rack) => shape.racks[rack]!.datacenter === datacenter)
-    const bounds = copiesByRack(
-      factor,
+  if ([...replication.rfByDatacenter.values()].some(rf => rf.transient > 0)) return undefined
+  let replicaSets: readonly (readonly number[])[] = [[]]
+  for (const [datacenter, name] of topology.datacenters.entries()) {
+    const rf = getDatacenterRf(replication, name)
+    const racks = topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter)
+    const bounds = boundReplicasPerRack(
+      rf,
       racks.map(owners => owners.length),
     )
-    const copies = Math.min(factor, shape.ownersOfDatacenter[datacenter]!.length)
-    const here = choices(
+    const replicaCount = Math.min(rf, topology.ownersByDatacenter[datacenter]!.length)
+    const localChoices = enumerateChoices(
       racks.map((owners, rack) => ({ owners, ...bounds[rack]! })),
-      copies,
-      classOf,
+      replicaCount,
+      classByNode,
     )
-    if (!here || all.length * here.length > mostPatterns) return undefined
-    all = all.flatMap(before => here.map(more => [...before, ...more]))
+    if (!localChoices || replicaSets.length * localChoices.length > maxPossiblePatterns) return undefined
+    replicaSets = replicaSets.flatMap(prefix => localChoices.map(suffix => [...prefix, ...suffix]))
   }
-  return all.map(patternOf)
+  return replicaSets.map(toPattern)
 }
 
-function patternOf(nodes: readonly number[]): Pattern {
-  return { members: nodes.map(node => ({ node, full: true })) }
+function toPattern(nodes: readonly number[]): ReplicaPattern {
+  return { replicas: nodes.map(node => ({ node, isFull: true })) }
 }
 
 /** Nodes of which a range takes at least and at most so many. */
-interface Pool {
+interface NodePool {
   readonly owners: readonly number[]
-  readonly least: number
-  readonly most: number
+  readonly min: number
+  readonly max: number
 }
 
 /** One choice of nodes for each different way to take so many by class; undefined above the limit. */
-function choices(
-  pools: readonly Pool[],
-  copies: number,
-  classOf: Int32Array,
+function enumerateChoices(
+  pools: readonly NodePool[],
+  replicaCount: number,
+  classByNode: Int32Array,
 ): readonly (readonly number[])[] | undefined {
-  if (leastChoices(pools, classOf) > mostPatterns) return undefined
-  let found: readonly (readonly number[])[] = [[]]
+  if (boundChoiceCount(pools, classByNode) > maxPossiblePatterns) return undefined
+  let choices: readonly (readonly number[])[] = [[]]
   for (const pool of pools) {
-    const taken = choicesOfPool(pool, classOf)
-    if (taken.length * found.length > 100 * mostPatterns) return undefined
+    const poolChoices = enumeratePoolChoices(pool, classByNode)
+    if (poolChoices.length * choices.length > 100 * maxPossiblePatterns) return undefined
     const next = new Map<string, readonly number[]>()
-    for (const before of found) {
-      for (const more of taken) {
-        const nodes = [...before, ...more]
-        if (nodes.length <= copies) next.set(keyOf(nodes, classOf), nodes)
+    for (const prefix of choices) {
+      for (const suffix of poolChoices) {
+        const nodes = [...prefix, ...suffix]
+        if (nodes.length <= replicaCount) next.set(getPatternKey(nodes, classByNode), nodes)
       }
     }
-    found = [...next.values()]
+    choices = [...next.values()]
   }
-  const whole = found.filter(nodes => nodes.length === copies)
-  return whole.length > mostPatterns ? undefined : whole
+  const complete = choices.filter(nodes => nodes.length === replicaCount)
+  return complete.length > maxPossiblePatterns ? undefined : complete
 }
 
 /**
  * There are at least so many choices, without trying them: a pool that must give some nodes can give one of each class,
  * whatever the others give.
  */
-function leastChoices(pools: readonly Pool[], classOf: Int32Array): number {
-  const classesOf = pools.map(({ owners }) => new Set(owners.map(node => classOf[node]!)))
-  const all = new Set(classesOf.flatMap(classes => [...classes]))
+function boundChoiceCount(pools: readonly NodePool[], classByNode: Int32Array): number {
+  const classesByPool = pools.map(({ owners }) => new Set(owners.map(node => classByNode[node]!)))
+  const allClasses = new Set(classesByPool.flatMap(classes => [...classes]))
   // Where pools share classes, different choices may be alike.
-  if (classesOf.reduce((sum, { size }) => sum + size, 0) > all.size) return 0
+  if (classesByPool.reduce((sum, { size }) => sum + size, 0) > allClasses.size) return 0
   return pools.reduce(
-    (product, { least, most }, pool) => (least > 0 ? product * Math.ceil(classesOf[pool]!.size / most) : product),
+    (product, { min, max }, pool) => (min > 0 ? product * Math.ceil(classesByPool[pool]!.size / max) : product),
     1,
   )
 }
 
-function choicesOfPool({ owners, least, most }: Pool, classOf: Int32Array): readonly (readonly number[])[] {
+function enumeratePoolChoices({ owners, min, max }: NodePool, classByNode: Int32Array): readonly (readonly number[])[] {
   const byClass = new Map<number, number[]>()
-  for (const node of owners) byClass.set(classOf[node]!, [...(byClass.get(classOf[node]!) ?? []), node])
-  let taken: readonly (readonly number[])[] = [[]]
-  for (const alike of byClass.values()) {
-    taken = taken.flatMap(before => {
-      const more = Math.min(alike.length, most - before.length)
-      return Array.from({ length: more + 1 }, (_, count) => [...before, ...alike.slice(0, count)])
+  for (const node of owners) byClass.set(classByNode[node]!, [...(byClass.get(classByNode[node]!) ?? []), node])
+  let choices: readonly (readonly number[])[] = [[]]
+  for (const classMembers of byClass.values()) {
+    choices = choices.flatMap(prefix => {
+      const maxCount = Math.min(classMembers.length, max - prefix.length)
+      return Array.from({ length: maxCount + 1 }, (_, count) => [...prefix, ...classMembers.slice(0, count)])
     })
     // Far too many already: whoever asks gives up on so many, too.
-    if (taken.length > 100 * mostPatterns) break
+    if (choices.length > 100 * maxPossiblePatterns) break
   }
-  return taken.length > 100 * mostPatterns ? taken : taken.filter(nodes => nodes.length >= least)
+  return choices.length > 100 * maxPossiblePatterns ? choices : choices.filter(nodes => nodes.length >= min)
 }
 
-function keyOf(nodes: readonly number[], classOf: Int32Array): string {
+function getPatternKey(nodes: readonly number[], classByNode: Int32Array): string {
   return nodes
-    .map(node => classOf[node]!)
+    .map(node => classByNode[node]!)
     .sort((a, b) => a - b)
     .join()
 }

@@ -4,123 +4,127 @@
  */
 
 import type { TokenRing } from '../ring/token-ring.ts'
-import type { FatalRows, UnitRows, UnitSource } from './cut-set-rows.ts'
-import { rowsWith } from './node-co-occurrence.ts'
+import type { CutCondition, ReplicaBlock, ReplicaMatrix } from './cut-set-rows.ts'
+import { findRowsWithUnit } from './node-co-occurrence.ts'
 
-interface Condition {
-  readonly fatal: FatalRows
+interface BatchCondition {
+  readonly cut: CutCondition
   readonly width: number
   /**
    * How many replicas of a row may be lost together; where only some of its elements count, that is told row by row.
    */
-  readonly spare: number | undefined
+  readonly tolerance: number | undefined
 }
 
 export interface RestartConflicts {
   /** The first of so many batches that the node fits, or -1. */
-  readonly firstFit: (node: number, batches: number) => number
+  readonly findFirstFit: (node: number, batchCount: number) => number
   readonly add: (node: number, batch: number) => void
 }
 
 /** Batches that a node might join; those that it does not fit are ruled out one by one. */
-interface OpenBatches {
+interface CandidateBatches {
   /** 1: ruled out. */
-  readonly isOut: Uint8Array
-  left: number
+  readonly isRuledOut: Uint8Array
+  remaining: number
 }
 
-function ruleOut(open: OpenBatches, batch: number): void {
-  open.left -= 1 - open.isOut[batch]!
-  open.isOut[batch] = 1
+function ruleOut(candidates: CandidateBatches, batch: number): void {
+  candidates.remaining -= 1 - candidates.isRuledOut[batch]!
+  candidates.isRuledOut[batch] = 1
 }
 
 /** `clients`: datacenters that must keep a coordinator. */
-export function restartConflicts(
-  { shape }: TokenRing,
-  conditions: readonly FatalRows[],
-  clients: ReadonlySet<number>,
+export function createRestartConflicts(
+  { topology }: TokenRing,
+  conditions: readonly CutCondition[],
+  clientDatacenters: ReadonlySet<number>,
   batches: readonly (readonly number[])[],
 ): RestartConflicts {
-  const strictest = withoutImplied(conditions.map(conditionOf))
-  const batchOf = new Int32Array(shape.nodes.length).fill(-1)
+  const strictest = removeImplied(conditions.map(toBatchCondition))
+  const batchByNode = new Int32Array(topology.nodes.length).fill(-1)
   const sizes: number[] = []
   const add = (node: number, batch: number) => {
-    batchOf[node] = batch
+    batchByNode[node] = batch
     sizes[batch] = (sizes[batch] ?? 0) + 1
   }
   batches.forEach((batch, index) => {
     for (const node of batch) add(node, index)
   })
   /** The one batch that holds all other coordinators of the node's datacenter; -1: there are others. */
-  const batchOfOthers = (node: number): number => {
-    const others = shape.nodesOfDatacenter[shape.datacenterOf[node]!]!.filter(other => other !== node)
-    const found = new Set(others.map(other => batchOf[other]!))
-    return found.size === 1 ? [...found][0]! : -1
+  const findBatchOfPeers = (node: number): number => {
+    const peers = topology.nodesByDatacenter[topology.datacenterByNode[node]!]!.filter(peer => peer !== node)
+    const peerBatches = new Set(peers.map(peer => batchByNode[peer]!))
+    return peerBatches.size === 1 ? [...peerBatches][0]! : -1
   }
-  const met = new Int32Array(Math.max(1, ...strictest.map(each => each.width)))
-  const firstFit = (node: number, count: number): number => {
-    const open: OpenBatches = { isOut: new Uint8Array(count), left: count }
-    const lastOne = clients.has(shape.datacenterOf[node]!) ? batchOfOthers(node) : -1
-    if (lastOne >= 0) ruleOut(open, lastOne)
+  const rowBatches = new Int32Array(Math.max(1, ...strictest.map(condition => condition.width)))
+  const findFirstFit = (node: number, batchCount: number): number => {
+    const candidates: CandidateBatches = { isRuledOut: new Uint8Array(batchCount), remaining: batchCount }
+    const peerBatch = clientDatacenters.has(topology.datacenterByNode[node]!) ? findBatchOfPeers(node) : -1
+    if (peerBatch >= 0) ruleOut(candidates, peerBatch)
     for (const condition of strictest) {
-      const { spare } = condition
-      if (spare !== undefined && !sizes.some((size, batch) => open.isOut[batch] === 0 && size >= spare)) continue
-      for (const row of rowsWith(condition.fatal.rows, shape.nameRank[node]!)) {
-        if (open.left === 0) return -1
-        ruleOutByRow(condition, row, { node, batchOf, met, open })
+      const { tolerance } = condition
+      if (
+        tolerance !== undefined &&
+        !sizes.some((size, batch) => candidates.isRuledOut[batch] === 0 && size >= tolerance)
+      )
+        continue
+      for (const row of findRowsWithUnit(condition.cut.matrix, topology.nameRank[node]!)) {
+        if (candidates.remaining === 0) return -1
+        ruleOutByRow(condition, row, { node, batchByNode, rowBatches, candidates })
       }
     }
-    return open.isOut.indexOf(0)
+    return candidates.isRuledOut.indexOf(0)
   }
-  return { firstFit, add }
+  return { findFirstFit, add }
 }
 
-interface JoiningNode {
+interface FitContext {
   readonly node: number
-  readonly batchOf: Int32Array
+  readonly batchByNode: Int32Array
   /** Room for the batches of a row's other replicas. */
-  readonly met: Int32Array
-  readonly open: OpenBatches
+  readonly rowBatches: Int32Array
+  readonly candidates: CandidateBatches
 }
 
 /** Rules out batches that would take too many replicas of one range together with the node. */
-function ruleOutByRow({ fatal, spare: always }: Condition, row: number, joining: JoiningNode): void {
-  const { met, open } = joining
-  const { placed, others } = batchesOfRow(fatal.rows, row, joining)
-  const spare = always ?? placed - fatal.needed(placed)
-  if (others < spare) return
-  for (let i = 0; i < others; i++) {
-    let lost = 1
-    for (let k = 0; k < others; k++) if (met[k] === met[i]) lost++
-    if (lost > spare) ruleOut(open, met[i]!)
+function ruleOutByRow({ cut, tolerance: fixedTolerance }: BatchCondition, row: number, context: FitContext): void {
+  const { rowBatches, candidates } = context
+  const { placed, otherCount } = collectRowBatches(cut.matrix, row, context)
+  const tolerance = fixedTolerance ?? placed - cut.needed(placed)
+  if (otherCount < tolerance) return
+  for (let i = 0; i < otherCount; i++) {
+    let failed = 1
+    for (let k = 0; k < otherCount; k++) if (rowBatches[k] === rowBatches[i]) failed++
+    if (failed > tolerance) ruleOut(candidates, rowBatches[i]!)
   }
 }
 
 /** Notes in `met` the open batches of a row's other replicas: how many, and how many replicas the row has. */
-function batchesOfRow(
-  { sources, inScope }: UnitRows,
+function collectRowBatches(
+  { blocks, inScope }: ReplicaMatrix,
   row: number,
-  { node, batchOf, met, open }: JoiningNode,
-): { readonly placed: number; readonly others: number } {
+  { node, batchByNode, rowBatches, candidates }: FitContext,
+): { readonly placed: number; readonly otherCount: number } {
   let placed = 0
-  let others = 0
-  for (const source of sources) {
-    const from = (source.index ? source.index[row]! : row) * source.width
-    const until = from + (source.until ?? source.width)
-    for (let at = from; at < until; at++) {
-      const member = source.elements[at]!
-      if (inScope && !inScope(member)) continue
+  let otherCount = 0
+  for (const block of blocks) {
+    const start = (block.rowIndex ? block.rowIndex[row]! : row) * block.width
+    const end = start + (block.columnLimit ?? block.width)
+    for (let index = start; index < end; index++) {
+      const replica = block.nodes[index]!
+      if (inScope && !inScope(replica)) continue
       placed++
-      const batch = batchOf[member]!
-      if (batch >= 0 && open.isOut[batch] === 0 && member !== node) met[others++] = batch
+      const batch = batchByNode[replica]!
+      if (batch >= 0 && candidates.isRuledOut[batch] === 0 && replica !== node) rowBatches[otherCount++] = batch
     }
   }
-  return { placed, others }
+  return { placed, otherCount }
 }
 
-function conditionOf(fatal: FatalRows): Condition {
-  const width = fatal.rows.sources.reduce((sum, source) => sum + (source.until ?? source.width), 0)
-  return { fatal, width, spare: fatal.rows.inScope ? undefined : width - fatal.needed(width) }
+function toBatchCondition(cut: CutCondition): BatchCondition {
+  const width = cut.matrix.blocks.reduce((sum, block) => sum + (block.columnLimit ?? block.width), 0)
+  return { cut, width, tolerance: cut.matrix.inScope ? undefined : width - cut.needed(width) }
 }
 
 /**
@@ -128,53 +132,57 @@ function conditionOf(fatal: FatalRows): Condition {
  * single ones keep anyway (QUORUM next to LOCAL_QUORUM of each). Those that spare the fewest come first, for they rule
  * out the most.
  */
-function withoutImplied(conditions: readonly Condition[]): readonly Condition[] {
-  const sorted = [...conditions].sort((a, b) => (a.spare ?? 0) - (b.spare ?? 0) || b.width - a.width)
-  const kept: Condition[] = []
-  const comparable = ({ fatal, spare }: Condition) =>
-    spare !== undefined && fatal.rows.sources.every(source => source.until === undefined)
-  const within = containment()
-  for (const each of sorted) {
-    const { sources } = each.fatal.rows
-    const implied = (by: readonly Condition[]) =>
-      by.some(other => sources.every(source => other.fatal.rows.sources.some(wider => within(source, wider)))) ||
-      sources.reduce(
-        (sum, source) =>
+function removeImplied(conditions: readonly BatchCondition[]): readonly BatchCondition[] {
+  const sorted = [...conditions].sort((a, b) => (a.tolerance ?? 0) - (b.tolerance ?? 0) || b.width - a.width)
+  const kept: BatchCondition[] = []
+  const isComparable = ({ cut, tolerance }: BatchCondition) =>
+    tolerance !== undefined && cut.matrix.blocks.every(block => block.columnLimit === undefined)
+  const isContainedIn = createContainmentTest()
+  for (const condition of sorted) {
+    const { blocks } = condition.cut.matrix
+    const isImpliedBy = (stricter: readonly BatchCondition[]) =>
+      stricter.some(other =>
+        blocks.every(block => other.cut.matrix.blocks.some(wider => isContainedIn(block, wider))),
+      ) ||
+      blocks.reduce(
+        (sum, block) =>
           sum +
           Math.min(
-            source.width,
-            ...by
-              .filter(other => other.fatal.rows.sources.length === 1 && within(source, other.fatal.rows.sources[0]!))
-              .map(other => other.spare!),
+            block.width,
+            ...stricter
+              .filter(
+                other => other.cut.matrix.blocks.length === 1 && isContainedIn(block, other.cut.matrix.blocks[0]!),
+              )
+              .map(other => other.tolerance!),
           ),
         0,
-      ) <= each.spare!
+      ) <= condition.tolerance!
     // Sorted by what they spare, so that whatever implies another comes before it.
-    if (!comparable(each) || !implied(kept.filter(comparable))) kept.push(each)
+    if (!isComparable(condition) || !isImpliedBy(kept.filter(isComparable))) kept.push(condition)
   }
   return kept
 }
 
 /** Whether every row of a source lies within the same row of another; each pair is compared once. */
-function containment(): (a: UnitSource, b: UnitSource) => boolean {
-  const known = new Map<Int32Array, Map<Int32Array, boolean>>()
+function createContainmentTest(): (a: ReplicaBlock, b: ReplicaBlock) => boolean {
+  const cache = new Map<Int32Array, Map<Int32Array, boolean>>()
   return (a, b) => {
-    if (a.elements === b.elements) return true
-    if (a.at === undefined || a.at !== b.at || a.width > b.width) return false
-    const ofA = known.get(a.elements) ?? new Map<Int32Array, boolean>()
-    known.set(a.elements, ofA)
-    const answer = ofA.get(b.elements) ?? rowsWithin(a, b)
-    ofA.set(b.elements, answer)
-    return answer
+    if (a.nodes === b.nodes) return true
+    if (a.lastRows === undefined || a.lastRows !== b.lastRows || a.width > b.width) return false
+    const results = cache.get(a.nodes) ?? new Map<Int32Array, boolean>()
+    cache.set(a.nodes, results)
+    const isContained = results.get(b.nodes) ?? areRowsContained(a, b)
+    results.set(b.nodes, isContained)
+    return isContained
   }
 }
 
-function rowsWithin(a: UnitSource, b: UnitSource): boolean {
-  for (let i = 0, row = 0; i < a.elements.length; i += a.width, row += b.width) {
-    for (let c = 0; c < a.width; c++) {
-      let found = false
-      for (let k = 0; k < b.width && !found; k++) found = b.elements[row + k] === a.elements[i + c]
-      if (!found) return false
+function areRowsContained(a: ReplicaBlock, b: ReplicaBlock): boolean {
+  for (let i = 0, row = 0; i < a.nodes.length; i += a.width, row += b.width) {
+    for (let column = 0; column < a.width; column++) {
+      let isFound = false
+      for (let k = 0; k < b.width && !isFound; k++) isFound = b.nodes[row + k] === a.nodes[i + column]
+      if (!isFound) return false
     }
   }
   return true

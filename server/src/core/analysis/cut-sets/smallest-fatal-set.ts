@@ -4,26 +4,26 @@
  * datacenter has no coordinator left is the simulator's matter, and datacenters as units leave out the client's own.
  */
 
-import { type AskedRequest, askedRequests, hasEmptyCopiesAnywhere } from '../failure/asked-request.ts'
-import type { ClusterView, KeyspaceView } from '../failure/cluster-view.ts'
+import { hasScatteredEmptyReplicas, type ResolvedRequest, resolveRequests } from '../failure/asked-request.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from '../failure/cluster-view.ts'
 import type { SimulationFilter } from '../failure/failure-simulation.ts'
 import type { ConsistencyLevel, Operation } from '../requests/consistency-level.ts'
-import { isPassedOn } from '../requests/request-checks.ts'
-import { replicationKey } from '../ring/cluster-shape.ts'
-import { smallestSets } from './co-occurrence.ts'
-import { type FatalQuestion, fatalPaths, needsPaths, pathContext } from './fatal-paths.ts'
-import { fatalSetsWithoutTokens } from './fatal-sets-without-tokens.ts'
+import { isForwardedWrite } from '../requests/request-checks.ts'
+import { getReplicationKey } from '../ring/cluster-shape.ts'
+import { findUnitCutSets } from './co-occurrence.ts'
+import { type CutSetQuery, createPathContext, findPathCutSets, needsPathAnalysis } from './fatal-paths.ts'
+import { findCutSetsWithoutTokens } from './fatal-sets-without-tokens.ts'
 import {
-  type FatalSets,
+  buildNodeCondition,
+  type FailureUnitKind,
+  findRingCutSets,
   type HostUnitKind,
-  knownSets,
-  named,
-  needsOf,
-  nodesNeeded,
-  type UnitKind,
+  listReplicaThresholds,
+  type MinimalCutSets,
+  nameCutSets,
 } from './unit-rows.ts'
 
-export { type FatalSets, type UnitKind, unitKinds } from './unit-rows.ts'
+export { type FailureUnitKind, failureUnitKinds, type MinimalCutSets } from './unit-rows.ts'
 
 export interface ResilienceRow {
   readonly keyspace: string
@@ -31,37 +31,37 @@ export interface ResilienceRow {
   readonly level: ConsistencyLevel
   readonly commitLevel?: ConsistencyLevel
   readonly clientDatacenter: string
-  readonly smallestFatal: { readonly [K in UnitKind]: FatalSets }
+  readonly smallestFatal: { readonly [K in FailureUnitKind]: MinimalCutSets }
   /** Any choice of so many units is survived. */
-  readonly tolerates: { readonly [K in UnitKind]: number }
+  readonly tolerates: { readonly [K in FailureUnitKind]: number }
 }
 
 /** One row for each keyspace × client datacenter with nodes × operation × level of the filter. */
-export function resilienceRows(
-  cluster: ClusterView,
-  keyspaces: readonly KeyspaceView[],
+export function computeResilienceRows(
+  cluster: SimulatedCluster,
+  keyspaces: readonly SimulatedKeyspace[],
   filter: SimulationFilter = {},
 ): readonly ResilienceRow[] {
   const rows: ResilienceRow[] = []
-  const answers: KnownAnswers = { byRequest: new Map(), fromAnywhere: new Map() }
-  const paths = pathContext(cluster)
+  const cache: CutSetCache = { byRequest: new Map(), clientIndependent: new Map() }
+  const paths = createPathContext(cluster)
   for (const { name, replication } of keyspaces) {
     if (filter.keyspaces && !filter.keyspaces.includes(name)) continue
     if (replication.kind !== 'networkTopology' && replication.kind !== 'simple') continue
-    for (const client of cluster.shape.datacenters) {
-      if (filter.clientDatacenters && !filter.clientDatacenters.includes(client)) continue
-      for (const asked of askedRequests(cluster, replication, client, filter)) {
-        const { operation, level, commitLevel, checks, copies } = asked
-        const question = { cluster, paths, replication: copies, client, checks, operation }
-        const smallestFatal = fatalSetsTold(asked, question, answers)
+    for (const clientDatacenter of cluster.topology.datacenters) {
+      if (filter.clientDatacenters && !filter.clientDatacenters.includes(clientDatacenter)) continue
+      for (const request of resolveRequests(cluster, replication, clientDatacenter, filter)) {
+        const { operation, level, commitLevel, requirements, replication } = request
+        const query = { cluster, paths, replication, clientDatacenter, requirements, operation }
+        const smallestFatal = findRequestCutSets(request, query, cache)
         rows.push({
           keyspace: name,
           operation,
           level,
           ...(commitLevel ? { commitLevel } : {}),
-          clientDatacenter: client,
+          clientDatacenter,
           smallestFatal,
-          tolerates: toleratedOf(smallestFatal, question),
+          tolerates: computeTolerances(smallestFatal, query),
         })
       }
     }
@@ -69,102 +69,112 @@ export function resilienceRows(
   return rows
 }
 
-const open: FatalSets = { size: null, atLeast: 0, count: null, sets: [], basis: 'bounds' }
+const undeterminedCutSets: MinimalCutSets = { size: null, atLeast: 0, count: null, sets: [], basis: 'bounds' }
 /** Some keys may be unserved as it is. */
-const notTold: ResilienceRow['smallestFatal'] = {
-  nodes: open,
-  racks: open,
-  datacenters: open,
-  tunnels: open,
-  gateways: open,
+const undeterminedResult: ResilienceRow['smallestFatal'] = {
+  nodes: undeterminedCutSets,
+  racks: undeterminedCutSets,
+  datacenters: undeterminedCutSets,
+  tunnels: undeterminedCutSets,
+  gateways: undeterminedCutSets,
 }
 
-function fatalSetsTold(
-  asked: AskedRequest,
-  question: FatalQuestion,
-  answers: KnownAnswers,
+function findRequestCutSets(
+  request: ResolvedRequest,
+  query: CutSetQuery,
+  cache: CutSetCache,
 ): ResilienceRow['smallestFatal'] {
-  if (hasEmptyCopiesAnywhere(asked)) return notTold
-  const sets = fatalSetsOf(question, answers)
-  return asked.readOfNothing && sets.nodes.size !== 0 ? notTold : sets
+  if (hasScatteredEmptyReplicas(request)) return undeterminedResult
+  const sets = findAllCutSets(query, cache)
+  return request.emptyRead && sets.nodes.size !== 0 ? undeterminedResult : sets
 }
 
 /** Who is asked besides differs: one coordinator for everything, or one replica for the others. */
-const asksOtherwise: ReadonlySet<Operation> = new Set(['scan', 'counter'])
+const specialOperations: ReadonlySet<Operation> = new Set(['scan', 'counter'])
 
 /** Answers of one call: many keyspaces are placed alike, and many levels ask the same. */
-interface KnownAnswers {
+interface CutSetCache {
   readonly byRequest: Map<string, ResilienceRow['smallestFatal']>
   /** Which replicas of nodes and racks are lost is the same whoever asks; the rest is seen from a datacenter. */
-  readonly fromAnywhere: Map<string, FatalSets>
+  readonly clientIndependent: Map<string, MinimalCutSets>
 }
 
-function toleratedOf(
+function computeTolerances(
   sets: ResilienceRow['smallestFatal'],
-  { cluster: { shape }, paths, client }: FatalQuestion,
+  { cluster: { topology }, paths, clientDatacenter }: CutSetQuery,
 ): ResilienceRow['tolerates'] {
-  const tolerates = (kind: UnitKind, all: number) => {
+  const getTolerance = (kind: FailureUnitKind, unitCount: number) => {
     const { size, atLeast } = sets[kind]
-    const fatal = size ?? atLeast
-    return fatal === undefined ? all : Math.max(0, fatal - 1)
+    const cutSize = size ?? atLeast
+    return cutSize === undefined ? unitCount : Math.max(0, cutSize - 1)
   }
   return {
-    nodes: tolerates('nodes', shape.nodes.length),
-    racks: tolerates('racks', shape.racks.length),
-    datacenters: tolerates('datacenters', shape.datacenters.filter(name => name !== client).length),
-    tunnels: tolerates('tunnels', paths.tunnels),
-    gateways: tolerates('gateways', paths.gateways.length),
+    nodes: getTolerance('nodes', topology.nodes.length),
+    racks: getTolerance('racks', topology.racks.length),
+    datacenters: getTolerance('datacenters', topology.datacenters.filter(name => name !== clientDatacenter).length),
+    tunnels: getTolerance('tunnels', paths.tunnelCount),
+    gateways: getTolerance('gateways', paths.gateways.length),
   }
 }
 
-function fatalSetsOf(question: FatalQuestion, answers: KnownAnswers): ResilienceRow['smallestFatal'] {
-  const { paths, replication, client, checks, operation } = question
-  const needs = needsOf(checks)
-  const others = [...new Set(checks.map(check => check.kind).filter(each => each !== 'replicas'))]
-  const asks = JSON.stringify([replicationKey(replication), needs, others, asksOtherwise.has(operation) && operation])
-  const key = `${client} ${paths.classes && isPassedOn(checks) ? 'passed on ' : ''}${asks}`
-  const known = answers.byRequest.get(key)
-  if (known) return known
-  const one = (kind: UnitKind): FatalSets => {
-    if (others.length > 0 || needsPaths(paths, kind) || kind === 'datacenters') return fatalSetsOfKind(question, kind)
-    const shared = `${kind} ${asks}`
-    const sets = answers.fromAnywhere.get(shared) ?? fatalSetsOfKind(question, kind)
-    answers.fromAnywhere.set(shared, sets)
+function findAllCutSets(query: CutSetQuery, cache: CutSetCache): ResilienceRow['smallestFatal'] {
+  const { paths, replication, clientDatacenter, requirements, operation } = query
+  const thresholds = listReplicaThresholds(requirements)
+  const otherKinds = [...new Set(requirements.map(requirement => requirement.kind).filter(kind => kind !== 'replicas'))]
+  const requestKey = JSON.stringify([
+    getReplicationKey(replication),
+    thresholds,
+    otherKinds,
+    specialOperations.has(operation) && operation,
+  ])
+  const key = `${clientDatacenter} ${paths.classes && isForwardedWrite(requirements) ? 'passed on ' : ''}${requestKey}`
+  const cached = cache.byRequest.get(key)
+  if (cached) return cached
+  const findForKind = (kind: FailureUnitKind): MinimalCutSets => {
+    if (otherKinds.length > 0 || needsPathAnalysis(paths, kind) || kind === 'datacenters')
+      return findCutSetsOfKind(query, kind)
+    const sharedKey = `${kind} ${requestKey}`
+    const sets = cache.clientIndependent.get(sharedKey) ?? findCutSetsOfKind(query, kind)
+    cache.clientIndependent.set(sharedKey, sets)
     return sets
   }
-  const made = {
-    nodes: one('nodes'),
-    racks: one('racks'),
-    datacenters: one('datacenters'),
-    tunnels: one('tunnels'),
-    gateways: one('gateways'),
+  const cutSets = {
+    nodes: findForKind('nodes'),
+    racks: findForKind('racks'),
+    datacenters: findForKind('datacenters'),
+    tunnels: findForKind('tunnels'),
+    gateways: findForKind('gateways'),
   }
-  answers.byRequest.set(key, made)
-  return made
+  cache.byRequest.set(key, cutSets)
+  return cutSets
 }
 
-function fatalSetsOfKind(question: FatalQuestion, kind: UnitKind): FatalSets {
+function findCutSetsOfKind(query: CutSetQuery, kind: FailureUnitKind): MinimalCutSets {
   const isHostKind = kind === 'nodes' || kind === 'racks' || kind === 'datacenters'
   // Copies that are lost are lost whatever the paths are.
-  const withoutPaths = isHostKind ? fatalByCopies(question, kind) : undefined
-  if (needsPaths(question.paths, kind)) return fatalPaths(question, kind, withoutPaths)
+  const withoutPaths = isHostKind ? findReplicaCutSets(query, kind) : undefined
+  if (needsPathAnalysis(query.paths, kind)) return findPathCutSets(query, kind, withoutPaths)
   if (withoutPaths) return withoutPaths
-  const atRest = fatalByCopies(question, 'nodes')
+  const nodeCutSets = findReplicaCutSets(query, 'nodes')
   // Where some keys may be unserved as it is, they are without any of these, too.
-  const isOpen = atRest.size === 0 || atRest.atLeast === 0
-  return isOpen ? atRest : { size: null, count: 0, sets: [], basis: 'exact' }
+  const mayAlreadyFail = nodeCutSets.size === 0 || nodeCutSets.atLeast === 0
+  return mayAlreadyFail ? nodeCutSets : { size: null, count: 0, sets: [], basis: 'exact' }
 }
 
 /** What the loss of copies alone does, where everyone reaches everyone. */
-function fatalByCopies(
-  { cluster: { shape, ring }, replication, client, checks }: FatalQuestion,
+function findReplicaCutSets(
+  { cluster: { topology, ring }, replication, clientDatacenter, requirements }: CutSetQuery,
   kind: HostUnitKind,
-): FatalSets {
-  const question = { shape, replication, kind, client }
-  const needs = needsOf(checks)
-  const besides = nodesNeeded(question, checks)
-  if (ring) return named(question, knownSets({ ...question, ring }, needs, besides))
-  const replicas = fatalSetsWithoutTokens(question, needs)
-  const alone = besides && named(question, smallestSets([besides]))
-  return alone && alone.size !== null && (replicas.size === null || alone.size < replicas.size) ? alone : replicas
+): MinimalCutSets {
+  const query = { topology, replication, kind, clientDatacenter }
+  const thresholds = listReplicaThresholds(requirements)
+  const nodeCondition = buildNodeCondition(query, requirements)
+  if (ring) return nameCutSets(query, findRingCutSets({ ...query, ring }, thresholds, nodeCondition))
+  const replicaCutSets = findCutSetsWithoutTokens(query, thresholds)
+  const conditionCutSets = nodeCondition && nameCutSets(query, findUnitCutSets([nodeCondition]))
+  return conditionCutSets &&
+    conditionCutSets.size !== null &&
+    (replicaCutSets.size === null || conditionCutSets.size < replicaCutSets.size)
+    ? conditionCutSets
+    : replicaCutSets
 }

@@ -3,13 +3,13 @@
  * rings are evaluated against it, so that identical nodes get identical estimates instead of different sampling noise.
  */
 import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
-import { type ClusterShape, interchangeableRacks } from '../ring/cluster-shape.ts'
+import { type ClusterTopology, groupInterchangeableRacks } from '../ring/cluster-shape.ts'
 
 /** Only valid when no token is known and `group` is the only class of coordinators. */
-export function canonicalizeFailure(shape: ClusterShape, group: CoordinatorClass): CoordinatorClass {
+export function canonicalizeFailure(topology: ClusterTopology, group: CoordinatorClass): CoordinatorClass {
   const reaches = group.reaches.slice()
-  const tokenCount = (node: number) => shape.nodes[node]!.tokenCount
-  for (const racks of interchangeableRacks(shape)) {
+  const tokenCount = (node: number) => topology.nodes[node]!.tokenCount
+  for (const racks of groupInterchangeableRacks(topology)) {
     const patterns = racks
       .map(rack =>
         rack

@@ -1,38 +1,44 @@
 /** Who is left to coordinate in a datacenter after a loss, and what they see. */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
-import { reachWithinOthers } from '../network/passed-on-writes.ts'
-import { coordinatorGroups } from '../network/reach-after-loss.ts'
-import type { Loss } from '../network/reachability.ts'
+import { getForwarderReach } from '../network/passed-on-writes.ts'
+import { groupCoordinators } from '../network/reach-after-loss.ts'
+import type { Failure } from '../network/reachability.ts'
 import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
-import type { ClusterView } from './cluster-view.ts'
+import type { SimulatedCluster } from './cluster-view.ts'
 
 /** Live coordinators by what they reach; none when nobody is left, or the datacenter has no node. */
-export function coordinatorsAfter(
-  { shape, network }: Pick<ClusterView, 'shape' | 'network'>,
-  loss: Loss,
+export function getLiveCoordinators(
+  { topology, network }: Pick<SimulatedCluster, 'topology' | 'network'>,
+  failure: Failure,
   datacenter: string,
 ): readonly CoordinatorClass[] {
-  const index = shape.datacenters.indexOf(datacenter)
+  const index = topology.datacenters.indexOf(datacenter)
   if (index < 0) return []
-  return network ? memoizedClassesAfter({ shape, network }, loss, index) : classesAfter({ shape }, loss, index)
+  return network
+    ? memoizedClassesAfter({ topology, network }, failure, index)
+    : buildCoordinatorClasses({ topology }, failure, index)
 }
 
-const memoizedClassesAfter = memoizeWithKey(classesAfter, ({ network }, loss, index) => [network!, loss, index])
+const memoizedClassesAfter = memoizeWithKey(buildCoordinatorClasses, ({ network }, failure, index) => [
+  network!,
+  failure,
+  index,
+])
 
-function classesAfter(
-  { shape, network }: Pick<ClusterView, 'shape' | 'network'>,
-  loss: Loss,
-  index: number,
+function buildCoordinatorClasses(
+  { topology, network }: Pick<SimulatedCluster, 'topology' | 'network'>,
+  failure: Failure,
+  datacenter: number,
 ): readonly CoordinatorClass[] {
-  const owners = shape.ownersOfDatacenter[index]!
-  const passesOn = reachWithinOthers({ shape, network }, loss, index)
-  return coordinatorGroups(shape, network, loss, index).map(group => ({
+  const owners = topology.ownersByDatacenter[datacenter]!
+  const forwarderReach = getForwarderReach({ topology, network }, failure, datacenter)
+  return groupCoordinators(topology, network, failure, datacenter).map(group => ({
     coordinators: group.coordinators,
     reaches: group.reaches,
-    ...(passesOn ? { passesOn } : {}),
+    ...(forwarderReach ? { forwarderReach } : {}),
     localNodes: owners.length,
     localAlive: owners.reduce((sum, node) => sum + group.reaches[node]!, 0),
-    everyNode: !group.reaches.includes(0),
+    reachesAllNodes: !group.reaches.includes(0),
   }))
 }

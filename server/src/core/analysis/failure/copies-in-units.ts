@@ -1,38 +1,45 @@
 /** How much of a known ring hangs on single units: racks or nodes that hold several copies of a range. */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
-import { type PlacementPart, placementParts } from '../replicas/replica-placement.ts'
-import type { PlacedReplication } from '../ring/cluster-shape.ts'
+import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
+import type { RingReplication } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 
 /** Units that hold so many copies of some range that it is fatal, those that cost most first. */
-export function countUnits(
+export function findCriticalUnits(
   ring: TokenRing,
   part: PlacementPart,
-  unitOf: Int32Array,
-  isFatal: (lost: number) => boolean,
-): { readonly units: readonly number[]; readonly lost: number; readonly share: number | undefined } {
-  const shares = shareOfPositions(ring, part)
-  const found = new Map<number, { share: number; lost: number }>()
-  for (let at = 0; at < part.at.length; at++) {
-    const from = at * part.copies
-    const units = part.members.subarray(from, from + part.copies).map(node => unitOf[node]!)
-    for (let i = 0; i < part.copies; i++) {
+  unitByNode: Int32Array,
+  isCut: (failedReplicas: number) => boolean,
+): { readonly units: readonly number[]; readonly failedReplicas: number; readonly share: number | undefined } {
+  const shares = getPartShares(ring, part)
+  const byUnit = new Map<number, { share: number; failedReplicas: number }>()
+  for (let position = 0; position < part.at.length; position++) {
+    const offset = position * part.replicaCount
+    const units = part.replicas.subarray(offset, offset + part.replicaCount).map(node => unitByNode[node]!)
+    for (let i = 0; i < part.replicaCount; i++) {
       const unit = units[i]!
       if (units.indexOf(unit) < i) continue
-      const lost = units.reduce((sum, other) => sum + Number(other === unit), 0)
-      if (!isFatal(lost)) continue
-      const there = found.get(unit)
-      found.set(unit, { share: (there?.share ?? 0) + shares[at]!, lost: Math.max(there?.lost ?? 0, lost) })
+      const failedReplicas = units.reduce((sum, other) => sum + Number(other === unit), 0)
+      if (!isCut(failedReplicas)) continue
+      const previous = byUnit.get(unit)
+      byUnit.set(unit, {
+        share: (previous?.share ?? 0) + shares[position]!,
+        failedReplicas: Math.max(previous?.failedReplicas ?? 0, failedReplicas),
+      })
     }
   }
-  const sorted = [...found].sort(([, a], [, b]) => b.share - a.share)
+  const sorted = [...byUnit].sort(([, a], [, b]) => b.share - a.share)
   const worst = sorted[0]?.[1]
-  return { units: sorted.map(([unit]) => unit), lost: worst?.lost ?? 0, share: ring.shares ? worst?.share : undefined }
+  return {
+    units: sorted.map(([unit]) => unit),
+    failedReplicas: worst?.failedReplicas ?? 0,
+    share: ring.shares ? worst?.share : undefined,
+  }
 }
 
 /** Share of the ring, 0 to 1, of each position of a part; of ranges, where the ring's width is unknown. */
-export const shareOfPositions = memoizeWithKey(
+export const getPartShares = memoizeWithKey(
   (ring: TokenRing, part: PlacementPart): Float64Array => {
     const shares = new Float64Array(part.at.length)
     const size = ring.owners.length
@@ -46,25 +53,25 @@ export const shareOfPositions = memoizeWithKey(
  * Racks that alone hold every copy of some range, those with most of the ring first, and the share of the ring that any
  * of them holds alone.
  */
-export function allCopiesInOneRack(
+export function findRacksWithAllReplicas(
   ring: TokenRing,
-  replication: PlacedReplication,
+  replication: RingReplication,
 ): { readonly racks: readonly number[]; readonly share: number | undefined } {
-  const parts = placementParts(ring, replication)
+  const parts = getPlacementParts(ring, replication)
   const part = parts.length === 1 ? parts[0]! : undefined
   if (!part) return { racks: [], share: undefined }
-  const rackOf = ring.shape.rackOf
-  const shares = shareOfPositions(ring, part)
+  const rackByNode = ring.topology.rackByNode
+  const shares = getPartShares(ring, part)
   const byRack = new Map<number, number>()
-  let sum = 0
-  for (let at = 0; at < part.at.length; at++) {
-    const first = rackOf[part.members[at * part.copies]!]!
+  let totalShare = 0
+  for (let position = 0; position < part.at.length; position++) {
+    const firstRack = rackByNode[part.replicas[position * part.replicaCount]!]!
     let i = 1
-    while (i < part.copies && rackOf[part.members[at * part.copies + i]!] === first) i++
-    if (i < part.copies) continue
-    byRack.set(first, (byRack.get(first) ?? 0) + shares[at]!)
-    sum += shares[at]!
+    while (i < part.replicaCount && rackByNode[part.replicas[position * part.replicaCount + i]!] === firstRack) i++
+    if (i < part.replicaCount) continue
+    byRack.set(firstRack, (byRack.get(firstRack) ?? 0) + shares[position]!)
+    totalShare += shares[position]!
   }
   const racks = [...byRack].sort(([, a], [, b]) => b - a).map(([rack]) => rack)
-  return { racks, share: ring.shares ? sum : undefined }
+  return { racks, share: ring.shares ? totalShare : undefined }
 }

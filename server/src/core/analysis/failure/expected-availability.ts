@@ -4,9 +4,9 @@
  * With random tokens, the replica walk from any key meets the nodes in a random order weighted by their token counts.
  * That gives the exact distribution of live replicas per datacenter, and the datacenters are independent of each other.
  */
-import { answerTo, type CoordinatorView } from '../requests/request-answer.ts'
+import { type CoordinatorView, evaluateRequirements } from '../requests/request-answer.ts'
 import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
-import { type ClusterShape, factorIn, type PlacedReplication } from '../ring/cluster-shape.ts'
+import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-shape.ts'
 import type { BoundedRequest } from './token-free-bounds.ts'
 
 /** Beyond this many states of the walk, or combinations of datacenters, the caller's sampled mean is used. */
@@ -27,27 +27,27 @@ interface Placement {
 
 /** `group` must be the only class of coordinators. Undefined where the model above does not apply. */
 export function computeExpectedAvailability(
-  shape: ClusterShape,
+  topology: ClusterTopology,
   group: CoordinatorClass,
-  { operation, checks, copies: replication }: BoundedRequest,
+  { operation, requirements, replication }: BoundedRequest,
 ): number | undefined {
   if (operation === 'scan' || hasTransientReplicas(replication)) return undefined
-  const { classes, classOfNode } = classifyNodes(shape, group)
+  const { classes, classByNode } = classifyNodes(topology, group)
   const countByClass = (nodes: readonly number[]) => {
     const counts = classes.map(() => 0)
-    for (const node of nodes) counts[classOfNode[node]!]!++
+    for (const node of nodes) counts[classByNode[node]!]!++
     return counts
   }
   const walks =
     replication.kind === 'simple'
-      ? [{ factor: replication.factor.all, racks: [shape.ownersOfDatacenter.flat()] }]
-      : shape.datacenters.map((name, datacenter) => ({
-          factor: factorIn(replication, name),
-          racks: shape.ownersOfRack.filter((_, rack) => shape.racks[rack]!.datacenter === datacenter),
+      ? [{ rf: replication.rf.total, racks: [topology.ownersByDatacenter.flat()] }]
+      : topology.datacenters.map((name, datacenter) => ({
+          rf: getDatacenterRf(replication, name),
+          racks: topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter),
         }))
   let placements: readonly Placement[] = [{ replicas: classes.map(() => 0), probability: 1 }]
-  for (const { factor, racks } of walks) {
-    const added = walkRing(classes, racks.filter(rack => rack.length > 0).map(countByClass), factor)
+  for (const { rf, racks } of walks) {
+    const added = walkRing(classes, racks.filter(rack => rack.length > 0).map(countByClass), rf)
     if (!added || added.length * placements.length > maxStates) return undefined
     placements = placements.flatMap(first =>
       added.map(second => ({
@@ -57,40 +57,43 @@ export function computeExpectedAvailability(
     )
   }
   const available = placements
-    .filter(({ replicas }) => answerTo(checks, coordinatorView(shape, group, classes, replicas)).kind === 'ok')
+    .filter(
+      ({ replicas }) =>
+        evaluateRequirements(requirements, createCoordinatorView(topology, group, classes, replicas)).kind === 'ok',
+    )
     .reduce((sum, { probability }) => sum + probability, 0)
   // The order of the additions must not show in the result.
   return Number(available.toFixed(12))
 }
 
-function hasTransientReplicas(replication: PlacedReplication): boolean {
-  const factors = replication.kind === 'simple' ? [replication.factor] : [...replication.factors.values()]
+function hasTransientReplicas(replication: RingReplication): boolean {
+  const factors = replication.kind === 'simple' ? [replication.rf] : [...replication.rfByDatacenter.values()]
   return factors.some(({ transient }) => transient > 0)
 }
 
 function classifyNodes(
-  shape: ClusterShape,
+  topology: ClusterTopology,
   { reaches }: CoordinatorClass,
-): { readonly classes: readonly NodeClass[]; readonly classOfNode: readonly number[] } {
+): { readonly classes: readonly NodeClass[]; readonly classByNode: readonly number[] } {
   const classes: NodeClass[] = []
   const indexes = new Map<string, number>()
-  const classOfNode = shape.nodes.map(({ tokenCount }, node) => {
-    const key = `${tokenCount} ${shape.datacenterOf[node]} ${reaches[node]}`
+  const classByNode = topology.nodes.map(({ tokenCount }, node) => {
+    const key = `${tokenCount} ${topology.datacenterByNode[node]} ${reaches[node]}`
     if (!indexes.has(key))
       indexes.set(
         key,
-        classes.push({ tokenCount, datacenter: shape.datacenterOf[node]!, isLive: reaches[node] === 1 }) - 1,
+        classes.push({ tokenCount, datacenter: topology.datacenterByNode[node]!, isLive: reaches[node] === 1 }) - 1,
       )
     return indexes.get(key)!
   })
-  return { classes, classOfNode }
+  return { classes, classByNode }
 }
 
 const addCounts = (first: readonly number[], second: readonly number[]): readonly number[] =>
   first.map((count, index) => count + second[index]!)
 
-const changeCount = (counts: readonly number[], index: number, by: number): readonly number[] =>
-  counts.with(index, counts[index]! + by)
+const changeCount = (counts: readonly number[], index: number, delta: number): readonly number[] =>
+  counts.with(index, counts[index]! + delta)
 
 interface WalkState extends Placement {
   /** For each kind of rack, how many hold no replica yet. */
@@ -105,16 +108,16 @@ interface WalkState extends Placement {
 function walkRing(
   classes: readonly NodeClass[],
   racks: readonly (readonly number[])[],
-  factor: number,
+  rf: number,
 ): readonly Placement[] | undefined {
   const rackKinds = [...new Map(racks.map(rack => [rack.join(), rack])).values()]
-  const none = classes.map(() => 0)
+  const zeros = classes.map(() => 0)
   const unusedRacks = rackKinds.map(kind => racks.filter(rack => rack.join() === kind.join()).length)
   const nodeCount = racks.flat().reduce((sum, count) => sum + count, 0)
   let states: readonly WalkState[] = [
-    { replicas: none, probability: 1, unusedRacks, spareNodes: none, repeats: factor - racks.length },
+    { replicas: zeros, probability: 1, unusedRacks, spareNodes: zeros, repeats: rf - racks.length },
   ]
-  for (let placed = 0; placed < Math.min(factor, nodeCount); placed++) {
+  for (let placed = 0; placed < Math.min(rf, nodeCount); placed++) {
     states = mergeEqual(
       states.flatMap(state => placeNextReplica(classes, rackKinds, state)),
       ({ replicas, unusedRacks }) => `${replicas} ${unusedRacks}`,
@@ -148,25 +151,25 @@ function placeNextReplica(
   return choices.map(choice => ({ ...choice.state, probability: (state.probability * choice.weight) / total }))
 }
 
-function mergeEqual<T extends Placement>(placements: readonly T[], keyOf: (placement: T) => string): readonly T[] {
+function mergeEqual<T extends Placement>(placements: readonly T[], getKey: (placement: T) => string): readonly T[] {
   const merged = new Map<string, T>()
   for (const placement of placements) {
-    const key = keyOf(placement)
+    const key = getKey(placement)
     merged.set(key, { ...placement, probability: placement.probability + (merged.get(key)?.probability ?? 0) })
   }
   return [...merged.values()]
 }
 
-function coordinatorView(
-  shape: ClusterShape,
-  { localNodes, localAlive, everyNode }: CoordinatorClass,
+function createCoordinatorView(
+  topology: ClusterTopology,
+  { localNodes, localAlive, reachesAllNodes }: CoordinatorClass,
   classes: readonly NodeClass[],
   replicas: readonly number[],
 ): CoordinatorView {
   const count = (liveOnly: boolean) => (datacenter: string | null) =>
     classes.reduce((sum, nodeClass, index) => {
-      const isInScope = datacenter === null || shape.datacenters[nodeClass.datacenter] === datacenter
+      const isInScope = datacenter === null || topology.datacenters[nodeClass.datacenter] === datacenter
       return isInScope && (nodeClass.isLive || !liveOnly) ? sum + replicas[index]! : sum
     }, 0)
-  return { alive: count(true), fullAlive: count(true), placed: count(false), localNodes, localAlive, everyNode }
+  return { alive: count(true), fullAlive: count(true), placed: count(false), localNodes, localAlive, reachesAllNodes }
 }

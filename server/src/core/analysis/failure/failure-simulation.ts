@@ -3,22 +3,29 @@
  * range after the loss. A range is served if the best live coordinator of the datacenter can serve it.
  */
 
-import type { Loss } from '../network/reachability.ts'
-import { isLocal } from '../requests/consistency-level.ts'
-import { isPassedOn } from '../requests/request-checks.ts'
+import type { Failure } from '../network/reachability.ts'
+import { isLocalLevel } from '../requests/consistency-level.ts'
+import { isForwardedWrite } from '../requests/request-checks.ts'
 import type { CoordinatorClass } from '../requests/verdict-of-ranges.ts'
-import { type PlacedReplication, replicationKey } from '../ring/cluster-shape.ts'
+import { getReplicationKey, type RingReplication } from '../ring/cluster-shape.ts'
 import {
-  type AskedRequest,
-  askedRequest,
-  askedRequests,
-  hasEmptyCopiesAnywhere,
+  hasScatteredEmptyReplicas,
   type RequestFilter,
+  type ResolvedRequest,
+  resolveRequest,
+  resolveRequests,
 } from './asked-request.ts'
-import type { ClusterView, KeyspaceView } from './cluster-view.ts'
-import { coordinatorsAfter } from './coordinators-after-loss.ts'
-import type { LossOutcome } from './outcome.ts'
-import { type Judged, judgedForSure, lookAhead, type RequestJudge, requestJudge, sureShare } from './request-judge.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from './cluster-view.ts'
+import { getLiveCoordinators } from './coordinators-after-loss.ts'
+import type { FailureOutcome } from './outcome.ts'
+import {
+  createCertainAvailability,
+  createRequestEvaluator,
+  findCertainOutcome,
+  precomputeSampledRings,
+  type RequestEvaluator,
+  type RequestOutcome,
+} from './request-judge.ts'
 
 export interface SimulationFilter extends RequestFilter {
   readonly clientDatacenters?: readonly string[]
@@ -28,9 +35,14 @@ export interface SimulationFilter extends RequestFilter {
 }
 
 /** Whether a request is served for every range after a loss; with unknown tokens, for every assignment of them. */
-export function servedForSure(cluster: ClusterView, request: AskedRequest, loss: Loss, judge: RequestJudge): boolean {
-  const groups = coordinatorsAfter(cluster, loss, request.datacenter)
-  return groups.length > 0 && judgedForSure(cluster, judge, groups, request)?.verdict === 'survives'
+export function isCertainlyAvailable(
+  cluster: SimulatedCluster,
+  request: ResolvedRequest,
+  failure: Failure,
+  evaluate: RequestEvaluator,
+): boolean {
+  const groups = getLiveCoordinators(cluster, failure, request.datacenter)
+  return groups.length > 0 && findCertainOutcome(cluster, evaluate, groups, request)?.verdict === 'survives'
 }
 
 /**
@@ -39,34 +51,43 @@ export function servedForSure(cluster: ClusterView, request: AskedRequest, loss:
  * every ring. Who holds copies together with a node that is out of reach differs from ring to ring, and so does the
  * datacenter of SimpleStrategy's copies.
  */
-export function brokenForSure(cluster: ClusterView, request: AskedRequest, loss: Loss, judge: RequestJudge): boolean {
-  const groups = coordinatorsAfter(cluster, loss, request.datacenter)
-  if (groups.length > 0 && hasEmptyCopiesAnywhere(request)) return false
-  if (cluster.ring) return !servedForSure(cluster, request, loss, judge)
-  if (groups.length === 0 || judgedForSure(cluster, judge, groups, request)?.verdict === 'fails') return true
-  if (request.copies.kind === 'simple' && isLocal(request.level)) return false
-  const { network: _, ...everyoneReached } = cluster
-  return !servedForSure(everyoneReached, request, loss, judge)
+export function isCertainlyUnavailable(
+  cluster: SimulatedCluster,
+  request: ResolvedRequest,
+  failure: Failure,
+  evaluate: RequestEvaluator,
+): boolean {
+  const groups = getLiveCoordinators(cluster, failure, request.datacenter)
+  if (groups.length > 0 && hasScatteredEmptyReplicas(request)) return false
+  if (cluster.ring) return !isCertainlyAvailable(cluster, request, failure, evaluate)
+  if (groups.length === 0 || findCertainOutcome(cluster, evaluate, groups, request)?.verdict === 'fails') return true
+  if (request.replication.kind === 'simple' && isLocalLevel(request.level)) return false
+  const { network: _, ...fullyConnected } = cluster
+  return !isCertainlyAvailable(fullyConnected, request, failure, evaluate)
 }
 
 /** Clients of one datacenter, and who is left there to coordinate. */
-interface Client {
+interface ClientGroup {
   readonly datacenter: string
   readonly groups: readonly CoordinatorClass[]
 }
 
-interface Simulated {
-  readonly cluster: ClusterView
-  readonly clients: readonly Client[]
+interface SimulationContext {
+  readonly cluster: SimulatedCluster
+  readonly clients: readonly ClientGroup[]
   /** Datacenters whose live nodes do not all reach each other. */
-  readonly parted: readonly string[]
-  readonly judge: RequestJudge
+  readonly partitionedDatacenters: readonly string[]
+  readonly evaluate: RequestEvaluator
 }
 
-function partedDatacenters({ shape }: ClusterView, clients: readonly Client[], { hosts }: Loss): readonly string[] {
+function listPartitionedDatacenters(
+  { topology }: SimulatedCluster,
+  clients: readonly ClientGroup[],
+  { hosts }: Failure,
+): readonly string[] {
   return clients.flatMap(({ datacenter, groups }, index) => {
-    const live = shape.ownersOfDatacenter[index]!.filter(node => !hosts.has(node)).length
-    return groups.some(({ localAlive }) => localAlive < live) ? [datacenter] : []
+    const liveCount = topology.ownersByDatacenter[index]!.filter(node => !hosts.has(node)).length
+    return groups.some(({ localAlive }) => localAlive < liveCount) ? [datacenter] : []
   })
 }
 
@@ -74,13 +95,16 @@ function partedDatacenters({ shape }: ClusterView, clients: readonly Client[], {
  * Writes that wait for several copies, which may be several of another datacenter; and counters, which one copy of the
  * clients' own datacenter writes first.
  */
-function partedFor(
-  { checks, operation, level }: AskedRequest,
-  client: string,
-  parted: readonly string[],
+function selectRelevantPartitions(
+  { requirements, operation, level }: ResolvedRequest,
+  clientDatacenter: string,
+  partitionedDatacenters: readonly string[],
 ): readonly string[] {
-  const waitsElsewhere = isPassedOn(checks) && !isLocal(level) && level !== 'ANY' && level !== 'ONE'
-  return parted.filter(name => (name === client ? operation === 'counter' : waitsElsewhere))
+  const waitsForRemoteReplicas =
+    isForwardedWrite(requirements) && !isLocalLevel(level) && level !== 'ANY' && level !== 'ONE'
+  return partitionedDatacenters.filter(name =>
+    name === clientDatacenter ? operation === 'counter' : waitsForRemoteReplicas,
+  )
 }
 
 /**
@@ -88,85 +112,92 @@ function partedFor(
  * distributed data; nor do those whose placement is not known. Says what comes next before each client datacenter, so
  * that whoever asks can do something else, or give it up.
  */
-export function* lossOutcomes(
-  cluster: ClusterView,
-  keyspaces: readonly KeyspaceView[],
-  loss: Loss,
+export function* computeFailureOutcomes(
+  cluster: SimulatedCluster,
+  keyspaces: readonly SimulatedKeyspace[],
+  failure: Failure,
   filter: SimulationFilter = {},
-): Generator<string, readonly LossOutcome[]> {
-  const clients = cluster.shape.datacenters.map(datacenter => ({
+): Generator<string, readonly FailureOutcome[]> {
+  const clients = cluster.topology.datacenters.map(datacenter => ({
     datacenter,
-    groups: coordinatorsAfter(cluster, loss, datacenter),
+    groups: getLiveCoordinators(cluster, failure, datacenter),
   }))
-  const parted = partedDatacenters(cluster, clients, loss)
-  const simulated: Simulated = { cluster, clients, parted, judge: requestJudge(cluster, filter.seed) }
-  const asking = clients.filter(
+  const partitionedDatacenters = listPartitionedDatacenters(cluster, clients, failure)
+  const context: SimulationContext = {
+    cluster,
+    clients,
+    partitionedDatacenters,
+    evaluate: createRequestEvaluator(cluster, filter.seed),
+  }
+  const selectedClients = clients.filter(
     ({ datacenter }) => !filter.clientDatacenters || filter.clientDatacenters.includes(datacenter),
   )
-  const byPlacement = new Map<string, readonly Omit<LossOutcome, 'keyspace'>[]>()
-  const all: LossOutcome[] = []
+  const byReplication = new Map<string, readonly Omit<FailureOutcome, 'keyspace'>[]>()
+  const results: FailureOutcome[] = []
   for (const { name, replication } of keyspaces) {
     if (filter.keyspaces && !filter.keyspaces.includes(name)) continue
     if (replication.kind !== 'networkTopology' && replication.kind !== 'simple') continue
-    const key = replicationKey(replication)
-    let outcomes = byPlacement.get(key)
+    const key = getReplicationKey(replication)
+    let outcomes = byReplication.get(key)
     if (!outcomes) {
-      const made: Omit<LossOutcome, 'keyspace'>[] = []
-      for (const client of asking) {
-        const what = `${name} from ${client.datacenter}`
-        yield what
-        const requests = askedRequests(cluster, replication, client.datacenter, filter)
-        for (const step of lookAhead(cluster, client.groups, requests, filter.seed)) yield `${what}, ${step}`
-        made.push(...outcomesFrom(simulated, client, replication, requests))
+      const computed: Omit<FailureOutcome, 'keyspace'>[] = []
+      for (const client of selectedClients) {
+        const label = `${name} from ${client.datacenter}`
+        yield label
+        const requests = resolveRequests(cluster, replication, client.datacenter, filter)
+        for (const step of precomputeSampledRings(cluster, client.groups, requests, filter.seed))
+          yield `${label}, ${step}`
+        computed.push(...computeClientOutcomes(context, client, replication, requests))
       }
-      outcomes = made
-      byPlacement.set(key, made)
+      outcomes = computed
+      byReplication.set(key, computed)
     }
-    for (const outcome of outcomes) all.push({ keyspace: name, ...outcome })
+    for (const outcome of outcomes) results.push({ keyspace: name, ...outcome })
   }
-  return all
+  return results
 }
 
-function outcomesFrom(
-  simulated: Simulated,
-  client: Client,
-  replication: PlacedReplication,
-  requests: readonly AskedRequest[],
-): readonly Omit<LossOutcome, 'keyspace'>[] {
+function computeClientOutcomes(
+  context: SimulationContext,
+  client: ClientGroup,
+  replication: RingReplication,
+  requests: readonly ResolvedRequest[],
+): readonly Omit<FailureOutcome, 'keyspace'>[] {
   return requests.map(request => {
-    const { operation, level, commitLevel, empty } = request
-    const { verdict, ...judged } =
+    const { operation, level, commitLevel, emptyDatacenters } = request
+    const { verdict, ...outcome } =
       client.groups.length > 0
-        ? simulated.judge(client.groups, request)
-        : withoutCoordinator(simulated, request, replication)
+        ? context.evaluate(client.groups, request)
+        : createNoCoordinatorOutcome(context, request, replication)
     return {
       operation,
       level,
       ...(commitLevel ? { commitLevel } : {}),
       clientDatacenter: client.datacenter,
       verdict,
-      ...judged,
-      empty,
-      parted: verdict === 'fails' ? [] : partedFor(request, client.datacenter, simulated.parted),
+      ...outcome,
+      emptyDatacenters,
+      partitionedDatacenters:
+        verdict === 'fails' ? [] : selectRelevantPartitions(request, client.datacenter, context.partitionedDatacenters),
     }
   })
 }
 
-function withoutCoordinator(
-  { cluster, clients, judge }: Simulated,
-  request: AskedRequest,
-  replication: PlacedReplication,
-): Judged {
-  const clause = request.checks.find(check => check.kind === 'replicas')?.clauses[0]
+function createNoCoordinatorOutcome(
+  { cluster, clients, evaluate }: SimulationContext,
+  request: ResolvedRequest,
+  replication: RingReplication,
+): RequestOutcome {
+  const clause = request.requirements.find(requirement => requirement.kind === 'replicas')?.clauses[0]
   const needed = typeof clause?.needed === 'number' ? clause.needed : 1
   const elsewhere = clients.flatMap(({ datacenter, groups }) => {
     if (groups.length === 0) return []
-    const there = askedRequest(cluster, replication, { ...request, datacenter })
-    return [{ datacenter, verdict: there ? judge(groups, there).verdict : ('unknown' as const) }]
+    const remoteRequest = resolveRequest(cluster, replication, { ...request, datacenter })
+    return [{ datacenter, verdict: remoteRequest ? evaluate(groups, remoteRequest).verdict : ('unknown' as const) }]
   })
   return {
     verdict: 'fails',
-    ring: sureShare(0, 'exact'),
+    ring: createCertainAvailability(0, 'exact'),
     required: [{ datacenter: clause?.datacenter ?? request.datacenter, needed, alive: 0 }],
     dependsOnCoordinator: false,
     reason: { kind: 'no coordinator', elsewhere },

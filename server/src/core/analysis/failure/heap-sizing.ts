@@ -8,7 +8,7 @@ export interface HeapSizes {
 }
 
 /** From the machine's memory in MB and its cores; shell arithmetic, so fractions are cut off. */
-export function calculatedHeap(memoryMegabytes: number, cores: number): HeapSizes {
+export function computeDefaultHeap(memoryMegabytes: number, cores: number): HeapSizes {
   const half = Math.min(Math.trunc(memoryMegabytes / 2), 1024)
   const quarter = Math.min(Math.trunc(memoryMegabytes / 4), 8192)
   const heap = Math.max(half, quarter)

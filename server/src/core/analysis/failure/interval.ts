@@ -1,6 +1,6 @@
 /** A closed interval: the lower and upper bound of a count. */
 
 export interface Interval {
-  readonly least: number
-  readonly most: number
+  readonly min: number
+  readonly max: number
 }

@@ -1,71 +1,75 @@
 /** What a loss took, in as few names as say it: a datacenter or a rack stands for all its nodes. */
 
-import { hostNames, type Loss, type Network, tunnelName } from '../network/reachability.ts'
-import { byCodeUnit, type ClusterShape, unknownDatacenter } from '../ring/cluster-shape.ts'
+import { type Failure, formatTunnelName, getHostNames, type Network } from '../network/reachability.ts'
+import { type ClusterTopology, compareCodeUnits, unknownDatacenter } from '../ring/cluster-shape.ts'
 
 /** What was lost decides how it comes back: `way` is a tunnel or a host without Cassandra, both ends of which live. */
-export type LostKind = 'node' | 'nodes' | 'datacenter' | 'way'
+export type FailureExtent = 'node' | 'nodes' | 'datacenter' | 'way'
 
-export interface LostThings {
-  readonly kind: LostKind
+export interface FailureSummary {
+  readonly kind: FailureExtent
   /** `datacenter us-east`, `rack us-east/r1`, `db1`, `gateway gw1`, `tunnel db1/db2`; wholly lost datacenters first. */
   readonly names: readonly string[]
   readonly datacenters: readonly string[]
 }
 
-export function lostThings(shape: ClusterShape, network: Network | undefined, loss: Loss): LostThings {
-  const named = new Set<number>()
+export function summarizeFailure(
+  topology: ClusterTopology,
+  network: Network | undefined,
+  failure: Failure,
+): FailureSummary {
+  const covered = new Set<number>()
   const datacenters: string[] = []
   const racks: string[] = []
-  const cover = (members: readonly number[], list: string[], name: string) => {
-    const left = members.filter(node => !named.has(node))
+  const coverIfDown = (members: readonly number[], list: string[], name: string) => {
+    const uncovered = members.filter(node => !covered.has(node))
     // A single node is better known by its own name.
-    if (left.length < 2 || members.some(node => !loss.hosts.has(node))) return
-    for (const node of members) named.add(node)
+    if (uncovered.length < 2 || members.some(node => !failure.hosts.has(node))) return
+    for (const node of members) covered.add(node)
     list.push(name)
   }
-  shape.datacenters.forEach((name, at) => {
-    if (name !== unknownDatacenter && isWhollyLost(shape, loss, name)) {
-      for (const node of shape.nodesOfDatacenter[at]!) named.add(node)
+  topology.datacenters.forEach((name, datacenter) => {
+    if (name !== unknownDatacenter && isDatacenterDown(topology, failure, name)) {
+      for (const node of topology.nodesByDatacenter[datacenter]!) covered.add(node)
       datacenters.push(name)
     }
   })
-  shape.racks.forEach((rack, at) => {
+  topology.racks.forEach((rack, rackIndex) => {
     if (rack.name === '') return
-    const members = shape.nodes.flatMap((_, node) => (shape.rackOf[node] === at ? [node] : []))
-    cover(members, racks, `rack ${shape.datacenters[rack.datacenter]}/${rack.name}`)
+    const members = topology.nodes.flatMap((_, node) => (topology.rackByNode[node] === rackIndex ? [node] : []))
+    coverIfDown(members, racks, `rack ${topology.datacenters[rack.datacenter]}/${rack.name}`)
   })
-  const names = hostNames(shape, network)
+  const names = getHostNames(topology, network)
   const nodes: string[] = []
-  const ways: string[] = []
-  for (const host of loss.hosts) {
-    if (named.has(host) || names[host] === undefined) continue
-    if (host < shape.nodes.length) nodes.push(names[host])
-    else ways.push(`gateway ${names[host]}`)
+  const links: string[] = []
+  for (const host of failure.hosts) {
+    if (covered.has(host) || names[host] === undefined) continue
+    if (host < topology.nodes.length) nodes.push(names[host])
+    else links.push(`gateway ${names[host]}`)
   }
-  for (const key of loss.tunnels) ways.push(`tunnel ${tunnelName(names, key)}`)
+  for (const key of failure.tunnels) links.push(`tunnel ${formatTunnelName(names, key)}`)
   return {
-    kind: kindOf(datacenters.length, racks.length * 2 + nodes.length),
-    names: [datacenters.map(name => `datacenter ${name}`), racks, nodes, ways].flatMap(list =>
-      [...list].sort(byCodeUnit),
+    kind: classifyExtent(datacenters.length, racks.length * 2 + nodes.length),
+    names: [datacenters.map(name => `datacenter ${name}`), racks, nodes, links].flatMap(list =>
+      [...list].sort(compareCodeUnits),
     ),
     datacenters,
   }
 }
 
 /** Whether a datacenter has nodes, and none of them is left. */
-export function isWhollyLost(shape: ClusterShape, loss: Loss, datacenter: string): boolean {
-  const members = shape.nodesOfDatacenter[shape.datacenters.indexOf(datacenter)] ?? []
-  return members.length > 0 && members.every(node => loss.hosts.has(node))
+export function isDatacenterDown(topology: ClusterTopology, failure: Failure, datacenter: string): boolean {
+  const members = topology.nodesByDatacenter[topology.datacenters.indexOf(datacenter)] ?? []
+  return members.length > 0 && members.every(node => failure.hosts.has(node))
 }
 
 /** Every node lives, and the way to some of them is gone. */
-export function isOnlyCut(shape: ClusterShape, { hosts, tunnels }: Loss): boolean {
-  return hosts.size + tunnels.size > 0 && [...hosts].every(host => host >= shape.nodes.length)
+export function isNetworkOnlyFailure(topology: ClusterTopology, { hosts, tunnels }: Failure): boolean {
+  return hosts.size + tunnels.size > 0 && [...hosts].every(host => host >= topology.nodes.length)
 }
 
-function kindOf(datacenters: number, nodes: number): LostKind {
-  if (datacenters > 0) return nodes > 0 ? 'nodes' : 'datacenter'
-  if (nodes === 0) return 'way'
-  return nodes === 1 ? 'node' : 'nodes'
+function classifyExtent(datacenterCount: number, nodeCount: number): FailureExtent {
+  if (datacenterCount > 0) return nodeCount > 0 ? 'nodes' : 'datacenter'
+  if (nodeCount === 0) return 'way'
+  return nodeCount === 1 ? 'node' : 'nodes'
 }

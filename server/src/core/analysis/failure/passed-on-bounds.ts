@@ -3,58 +3,62 @@
  * reaches in another datacenter, whose nodes do not all reach each other.
  */
 
-import { replicasTaking, type SeenNodes } from '../network/passed-on-writes.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
+import { type CoordinatorReach, countReceivingReplicas } from '../network/passed-on-writes.ts'
+import type { ClusterTopology } from '../ring/cluster-shape.ts'
 import type { Interval } from './interval.ts'
 
-interface PartedNodes {
+interface PartitionSummary {
   /** Nodes that miss others. */
-  readonly parted: number
+  readonly partitionedNodes: number
   /** Of those one misses so many at most, and one so many at least. */
-  readonly mostMissed: number
-  readonly fewestMissed: number
+  readonly maxUnreachable: number
+  readonly minUnreachable: number
 }
 
-function partedAmong(reached: readonly number[], { passesOn }: SeenNodes): PartedNodes {
-  const missed = reached.map(first => {
-    const within = passesOn?.get(first)
-    return within ? reached.reduce((sum, node) => sum + 1 - within[node]!, 0) : 0
+function summarizePartition(reachableNodes: readonly number[], { forwarderReach }: CoordinatorReach): PartitionSummary {
+  const unreachable = reachableNodes.map(forwarder => {
+    const reach = forwarderReach?.get(forwarder)
+    return reach ? reachableNodes.reduce((sum, node) => sum + 1 - reach[node]!, 0) : 0
   })
   return {
-    parted: missed.filter(each => each > 0).length,
-    mostMissed: missed.reduce((a, b) => Math.max(a, b), 0),
-    fewestMissed: missed.reduce((a, b) => Math.min(a, b), reached.length),
+    partitionedNodes: unreachable.filter(count => count > 0).length,
+    maxUnreachable: unreachable.reduce((a, b) => Math.max(a, b), 0),
+    minUnreachable: unreachable.reduce((a, b) => Math.min(a, b), reachableNodes.length),
   }
 }
 
 /** `live`: copies of any one range in the datacenter that the coordinator reaches; `placed`: all of them. */
-export function takingWithin(
-  { ownersOfDatacenter, datacenterOf }: ClusterShape,
+export function boundForwardedWrite(
+  { ownersByDatacenter, datacenterByNode }: ClusterTopology,
   datacenter: number,
-  seen: SeenNodes,
+  reachability: CoordinatorReach,
   { live, placed }: { readonly live: Interval; readonly placed: number },
 ): Interval {
-  const owners = ownersOfDatacenter[datacenter]!
-  if (!owners.some(node => seen.passesOn?.has(node))) return live
+  const owners = ownersByDatacenter[datacenter]!
+  if (!owners.some(node => reachability.forwarderReach?.has(node))) return live
   if (placed === owners.length) {
-    const taking = replicasTaking(owners, seen, datacenterOf)
-    return { least: taking, most: taking }
+    const receiving = countReceivingReplicas(owners, reachability, datacenterByNode)
+    return { min: receiving, max: receiving }
   }
-  const reached = owners.filter(node => seen.reaches[node])
-  const { parted, mostMissed, fewestMissed } = partedAmong(reached, seen)
+  const reachableNodes = owners.filter(node => reachability.reaches[node])
+  const { partitionedNodes, maxUnreachable, minUnreachable } = summarizePartition(reachableNodes, reachability)
   return {
     // More copies than there are parted nodes: one lies on a node that misses none.
-    least: live.least > parted ? live.least : Math.max(Math.min(1, live.least), live.least - mostMissed),
-    most: Math.min(live.most, reached.length - fewestMissed),
+    min: live.min > partitionedNodes ? live.min : Math.max(Math.min(1, live.min), live.min - maxUnreachable),
+    max: Math.min(live.max, reachableNodes.length - minUnreachable),
   }
 }
 
 /** Of `live` copies anywhere outside of the coordinator's datacenter, so many take the write at least. */
-export function fewestTaking({ ownersOfDatacenter }: ClusterShape, seen: SeenNodes, live: number): number {
-  if (!seen.passesOn) return live
-  const missed = ownersOfDatacenter.reduce((sum, owners) => {
-    const reached = owners.filter(node => seen.reaches[node])
-    return sum + partedAmong(reached, seen).mostMissed
+export function countMinReceivers(
+  { ownersByDatacenter }: ClusterTopology,
+  reachability: CoordinatorReach,
+  live: number,
+): number {
+  if (!reachability.forwarderReach) return live
+  const unreachable = ownersByDatacenter.reduce((sum, owners) => {
+    const reachableNodes = owners.filter(node => reachability.reaches[node])
+    return sum + summarizePartition(reachableNodes, reachability).maxUnreachable
   }, 0)
-  return Math.max(Math.min(1, live), live - missed)
+  return Math.max(Math.min(1, live), live - unreachable)
 }

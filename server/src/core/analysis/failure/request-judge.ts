@@ -3,108 +3,116 @@
  * bounds that hold for every assignment, else on rings drawn from a seed.
  */
 
-import { memo } from '../../cache/memo.ts'
-import type { ReachWithin } from '../network/passed-on-writes.ts'
-import { nothingLost } from '../network/reachability.ts'
+import { memoize } from '../../cache/memo.ts'
+import type { ForwarderReach } from '../network/passed-on-writes.ts'
+import { noFailure } from '../network/reachability.ts'
 import {
-  areToldApart,
-  type KnownStates,
-  noKnownStates,
+  canDistinguishNodes,
+  computeRangeStates,
+  createRangeStateCache,
   type RangeState,
-  rangeStates,
+  type RangeStateCache,
 } from '../replicas/range-states.ts'
-import { partsToldApart, placementParts } from '../replicas/replica-placement.ts'
-import { condensedRanges, fewCoordinators } from '../requests/condensed-ranges.ts'
-import { isPassedOn } from '../requests/request-checks.ts'
+import { computeUncachedParts, getPlacementParts } from '../replicas/replica-placement.ts'
+import { condenseRanges, maxUncondensedGroups } from '../requests/condensed-ranges.ts'
+import { isForwardedWrite } from '../requests/request-checks.ts'
 import {
   type CoordinatorClass,
-  type Judgement,
-  judge,
-  type Requirement,
-  worstRequirement,
+  evaluateRanges,
+  getWorstCounts,
+  type RangeEvaluation,
+  type RequirementCount,
 } from '../requests/verdict-of-ranges.ts'
-import { type ClusterShape, type PlacedReplication, replicationKey } from '../ring/cluster-shape.ts'
-import { drawnRings } from '../ring/drawn-rings.ts'
+import { type ClusterTopology, getReplicationKey, type RingReplication } from '../ring/cluster-shape.ts'
+import { sampleRings } from '../ring/drawn-rings.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { type AskedRequest, hasEmptyCopiesAnywhere, type ReadOfCopies } from './asked-request.ts'
+import { type EmptyRead, hasScatteredEmptyReplicas, type ResolvedRequest } from './asked-request.ts'
 import { canonicalizeFailure } from './canonical-failure.ts'
-import type { ClusterView } from './cluster-view.ts'
-import { coordinatorsAfter } from './coordinators-after-loss.ts'
-import { type DrawnRanges, gatherDrawn, judgeDrawn, type RingJudgement } from './drawn-judgements.ts'
+import type { SimulatedCluster } from './cluster-view.ts'
+import { getLiveCoordinators } from './coordinators-after-loss.ts'
+import {
+  evaluateSampledRings,
+  groupSampledRings,
+  type SampledEvaluation,
+  type SampledRingGroup,
+} from './drawn-judgements.ts'
 import { computeExpectedAvailability } from './expected-availability.ts'
-import type { LossOutcome, RingShare } from './outcome.ts'
-import { boundsOf } from './token-free-bounds.ts'
+import type { FailureOutcome, RingAvailability } from './outcome.ts'
+import { evaluateBounds } from './token-free-bounds.ts'
 
-export type Judged = Pick<LossOutcome, 'verdict' | 'ring' | 'required' | 'dependsOnCoordinator' | 'reason'>
+export type RequestOutcome = Pick<FailureOutcome, 'verdict' | 'ring' | 'required' | 'dependsOnCoordinator' | 'reason'>
 
 /** What is asked, and the copies that count for it. */
-export type RequestOnCopies = Pick<AskedRequest, 'operation' | 'checks' | 'copies'> &
-  Partial<Pick<AskedRequest, 'empty' | 'readOfNothing'>>
+export type EvaluatorRequest = Pick<ResolvedRequest, 'operation' | 'requirements' | 'replication'> &
+  Partial<Pick<ResolvedRequest, 'emptyDatacenters' | 'emptyRead'>>
 
 /** `groups`: the live coordinators, at least one. */
-export type RequestJudge = (groups: readonly CoordinatorClass[], request: RequestOnCopies) => Judged
+export type RequestEvaluator = (groups: readonly CoordinatorClass[], request: EvaluatorRequest) => RequestOutcome
 
 /** The verdict where it is sure whatever is not known: no rings are drawn. `judge` belongs to the cluster. */
-export function judgedForSure(
-  { ring, shape }: ClusterView,
-  judge: RequestJudge,
+export function findCertainOutcome(
+  { ring, topology }: SimulatedCluster,
+  evaluate: RequestEvaluator,
   groups: readonly CoordinatorClass[],
-  request: RequestOnCopies,
-): Judged | undefined {
-  if (hasEmptyCopiesAnywhere(request)) return undefined
+  request: EvaluatorRequest,
+): RequestOutcome | undefined {
+  if (hasScatteredEmptyReplicas(request)) return undefined
   if (ring) {
-    const judged = judge(groups, request)
-    return judged.verdict === 'unknown' ? undefined : judged
+    const outcome = evaluate(groups, request)
+    return outcome.verdict === 'unknown' ? undefined : outcome
   }
-  const certain = boundsOf(shape, groups, request)
-  const { readOfNothing } = request
-  if (!certain || (certain.verdict !== 'fails' && readOfNothing && !isNeverServed(shape, groups, readOfNothing)))
+  const bounded = evaluateBounds(topology, groups, request)
+  const { emptyRead } = request
+  if (!bounded || (bounded.verdict !== 'fails' && emptyRead && !isNeverAvailable(topology, groups, emptyRead)))
     return undefined
-  return { ...certain, ring: sureShare(certain.verdict === 'survives' ? 1 : 0, 'bounds') }
+  return { ...bounded, ring: createCertainAvailability(bounded.verdict === 'survives' ? 1 : 0, 'bounds') }
 }
 
-const isNeverServed = (shape: ClusterShape, groups: readonly CoordinatorClass[], request: ReadOfCopies) =>
-  boundsOf(shape, groups, request)?.verdict === 'fails'
+const isNeverAvailable = (topology: ClusterTopology, groups: readonly CoordinatorClass[], request: EmptyRead) =>
+  evaluateBounds(topology, groups, request)?.verdict === 'fails'
 
 /** One judge for all questions to a cluster: what is the same for several keyspaces and clients is done once. */
-export function requestJudge(cluster: ClusterView, seed = 1): RequestJudge {
-  const judgeCounted = judgeOfCounted(cluster, seed)
-  const judge: RequestJudge = (groups, request) => {
-    const judged = judgeCounted(groups, request)
-    const { readOfNothing } = request
-    if (!readOfNothing || judged.verdict === 'fails') return judged
-    return judgeCounted(groups, readOfNothing).verdict === 'fails' ? judged : leftToChance(judged)
+export function createRequestEvaluator(cluster: SimulatedCluster, seed = 1): RequestEvaluator {
+  const evaluateCounts = createCountEvaluator(cluster, seed)
+  const evaluate: RequestEvaluator = (groups, request) => {
+    const outcome = evaluateCounts(groups, request)
+    const { emptyRead } = request
+    if (!emptyRead || outcome.verdict === 'fails') return outcome
+    return evaluateCounts(groups, emptyRead).verdict === 'fails' ? outcome : toEmptyReadOutcome(outcome)
   }
   return (groups, request) => {
-    if (hasEmptyCopiesAnywhere(request)) return uncounted(request)
-    return judge(askedBy(groups, request), request)
+    if (hasScatteredEmptyReplicas(request)) return createScatteredOutcome(request)
+    return evaluate(selectCoordinators(groups, request), request)
   }
 }
 
 /** Where nobody passes a request on, who would do so only tells more ranges apart. */
-function askedBy(groups: readonly CoordinatorClass[], { checks }: RequestOnCopies): readonly CoordinatorClass[] {
-  return !groups[0]?.passesOn || isPassedOn(checks) ? groups : directly(groups)
+function selectCoordinators(
+  groups: readonly CoordinatorClass[],
+  { requirements }: EvaluatorRequest,
+): readonly CoordinatorClass[] {
+  return !groups[0]?.forwarderReach || isForwardedWrite(requirements) ? groups : dropForwarders(groups)
 }
 
 /** The same coordinators, as they ask every replica themselves. */
-const directly = memo((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] =>
-  groups.map(({ passesOn: _, ...group }) => group),
+const dropForwarders = memoize((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] =>
+  groups.map(({ forwarderReach: _, ...group }) => group),
 )
 
 /** Who coordinates in their datacenter with nothing lost, seen the same way; undefined where few do. */
-function coordinatorsAtRest(
-  cluster: ClusterView,
+function getHealthyCoordinators(
+  cluster: SimulatedCluster,
   groups: readonly CoordinatorClass[],
 ): readonly CoordinatorClass[] | undefined {
   const [first] = groups
-  if (!first || !cluster.network || groups.length <= fewCoordinators) return undefined
-  const { datacenter } = cluster.shape.nodes[first.coordinators[0]!]!
-  const atRest = coordinatorsAfter(cluster, nothingLost, datacenter)
-  return first.passesOn ? atRest : directly(atRest)
+  if (!first || !cluster.network || groups.length <= maxUncondensedGroups) return undefined
+  const { datacenter } = cluster.topology.nodes[first.coordinators[0]!]!
+  const healthyGroups = getLiveCoordinators(cluster, noFailure, datacenter)
+  return first.forwarderReach ? healthyGroups : dropForwarders(healthyGroups)
 }
 
 /** Nobody knows how often the copies that hold nothing answer. */
-function leftToChance({ ring, required, dependsOnCoordinator }: Judged): Judged {
+function toEmptyReadOutcome({ ring, required, dependsOnCoordinator }: RequestOutcome): RequestOutcome {
   return {
     verdict: 'unknown',
     // Rings that were drawn are no bound.
@@ -115,8 +123,8 @@ function leftToChance({ ring, required, dependsOnCoordinator }: Judged): Judged 
   }
 }
 
-function uncounted({ checks }: RequestOnCopies): Judged {
-  const clause = checks.flatMap(check => (check.kind === 'replicas' ? check.clauses : []))[0]
+function createScatteredOutcome({ requirements }: EvaluatorRequest): RequestOutcome {
+  const clause = requirements.flatMap(requirement => (requirement.kind === 'replicas' ? requirement.clauses : []))[0]
   const needed = typeof clause?.needed === 'number' ? clause.needed : 1
   return {
     verdict: 'unknown',
@@ -127,58 +135,72 @@ function uncounted({ checks }: RequestOnCopies): Judged {
   }
 }
 
-function judgeOfCounted(cluster: ClusterView, seed: number): RequestJudge {
-  const { ring, shape } = cluster
-  const statesOf = knownRangeStates()
-  const drawn = new Map<string, readonly DrawnRanges[]>()
+function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestEvaluator {
+  const { ring, topology } = cluster
+  const getStates = createRangeStateLookup()
+  const sampleCache = new Map<string, readonly SampledRingGroup[]>()
   if (ring)
     return (groups, request) => {
-      const parts = placementParts(ring, request.copies)
-      const seen = condensedRanges(ring, parts, { groups, atRest: coordinatorsAtRest(cluster, groups) }, request)
-      const judgement = seen
-        ? judge(shape, seen.states, seen.groups, asWrite(request))
-        : judge(shape, statesOf(ring, request.copies, viewsFor(request, groups)), groups, request)
-      const hasShare = ring.shares !== undefined || judgement.verdict !== 'partial'
-      return judged(judgement, hasShare ? sureShare(judgement.fraction, 'exact') : unknownShare)
-    }
-  const hasNoTokens = shape.nodes.every(({ tokens }) => !tokens?.length)
-  const judgeUnplaced: RequestJudge = (actualGroups, request) => {
-    const certain = judgedForSure(cluster, judgeUnplaced, actualGroups, request)
-    if (certain) return certain
-    const condensed = condensedRings(cluster, seed, actualGroups, request)
-    if (condensed) return expected(condensed, cluster.partitioner !== 'other')
-    const isSymmetric = hasNoTokens && actualGroups.length === 1 && !actualGroups[0]!.passesOn
-    const groups = isSymmetric ? [canonicalizeFailure(shape, actualGroups[0]!)] : actualGroups
-    const views = viewsFor(request, groups)
-    const key = `${replicationKey(request.copies)} ${statesOf.viewsKey(views)}`
-    let rings = drawn.get(key)
-    if (!rings) {
-      const toldApart = shape.datacenters.map((_, datacenter) => areToldApart(shape, datacenter, views))
-      const tellsApart = (datacenter: number) => toldApart[datacenter]!
-      const states = drawnRings(shape, cluster.allocation, seed).map(ring =>
-        rangeStates(ring, partsToldApart(ring, request.copies, tellsApart), views),
+      const parts = getPlacementParts(ring, request.replication)
+      const condensed = condenseRanges(
+        ring,
+        parts,
+        { groups, healthyGroups: getHealthyCoordinators(cluster, groups) },
+        request,
       )
-      rings = gatherDrawn(shape, states, views)
-      drawn.set(key, rings)
+      const evaluation = condensed
+        ? evaluateRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
+        : evaluateRanges(topology, getStates(ring, request.replication, getViews(request, groups)), groups, request)
+      const hasShare = ring.shares !== undefined || evaluation.verdict !== 'partial'
+      return toOutcome(
+        evaluation,
+        hasShare ? createCertainAvailability(evaluation.fraction, 'exact') : unknownAvailability,
+      )
     }
-    const mean = isSymmetric ? computeExpectedAvailability(shape, groups[0]!, request) : undefined
-    return expected(judgeDrawn(shape, rings, groups, request), cluster.partitioner !== 'other', mean)
+  const hasNoTokens = topology.nodes.every(({ tokens }) => !tokens?.length)
+  const evaluateWithoutTokens: RequestEvaluator = (actualGroups, request) => {
+    const certain = findCertainOutcome(cluster, evaluateWithoutTokens, actualGroups, request)
+    if (certain) return certain
+    const condensed = evaluateCondensedRings(cluster, seed, actualGroups, request)
+    if (condensed) return summarizeSamples(condensed, cluster.partitioner !== 'other')
+    const isSymmetric = hasNoTokens && actualGroups.length === 1 && !actualGroups[0]!.forwarderReach
+    const groups = isSymmetric ? [canonicalizeFailure(topology, actualGroups[0]!)] : actualGroups
+    const views = getViews(request, groups)
+    const key = `${getReplicationKey(request.replication)} ${getStates.getViewsKey(views)}`
+    let rings = sampleCache.get(key)
+    if (!rings) {
+      const distinguished = topology.datacenters.map((_, datacenter) =>
+        canDistinguishNodes(topology, datacenter, views),
+      )
+      const isDistinguished = (datacenter: number) => distinguished[datacenter]!
+      const states = sampleRings(topology, cluster.allocation, seed).map(ring =>
+        computeRangeStates(ring, computeUncachedParts(ring, request.replication, isDistinguished), views),
+      )
+      rings = groupSampledRings(topology, states, views)
+      sampleCache.set(key, rings)
+    }
+    const mean = isSymmetric ? computeExpectedAvailability(topology, groups[0]!, request) : undefined
+    return summarizeSamples(
+      evaluateSampledRings(topology, rings, groups, request),
+      cluster.partitioner !== 'other',
+      mean,
+    )
   }
-  return judgeUnplaced
+  return evaluateWithoutTokens
 }
 
 /** Of many coordinators a few stand for all, and no longer tell who of them holds a counter. */
-function asWrite(request: RequestOnCopies): RequestOnCopies {
+function toPlainWrite(request: EvaluatorRequest): EvaluatorRequest {
   return request.operation === 'counter' ? { ...request, operation: 'write' } : request
 }
 
 /** What tells ranges apart: for counters also which coordinators hold them. */
-function viewsFor({ operation }: RequestOnCopies, groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] {
+function getViews({ operation }: EvaluatorRequest, groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] {
   return operation !== 'counter' || groups.length === 1 ? groups : withLeaderViews(groups)
 }
 
-const withLeaderViews = memo((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] => {
-  const leaders = groups.map(({ passesOn: _, ...group }) => {
+const withLeaderViews = memoize((groups: readonly CoordinatorClass[]): readonly CoordinatorClass[] => {
+  const leaders = groups.map(({ forwarderReach: _, ...group }) => {
     const reaches = new Uint8Array(group.reaches.length)
     for (const node of group.coordinators) reaches[node] = 1
     return { ...group, reaches }
@@ -187,134 +209,141 @@ const withLeaderViews = memo((groups: readonly CoordinatorClass[]): readonly Coo
 })
 
 /** Rings that many coordinators are asked about: fewer, as each costs more. */
-const ringsOfMany = 20
+const condensedRingCount = 20
 /** Together they take a tenth of a second on 1,000 nodes. */
-const ringsAtATime = 4
+const ringsPerStep = 4
 
 /**
  * What the judge will ask of drawn rings where coordinators are many, a few rings at a time: it is remembered. Says
  * before each step how far it is.
  */
-export function* lookAhead(
-  cluster: ClusterView,
+export function* precomputeSampledRings(
+  cluster: SimulatedCluster,
   groups: readonly CoordinatorClass[],
-  requests: readonly RequestOnCopies[],
+  requests: readonly EvaluatorRequest[],
   seed = 1,
 ): Generator<string> {
-  if (cluster.ring || groups.length <= fewCoordinators) return
-  const seen = new Set<readonly CoordinatorClass[]>()
+  if (cluster.ring || groups.length <= maxUncondensedGroups) return
+  const prepared = new Set<readonly CoordinatorClass[]>()
   for (const request of requests) {
-    const asked = askedBy(groups, request)
-    if (seen.has(asked) || request.operation === 'scan' || hasEmptyCopiesAnywhere(request)) continue
-    if (boundsOf(cluster.shape, asked, request)) continue
-    seen.add(asked)
-    const coordinators = { groups: asked, atRest: coordinatorsAtRest(cluster, asked) }
-    for (const [at, ring] of drawnRings(cluster.shape, cluster.allocation, seed).slice(0, ringsOfMany).entries()) {
-      if (at % ringsAtATime === 0) yield `possible ring ${at + 1} of ${ringsOfMany}`
-      condensedRanges(ring, placementParts(ring, request.copies), coordinators, request)
+    const selected = selectCoordinators(groups, request)
+    if (prepared.has(selected) || request.operation === 'scan' || hasScatteredEmptyReplicas(request)) continue
+    if (evaluateBounds(cluster.topology, selected, request)) continue
+    prepared.add(selected)
+    const coordinators = { groups: selected, healthyGroups: getHealthyCoordinators(cluster, selected) }
+    for (const [index, ring] of sampleRings(cluster.topology, cluster.allocation, seed)
+      .slice(0, condensedRingCount)
+      .entries()) {
+      if (index % ringsPerStep === 0) yield `possible ring ${index + 1} of ${condensedRingCount}`
+      condenseRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
     }
   }
 }
 
 /** Judgements of drawn rings where coordinators are many. */
-function condensedRings(
-  cluster: ClusterView,
+function evaluateCondensedRings(
+  cluster: SimulatedCluster,
   seed: number,
   groups: readonly CoordinatorClass[],
-  request: RequestOnCopies,
-): readonly RingJudgement[] | undefined {
-  if (groups.length <= fewCoordinators) return undefined
-  const { shape, allocation } = cluster
-  const coordinators = { groups, atRest: coordinatorsAtRest(cluster, groups) }
-  const judgements = drawnRings(shape, allocation, seed)
-    .slice(0, ringsOfMany)
+  request: EvaluatorRequest,
+): readonly SampledEvaluation[] | undefined {
+  if (groups.length <= maxUncondensedGroups) return undefined
+  const { topology, allocation } = cluster
+  const coordinators = { groups, healthyGroups: getHealthyCoordinators(cluster, groups) }
+  const evaluations = sampleRings(topology, allocation, seed)
+    .slice(0, condensedRingCount)
     .flatMap(ring => {
-      const seen = condensedRanges(ring, placementParts(ring, request.copies), coordinators, request)
-      if (!seen) return []
-      const judgement = judge(shape, seen.states, seen.groups, asWrite(request))
-      return [{ judgement, fraction: judgement.fraction }]
+      const condensed = condenseRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
+      if (!condensed) return []
+      const evaluation = evaluateRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
+      return [{ evaluation, fraction: evaluation.fraction }]
     })
-  return judgements.length > 0 ? judgements : undefined
+  return evaluations.length > 0 ? evaluations : undefined
 }
 
 /** The share of the ring where nobody knows how wide its ranges are. */
-const unknownShare: RingShare = { fraction: null, basis: 'unknown', lower: 0, upper: 1 }
+const unknownAvailability: RingAvailability = { fraction: null, basis: 'unknown', lower: 0, upper: 1 }
 
-export function sureShare(fraction: number, basis: 'exact' | 'bounds'): RingShare {
+export function createCertainAvailability(fraction: number, basis: 'exact' | 'bounds'): RingAvailability {
   return { fraction, basis, lower: fraction, upper: fraction }
 }
 
-function judged(judgement: Judgement, ring: RingShare): Judged {
+function toOutcome(evaluation: RangeEvaluation, ring: RingAvailability): RequestOutcome {
   return {
-    verdict: judgement.verdict,
+    verdict: evaluation.verdict,
     ring,
-    required: worstRequirement(judgement),
-    dependsOnCoordinator: judgement.dependsOnCoordinator,
-    reason: { kind: 'judged', judgement },
+    required: getWorstCounts(evaluation),
+    dependsOnCoordinator: evaluation.dependsOnCoordinator,
+    reason: { kind: 'judged', evaluation },
   }
 }
 
 /** The mean and the middle 90 % of the sampled rings. A computed mean replaces the sampled one. */
-function expected(judgements: readonly RingJudgement[], hasWidth: boolean, computedMean?: number): Judged {
-  const fractions = judgements.map(({ fraction }) => fraction).sort((a, b) => a - b)
-  const mean = computedMean ?? fractions.reduce((sum, each) => sum + each, 0) / fractions.length
-  const cut = Math.floor(fractions.length / 20)
-  const share: RingShare = {
+function summarizeSamples(
+  evaluations: readonly SampledEvaluation[],
+  hasWidth: boolean,
+  computedMean?: number,
+): RequestOutcome {
+  const fractions = evaluations.map(({ fraction }) => fraction).sort((a, b) => a - b)
+  const mean = computedMean ?? fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length
+  const tailSize = Math.floor(fractions.length / 20)
+  const share: RingAvailability = {
     fraction: mean,
     basis: 'expected',
-    lower: Math.min(mean, fractions[cut]!),
-    upper: Math.max(mean, fractions[fractions.length - 1 - cut]!),
+    lower: Math.min(mean, fractions[tailSize]!),
+    upper: Math.max(mean, fractions[fractions.length - 1 - tailSize]!),
   }
-  const slack = (required: readonly Requirement[]) => Math.min(...required.map(({ alive, needed }) => alive - needed))
-  const required = [...new Set(judgements.map(({ judgement }) => judgement))]
-    .map(worstRequirement)
-    .reduce((a, b) => (slack(b) < slack(a) ? b : a))
-  const ring = hasWidth ? share : unknownShare
+  const getSlack = (required: readonly RequirementCount[]) =>
+    Math.min(...required.map(({ alive, needed }) => alive - needed))
+  const required = [...new Set(evaluations.map(({ evaluation }) => evaluation))]
+    .map(getWorstCounts)
+    .reduce((a, b) => (getSlack(b) < getSlack(a) ? b : a))
+  const ring = hasWidth ? share : unknownAvailability
   return {
-    verdict: judgements.every(({ judgement }) => judgement.verdict === 'partial') ? 'partial' : 'unknown',
+    verdict: evaluations.every(({ evaluation }) => evaluation.verdict === 'partial') ? 'partial' : 'unknown',
     ring,
     required,
-    dependsOnCoordinator: judgements.some(({ judgement }) => judgement.dependsOnCoordinator),
-    reason: { kind: 'expected', rings: judgements.length, ring },
+    dependsOnCoordinator: evaluations.some(({ evaluation }) => evaluation.dependsOnCoordinator),
+    reason: { kind: 'expected', ringCount: evaluations.length, ring },
   }
 }
 
-interface KnownRangeStates {
-  (ring: TokenRing, copies: PlacedReplication, groups: readonly CoordinatorClass[]): readonly RangeState[]
+interface RangeStateLookup {
+  (ring: TokenRing, replication: RingReplication, groups: readonly CoordinatorClass[]): readonly RangeState[]
   /** The same text for coordinators that see the same. */
-  viewsKey(groups: readonly CoordinatorClass[]): string
+  getViewsKey(groups: readonly CoordinatorClass[]): string
 }
 
 /** States of ranges, kept by what is missing from the views. */
-function knownRangeStates(): KnownRangeStates {
-  const byView = new Map<string, KnownStates>()
-  const known = new Map<string, readonly RangeState[]>()
-  const passing = new Map<ReachWithin, number>()
-  const passingKey = (passesOn: ReachWithin | undefined) => {
-    if (!passesOn) return ''
-    if (!passing.has(passesOn)) passing.set(passesOn, passing.size)
-    return ` passed on ${passing.get(passesOn)}`
+function createRangeStateLookup(): RangeStateLookup {
+  const byView = new Map<string, RangeStateCache>()
+  const cache = new Map<string, readonly RangeState[]>()
+  const forwarderIds = new Map<ForwarderReach, number>()
+  const getForwarderKey = (forwarderReach: ForwarderReach | undefined) => {
+    if (!forwarderReach) return ''
+    if (!forwarderIds.has(forwarderReach)) forwarderIds.set(forwarderReach, forwarderIds.size)
+    return ` passed on ${forwarderIds.get(forwarderReach)}`
   }
-  const viewsKey = memo(
+  const getViewsKey = memoize(
     (groups: readonly CoordinatorClass[]) =>
-      `${groups.map(({ reaches }) => missingFrom(reaches)).join(';')}${passingKey(groups[0]?.passesOn)}`,
+      `${groups.map(({ reaches }) => getUnreachableKey(reaches)).join(';')}${getForwarderKey(groups[0]?.forwarderReach)}`,
   )
-  const statesOf = (ring: TokenRing, copies: PlacedReplication, groups: readonly CoordinatorClass[]) => {
-    const seen = viewsKey(groups)
-    const key = `${replicationKey(copies)} ${seen}`
-    let states = known.get(key)
+  const getStates = (ring: TokenRing, replication: RingReplication, groups: readonly CoordinatorClass[]) => {
+    const viewKey = getViewsKey(groups)
+    const key = `${getReplicationKey(replication)} ${viewKey}`
+    let states = cache.get(key)
     if (!states) {
-      const shared = byView.get(seen) ?? noKnownStates()
-      byView.set(seen, shared)
-      states = rangeStates(ring, placementParts(ring, copies), groups, shared)
-      known.set(key, states)
+      const shared = byView.get(viewKey) ?? createRangeStateCache()
+      byView.set(viewKey, shared)
+      states = computeRangeStates(ring, getPlacementParts(ring, replication), groups, shared)
+      cache.set(key, states)
     }
     return states
   }
-  return Object.assign(statesOf, { viewsKey })
+  return Object.assign(getStates, { getViewsKey })
 }
 
-function missingFrom(view: Uint8Array): string {
+function getUnreachableKey(view: Uint8Array): string {
   const nodes: number[] = []
   for (let node = 0; node < view.length; node++) if (view[node] === 0) nodes.push(node)
   return nodes.join()

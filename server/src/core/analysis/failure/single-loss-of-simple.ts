@@ -3,57 +3,78 @@
  * it, so only known tokens tell; a node takes one copy of some range.
  */
 
-import { type PlacementPart, placementParts } from '../replicas/replica-placement.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
-import { shareOfPositions } from './copies-in-units.ts'
+import { getPlacementParts, type PlacementPart } from '../replicas/replica-placement.ts'
+import type { ClusterTopology } from '../ring/cluster-shape.ts'
+import { getPartShares } from './copies-in-units.ts'
 import {
-  countsLocally,
-  type LossKind,
-  type LossQuestion,
-  type PlacedCopies,
-  type Shortage,
-  type SingleLoss,
-  shortageOf,
-  sumOf,
+  createReplicaCounter,
+  findShortage,
+  hasDatacenterClause,
+  type ReplicaCounts,
+  type ReplicaShortage,
+  type SingleFailureKind,
+  type SingleFailureQuery,
+  type SinglePointOfFailure,
 } from './single-loss.ts'
 
-export function fatalOfSimple(question: LossQuestion, kind: LossKind, copies: PlacedCopies): readonly SingleLoss[] {
-  const { shape, ring, replication, checks, complete, client } = question
-  if (!ring || !complete) return kind === 'node' ? fatalNodeWithoutTokens(question, copies) : []
-  const local = client === undefined ? -1 : shape.datacenters.indexOf(client)
-  if (countsLocally(checks) && local < 0) return []
-  const part = placementParts(ring, replication)[0]
+export function findSimpleStrategyFailurePoints(
+  query: SingleFailureQuery,
+  kind: SingleFailureKind,
+  counts: ReplicaCounts,
+): readonly SinglePointOfFailure[] {
+  const { topology, ring, replication, requirements, isComplete, clientDatacenter } = query
+  if (!ring || !isComplete) return kind === 'node' ? findNodeFailureWithoutTokens(query, counts) : []
+  const local = clientDatacenter === undefined ? -1 : topology.datacenters.indexOf(clientDatacenter)
+  if (hasDatacenterClause(requirements) && local < 0) return []
+  const part = getPlacementParts(ring, replication)[0]
   if (!part) return []
-  const shares = shareOfPositions(ring, part)
-  const shortages = shortagesOf(question, copies.total)
-  const found = new Map<number, UnitLoss>()
-  for (let at = 0; at < part.at.length; at++) {
-    const members = part.members.subarray(at * part.copies, (at + 1) * part.copies)
-    const own = members.reduce((sum, node) => sum + (shape.datacenterOf[node] === local ? 1 : 0), 0)
-    if (shortages.atRest(own)) return []
-    for (const [unit, { lost, member }] of unitsOfRange(shape, members, kind)) {
+  const shares = getPartShares(ring, part)
+  const shortages = createShortageLookup(query, counts.total)
+  const impacts = new Map<number, UnitImpact>()
+  for (let position = 0; position < part.at.length; position++) {
+    const replicas = part.replicas.subarray(position * part.replicaCount, (position + 1) * part.replicaCount)
+    const localCount = replicas.reduce((sum, node) => sum + (topology.datacenterByNode[node] === local ? 1 : 0), 0)
+    if (shortages.whenHealthy(localCount)) return []
+    for (const [unit, { failedReplicas, node }] of groupReplicasByUnit(topology, replicas, kind)) {
       // The clients' own datacenter is not lost as one.
       if (kind === 'datacenter' && unit === local) continue
-      const short = shortages.without(own, lost, shape.datacenterOf[member] === local)
+      const short = shortages.afterFailure(localCount, failedReplicas, topology.datacenterByNode[node] === local)
       if (short)
-        found.set(
+        impacts.set(
           unit,
-          withRange(found.get(unit), { short, lost, share: shares[at]!, datacenter: shape.datacenterOf[member]! }),
+          addRangeImpact(impacts.get(unit), {
+            short,
+            failedReplicas,
+            share: shares[position]!,
+            datacenter: topology.datacenterByNode[node]!,
+          }),
         )
     }
   }
-  return byDatacenter(question, kind, found).map(loss => ({
-    ...loss,
-    placed: copies.total,
-    share: ring.shares ? loss.share : undefined,
+  return groupByDatacenter(query, kind, impacts).map(point => ({
+    ...point,
+    placed: counts.total,
+    share: ring.shares ? point.share : undefined,
   }))
 }
 
-function fatalNodeWithoutTokens({ shape, checks }: LossQuestion, copies: PlacedCopies): readonly SingleLoss[] {
-  const depends = countsLocally(checks) && copies.byDatacenter.size === 0
-  if (depends || copies.total === 0 || shortageOf(checks, sumOf(copies), sumOf(copies))) return []
-  const short = shortageOf(checks, where => sumOf(copies)(where) - 1, sumOf(copies))
-  const datacenter = shape.datacenters[0] ?? ''
+function findNodeFailureWithoutTokens(
+  { topology, requirements }: SingleFailureQuery,
+  counts: ReplicaCounts,
+): readonly SinglePointOfFailure[] {
+  const dependsOnKey = hasDatacenterClause(requirements) && counts.byDatacenter.size === 0
+  if (
+    dependsOnKey ||
+    counts.total === 0 ||
+    findShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
+  )
+    return []
+  const short = findShortage(
+    requirements,
+    scope => createReplicaCounter(counts)(scope) - 1,
+    createReplicaCounter(counts),
+  )
+  const datacenter = topology.datacenters[0] ?? ''
   return short
     ? [
         {
@@ -61,8 +82,8 @@ function fatalNodeWithoutTokens({ shape, checks }: LossQuestion, copies: PlacedC
           datacenter,
           units: [],
           certainty: 'certain',
-          lost: 1,
-          placed: copies.total,
+          failedReplicas: 1,
+          placed: counts.total,
           short,
           share: undefined,
         },
@@ -70,83 +91,83 @@ function fatalNodeWithoutTokens({ shape, checks }: LossQuestion, copies: PlacedC
     : []
 }
 
-interface Shortages {
-  readonly atRest: (own: number) => Shortage | undefined
+interface ShortageLookup {
+  readonly whenHealthy: (localCount: number) => ReplicaShortage | undefined
   /** `own`: copies in the clients' datacenter; `isLocal`: whether the lost ones are among them. */
-  readonly without: (own: number, lost: number, isLocal: boolean) => Shortage | undefined
+  readonly afterFailure: (localCount: number, failedReplicas: number, isLocal: boolean) => ReplicaShortage | undefined
 }
 
 /** Ranges differ in few numbers only, so that each question is answered once. */
-function shortagesOf({ checks }: LossQuestion, total: number): Shortages {
-  const known = new Map<string, Shortage | undefined>()
-  const without = (own: number, lost: number, isLocal: boolean) => {
-    const key = `${own} ${lost} ${isLocal}`
-    if (!known.has(key)) {
-      const whole = (where: string | null) => (where === null ? total : own)
-      const left = (where: string | null) => whole(where) - (where === null || isLocal ? lost : 0)
-      known.set(key, shortageOf(checks, left, whole))
+function createShortageLookup({ requirements }: SingleFailureQuery, total: number): ShortageLookup {
+  const cache = new Map<string, ReplicaShortage | undefined>()
+  const afterFailure = (localCount: number, failedReplicas: number, isLocal: boolean) => {
+    const key = `${localCount} ${failedReplicas} ${isLocal}`
+    if (!cache.has(key)) {
+      const countPlaced = (scope: string | null) => (scope === null ? total : localCount)
+      const countAlive = (scope: string | null) => countPlaced(scope) - (scope === null || isLocal ? failedReplicas : 0)
+      cache.set(key, findShortage(requirements, countAlive, countPlaced))
     }
-    return known.get(key)
+    return cache.get(key)
   }
-  return { atRest: own => without(own, 0, false), without }
+  return { whenHealthy: localCount => afterFailure(localCount, 0, false), afterFailure }
 }
 
 /** Units of a range: how many of its copies go with each, and one node of them. */
-function unitsOfRange(
-  shape: ClusterShape,
-  members: PlacementPart['members'],
-  kind: LossKind,
-): ReadonlyMap<number, { readonly lost: number; readonly member: number }> {
-  const units = new Map<number, { lost: number; member: number }>()
-  for (const member of members) {
-    const unit = { node: member, rack: shape.rackOf[member]!, datacenter: shape.datacenterOf[member]! }[kind]
-    const there = units.get(unit)
-    if (there) there.lost++
-    else units.set(unit, { lost: 1, member })
+function groupReplicasByUnit(
+  topology: ClusterTopology,
+  replicas: PlacementPart['replicas'],
+  kind: SingleFailureKind,
+): ReadonlyMap<number, { readonly failedReplicas: number; readonly node: number }> {
+  const units = new Map<number, { failedReplicas: number; node: number }>()
+  for (const node of replicas) {
+    const unit = { node, rack: topology.rackByNode[node]!, datacenter: topology.datacenterByNode[node]! }[kind]
+    const entry = units.get(unit)
+    if (entry) entry.failedReplicas++
+    else units.set(unit, { failedReplicas: 1, node })
   }
   return units
 }
 
 /** What one unit takes from all ranges. */
-interface UnitLoss {
+interface UnitImpact {
   readonly share: number
-  readonly lost: number
-  readonly short: Shortage
+  readonly failedReplicas: number
+  readonly short: ReplicaShortage
   readonly datacenter: number
 }
 
-function withRange(before: UnitLoss | undefined, range: UnitLoss): UnitLoss {
-  if (!before) return range
-  const worst = before.lost >= range.lost ? before : range
-  return { ...range, share: before.share + range.share, lost: worst.lost, short: worst.short }
+function addRangeImpact(previous: UnitImpact | undefined, range: UnitImpact): UnitImpact {
+  if (!previous) return range
+  const worst = previous.failedReplicas >= range.failedReplicas ? previous : range
+  return { ...range, share: previous.share + range.share, failedReplicas: worst.failedReplicas, short: worst.short }
 }
 
 /** One loss for each datacenter that has fatal units: the worst of them. */
-function byDatacenter(
-  { shape, racksUnknown }: LossQuestion,
-  kind: LossKind,
-  found: ReadonlyMap<number, UnitLoss>,
-): readonly (Omit<SingleLoss, 'placed' | 'share'> & { readonly share: number })[] {
-  const grouped = new Map<number, { units: number[]; worst: UnitLoss }>()
-  for (const [unit, loss] of found) {
-    const there = grouped.get(loss.datacenter)
-    if (!there) grouped.set(loss.datacenter, { units: [unit], worst: loss })
+function groupByDatacenter(
+  { topology, datacentersWithUnknownRacks }: SingleFailureQuery,
+  kind: SingleFailureKind,
+  impacts: ReadonlyMap<number, UnitImpact>,
+): readonly (Omit<SinglePointOfFailure, 'placed' | 'share'> & { readonly share: number })[] {
+  const grouped = new Map<number, { units: number[]; worst: UnitImpact }>()
+  for (const [unit, impact] of impacts) {
+    const entry = grouped.get(impact.datacenter)
+    if (!entry) grouped.set(impact.datacenter, { units: [unit], worst: impact })
     else {
-      there.units.push(unit)
-      if (loss.share > there.worst.share) there.worst = loss
+      entry.units.push(unit)
+      if (impact.share > entry.worst.share) entry.worst = impact
     }
   }
-  const nameOf = (unit: number) => (kind === 'rack' ? shape.racks[unit]!.name : shape.datacenters[unit]!)
+  const getUnitName = (unit: number) => (kind === 'rack' ? topology.racks[unit]!.name : topology.datacenters[unit]!)
   return [...grouped].flatMap(([index, { units, worst }]) => {
-    const datacenter = shape.datacenters[index]!
-    if (kind === 'rack' && (racksUnknown.has(datacenter) || !hasSeveralRacks(shape, index))) return []
+    const datacenter = topology.datacenters[index]!
+    if (kind === 'rack' && (datacentersWithUnknownRacks.has(datacenter) || !hasSeveralRacks(topology, index))) return []
     return [
       {
         kind,
         datacenter,
-        units: kind === 'node' ? [] : units.map(nameOf),
+        units: kind === 'node' ? [] : units.map(getUnitName),
         certainty: 'exact' as const,
-        lost: worst.lost,
+        failedReplicas: worst.failedReplicas,
         short: worst.short,
         share: worst.share,
       },
@@ -154,6 +175,9 @@ function byDatacenter(
   })
 }
 
-function hasSeveralRacks(shape: ClusterShape, datacenter: number): boolean {
-  return shape.racks.filter((rack, i) => rack.datacenter === datacenter && shape.ownersOfRack[i]!.length > 0).length > 1
+function hasSeveralRacks(topology: ClusterTopology, datacenter: number): boolean {
+  return (
+    topology.racks.filter((rack, i) => rack.datacenter === datacenter && topology.ownersByRack[i]!.length > 0).length >
+    1
+  )
 }

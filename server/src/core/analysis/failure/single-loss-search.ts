@@ -4,108 +4,127 @@
  * assignment allows. Only replicas count here, no tunnels.
  */
 
-import { placementParts } from '../replicas/replica-placement.ts'
-import { factorIn } from '../ring/cluster-shape.ts'
-import { countUnits } from './copies-in-units.ts'
+import { getPlacementParts } from '../replicas/replica-placement.ts'
+import { getDatacenterRf } from '../ring/cluster-shape.ts'
+import { findCriticalUnits } from './copies-in-units.ts'
 import type { Interval } from './interval.ts'
 import {
-  type LossKind,
-  type LossQuestion,
-  placedCopies,
-  type Shortage,
-  type SingleLoss,
-  shortageOf,
-  sumOf,
+  countReplicasPerRange,
+  createReplicaCounter,
+  findShortage,
+  type ReplicaShortage,
+  type SingleFailureKind,
+  type SingleFailureQuery,
+  type SinglePointOfFailure,
 } from './single-loss.ts'
-import { fatalOfSimple } from './single-loss-of-simple.ts'
-import { copiesByRack } from './token-free-bounds.ts'
+import { findSimpleStrategyFailurePoints } from './single-loss-of-simple.ts'
+import { boundReplicasPerRack } from './token-free-bounds.ts'
 
 /**
  * Units of one kind whose loss alone leaves some range unserved, one entry for each datacenter; none when the request
  * fails as it is.
  */
-export function fatalAlone(question: LossQuestion, kind: LossKind): readonly SingleLoss[] {
-  const { replication, checks, shape, complete } = question
-  const copies = placedCopies(shape, replication, complete)
-  if (replication.kind === 'simple') return fatalOfSimple(question, kind, copies)
-  if (shortageOf(checks, sumOf(copies), sumOf(copies))) return []
-  return [...copies.byDatacenter].flatMap(([datacenter, placed]) => {
-    const without = (lost: number) =>
-      shortageOf(
-        checks,
-        where => sumOf(copies)(where) - (where === null || where === datacenter ? lost : 0),
-        sumOf(copies),
+export function findSinglePointsOfFailure(
+  query: SingleFailureQuery,
+  kind: SingleFailureKind,
+): readonly SinglePointOfFailure[] {
+  const { replication, requirements, topology, isComplete } = query
+  const counts = countReplicasPerRange(topology, replication, isComplete)
+  if (replication.kind === 'simple') return findSimpleStrategyFailurePoints(query, kind, counts)
+  if (findShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))) return []
+  return [...counts.byDatacenter].flatMap(([datacenter, placed]) => {
+    const afterFailure = (failedReplicas: number) =>
+      findShortage(
+        requirements,
+        scope => createReplicaCounter(counts)(scope) - (scope === null || scope === datacenter ? failedReplicas : 0),
+        createReplicaCounter(counts),
       )
-    const loss = placed > 0 ? fatalIn[kind](question, { datacenter, placed, without }) : undefined
-    return loss ? [{ kind, datacenter, placed, ...loss }] : []
+    const impact = placed > 0 ? impactFinders[kind](query, { datacenter, placed, afterFailure }) : undefined
+    return impact ? [{ kind, datacenter, placed, ...impact }] : []
   })
 }
 
 /** Copies of a range in one datacenter, and what a request lacks without so many of them. */
-interface CopiesIn {
+interface DatacenterReplicas {
   readonly datacenter: string
   readonly placed: number
-  readonly without: (lost: number) => Shortage | undefined
+  readonly afterFailure: (failedReplicas: number) => ReplicaShortage | undefined
 }
 
 /** What the loss of one thing takes from some range, and what the request then lacks. */
-type Loss = Pick<SingleLoss, 'units' | 'certainty' | 'lost' | 'short' | 'share'>
+type FailureImpact = Pick<SinglePointOfFailure, 'units' | 'certainty' | 'failedReplicas' | 'short' | 'share'>
 
-const fatalIn: { readonly [K in LossKind]: (question: LossQuestion, copies: CopiesIn) => Loss | undefined } = {
-  node: (_, { without }) => {
-    const short = without(1)
-    return short && { units: [], certainty: 'certain', lost: 1, short, share: undefined }
+const impactFinders: {
+  readonly [K in SingleFailureKind]: (
+    query: SingleFailureQuery,
+    replicas: DatacenterReplicas,
+  ) => FailureImpact | undefined
+} = {
+  node: (_, { afterFailure }) => {
+    const short = afterFailure(1)
+    return short && { units: [], certainty: 'certain', failedReplicas: 1, short, share: undefined }
   },
-  datacenter: ({ client }, { datacenter, placed, without }) => {
-    const short = datacenter === client ? undefined : without(placed)
-    return short && { units: [datacenter], certainty: 'certain', lost: placed, short, share: 1 }
+  datacenter: ({ clientDatacenter }, { datacenter, placed, afterFailure }) => {
+    const short = datacenter === clientDatacenter ? undefined : afterFailure(placed)
+    return short && { units: [datacenter], certainty: 'certain', failedReplicas: placed, short, share: 1 }
   },
-  rack: fatalRack,
+  rack: findRackImpact,
 }
 
-function fatalRack(
-  { shape, ring, replication, complete, racksUnknown }: LossQuestion,
-  { datacenter, placed, without }: CopiesIn,
-): Loss | undefined {
-  const index = shape.datacenters.indexOf(datacenter)
-  const racks = shape.racks.flatMap((rack, i) =>
-    rack.datacenter === index && shape.ownersOfRack[i]!.length > 0 ? [i] : [],
+function findRackImpact(
+  { topology, ring, replication, isComplete, datacentersWithUnknownRacks }: SingleFailureQuery,
+  { datacenter, placed, afterFailure }: DatacenterReplicas,
+): FailureImpact | undefined {
+  const index = topology.datacenters.indexOf(datacenter)
+  const racks = topology.racks.flatMap((rack, i) =>
+    rack.datacenter === index && topology.ownersByRack[i]!.length > 0 ? [i] : [],
   )
-  if (!complete || racksUnknown.has(datacenter) || racks.length < 2) return undefined
-  let fatal = 1
-  while (fatal <= placed && !without(fatal)) fatal++
-  if (fatal > placed) return undefined
-  const bounds = copiesByRack(
-    factorIn(replication, datacenter),
-    racks.map(rack => shape.ownersOfRack[rack]!.length),
+  if (!isComplete || datacentersWithUnknownRacks.has(datacenter) || racks.length < 2) return undefined
+  let replicasToFail = 1
+  while (replicasToFail <= placed && !afterFailure(replicasToFail)) replicasToFail++
+  if (replicasToFail > placed) return undefined
+  const bounds = boundReplicasPerRack(
+    getDatacenterRf(replication, datacenter),
+    racks.map(rack => topology.ownersByRack[rack]!.length),
   )
-  if (bounds.every(bound => bound.most < fatal)) return undefined
-  const part = ring && placementParts(ring, replication).find(each => each.datacenter === index)
+  if (bounds.every(bound => bound.max < replicasToFail)) return undefined
+  const part = ring && getPlacementParts(ring, replication).find(candidate => candidate.datacenter === index)
   if (ring && part) {
-    const worst = countUnits(ring, part, shape.rackOf, (lost: number) => lost >= fatal)
+    const worst = findCriticalUnits(
+      ring,
+      part,
+      topology.rackByNode,
+      (failedReplicas: number) => failedReplicas >= replicasToFail,
+    )
     if (worst.units.length === 0) return undefined
-    const units = worst.units.map(rack => shape.racks[rack]!.name)
-    return { units, certainty: 'exact', lost: worst.lost, short: without(worst.lost)!, share: worst.share }
+    const units = worst.units.map(rack => topology.racks[rack]!.name)
+    return {
+      units,
+      certainty: 'exact',
+      failedReplicas: worst.failedReplicas,
+      short: afterFailure(worst.failedReplicas)!,
+      share: worst.share,
+    }
   }
-  const named = racks.map((rack, i) => ({ name: shape.racks[rack]!.name, ...bounds[i]! }))
-  return rackWithoutTokens(named, fatal, { datacenter, placed, without })
+  const namedBounds = racks.map((rack, i) => ({ name: topology.racks[rack]!.name, ...bounds[i]! }))
+  return findRackImpactWithoutTokens(namedBounds, replicasToFail, { datacenter, placed, afterFailure })
 }
 
 /** Some rack holds at least its even share of the copies, and none more than its most. */
-function rackWithoutTokens(
+function findRackImpactWithoutTokens(
   racks: readonly (Interval & { readonly name: string })[],
-  fatal: number,
-  { placed, without }: CopiesIn,
-): Loss | undefined {
-  const possible = racks.filter(({ most }) => most >= fatal).map(({ name }) => name)
-  const sure = Math.max(Math.ceil(placed / racks.length), ...racks.map(({ least }) => least))
-  const certain = without(sure)
+  replicasToFail: number,
+  { placed, afterFailure }: DatacenterReplicas,
+): FailureImpact | undefined {
+  const possible = racks.filter(({ max }) => max >= replicasToFail).map(({ name }) => name)
+  const guaranteed = Math.max(Math.ceil(placed / racks.length), ...racks.map(({ min }) => min))
+  const certain = afterFailure(guaranteed)
   if (certain) {
-    const always = racks.filter(({ least }) => least >= fatal).map(({ name }) => name)
+    const always = racks.filter(({ min }) => min >= replicasToFail).map(({ name }) => name)
     const units = always.length > 0 ? always : possible
-    return { units, certainty: 'certain', lost: sure, short: certain, share: undefined }
+    return { units, certainty: 'certain', failedReplicas: guaranteed, short: certain, share: undefined }
   }
-  const most = Math.max(...racks.map(rack => rack.most))
-  const short = without(most)
-  return short && { units: possible, certainty: 'possible', lost: most, short, share: undefined }
+  const maxHeld = Math.max(...racks.map(rack => rack.max))
+  const short = afterFailure(maxHeld)
+  return short && { units: possible, certainty: 'possible', failedReplicas: maxHeld, short, share: undefined }
 }

@@ -1,15 +1,15 @@
 /** Types and replica counts shared by the single-failure analyses of both replication strategies. */
 
-import { answerTo, countedIn, neededOf } from '../requests/request-answer.ts'
-import type { Check } from '../requests/request-checks.ts'
-import { type ClusterShape, factorIn, type PlacedReplication } from '../ring/cluster-shape.ts'
+import { countNeededReplicas, countNonEmptyReplicas, evaluateRequirements } from '../requests/request-answer.ts'
+import type { Requirement } from '../requests/request-checks.ts'
+import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
 
-export type LossKind = 'node' | 'rack' | 'datacenter'
+export type SingleFailureKind = 'node' | 'rack' | 'datacenter'
 
-export interface SingleLoss {
+export interface SinglePointOfFailure {
   /** Tunnels and gateways are told by whoever knows the network. */
-  readonly kind: LossKind | 'tunnel' | 'gateway'
+  readonly kind: SingleFailureKind | 'tunnel' | 'gateway'
   /** Datacenter of the lost thing; of a tunnel or gateway, the clients' own. */
   readonly datacenter: string
   /**
@@ -25,25 +25,25 @@ export interface SingleLoss {
   /**
    * Copies of one range that go with it, in the worst case, of `placed` in that datacenter (SimpleStrategy: anywhere).
    */
-  readonly lost: number
+  readonly failedReplicas: number
   readonly placed: number
   /** What the request then lacks. */
-  readonly short: Shortage
+  readonly short: ReplicaShortage
   /** Share of the ring that the worst unit leaves unserved; undefined unless exact. */
   readonly share: number | undefined
 }
 
-export interface Shortage {
+export interface ReplicaShortage {
   /** null: anywhere. */
   readonly datacenter: string | null
   readonly needed: number
-  readonly left: number
+  readonly remaining: number
   /** The datacenter is joining: its copies hold nothing yet. */
   readonly joining?: true
 }
 
 /** Copies of a range by datacenter with nothing lost. */
-export interface PlacedCopies {
+export interface ReplicaCounts {
   readonly byDatacenter: ReadonlyMap<string, number>
   readonly total: number
 }
@@ -51,20 +51,24 @@ export interface PlacedCopies {
 /**
  * Copies that are placed. `complete` false: the cluster may have more nodes than are known, so the factor counts.
  */
-export function placedCopies(shape: ClusterShape, replication: PlacedReplication, complete: boolean): PlacedCopies {
-  const nodes = (name: string) => shape.ownersOfDatacenter[shape.datacenters.indexOf(name)]?.length ?? 0
+export function countReplicasPerRange(
+  topology: ClusterTopology,
+  replication: RingReplication,
+  isComplete: boolean,
+): ReplicaCounts {
+  const countOwners = (name: string) => topology.ownersByDatacenter[topology.datacenters.indexOf(name)]?.length ?? 0
   if (replication.kind === 'simple') {
-    const all = shape.ownersOfDatacenter.reduce((sum, owners) => sum + owners.length, 0)
-    const total = complete ? Math.min(replication.factor.all, all) : replication.factor.all
-    const [only] = shape.datacenters
+    const ownerCount = topology.ownersByDatacenter.reduce((sum, owners) => sum + owners.length, 0)
+    const total = isComplete ? Math.min(replication.rf.total, ownerCount) : replication.rf.total
+    const [only] = topology.datacenters
     // In a cluster of one datacenter every copy is local.
-    return { byDatacenter: new Map(complete && shape.datacenters.length === 1 ? [[only!, total]] : []), total }
+    return { byDatacenter: new Map(isComplete && topology.datacenters.length === 1 ? [[only!, total]] : []), total }
   }
   const byDatacenter = new Map<string, number>()
   let total = 0
-  for (const name of replication.factors.keys()) {
-    const factor = factorIn(replication, name)
-    const placed = complete ? Math.min(factor, nodes(name)) : factor
+  for (const name of replication.rfByDatacenter.keys()) {
+    const rf = getDatacenterRf(replication, name)
+    const placed = isComplete ? Math.min(rf, countOwners(name)) : rf
     byDatacenter.set(name, placed)
     total += placed
   }
@@ -72,54 +76,57 @@ export function placedCopies(shape: ClusterShape, replication: PlacedReplication
 }
 
 /** The first shortage of a request when the copies of a range are so many; undefined when it is served. */
-export function shortageOf(
-  checks: readonly Check[],
+export function findShortage(
+  requirements: readonly Requirement[],
   alive: (datacenter: string | null) => number,
   placed: (datacenter: string | null) => number,
-): Shortage | undefined {
-  const view = { alive, placed, fullAlive: alive, localNodes: 2, localAlive: 2, everyNode: true }
-  for (const check of checks) {
-    if (check.kind !== 'replicas' || answerTo([check], view).kind === 'ok') continue
-    for (const clause of check.clauses) {
-      const needed = neededOf(clause.needed, placed(clause.datacenter))
-      const left = countedIn(check, alive, clause.datacenter)
-      if (left < needed) return { datacenter: clause.datacenter, needed, left }
+): ReplicaShortage | undefined {
+  const view = { alive, placed, fullAlive: alive, localNodes: 2, localAlive: 2, reachesAllNodes: true }
+  for (const requirement of requirements) {
+    if (requirement.kind !== 'replicas' || evaluateRequirements([requirement], view).kind === 'ok') continue
+    for (const clause of requirement.clauses) {
+      const needed = countNeededReplicas(clause.needed, placed(clause.datacenter))
+      const remaining = countNonEmptyReplicas(requirement, alive, clause.datacenter)
+      if (remaining < needed) return { datacenter: clause.datacenter, needed, remaining }
     }
-    return { datacenter: null, needed: check.anyFirst ?? 1, left: 0 }
+    return { datacenter: null, needed: requirement.counterBlockFor ?? 1, remaining: 0 }
   }
   return undefined
 }
 
-export const sumOf = (copies: PlacedCopies) => (datacenter: string | null) =>
-  datacenter === null ? copies.total : (copies.byDatacenter.get(datacenter) ?? 0)
+export const createReplicaCounter = (counts: ReplicaCounts) => (datacenter: string | null) =>
+  datacenter === null ? counts.total : (counts.byDatacenter.get(datacenter) ?? 0)
 
 /**
  * What a request lacks with nothing lost. Undefined for SimpleStrategy where local copies count: it depends on the key.
  */
-export function shortageAtRest(
-  replication: PlacedReplication,
-  copies: PlacedCopies,
-  checks: readonly Check[],
-): Shortage | undefined {
-  if (replication.kind === 'simple' && countsLocally(checks) && copies.byDatacenter.size === 0) return undefined
-  return shortageOf(checks, sumOf(copies), sumOf(copies))
+export function findShortageWhenHealthy(
+  replication: RingReplication,
+  counts: ReplicaCounts,
+  requirements: readonly Requirement[],
+): ReplicaShortage | undefined {
+  if (replication.kind === 'simple' && hasDatacenterClause(requirements) && counts.byDatacenter.size === 0)
+    return undefined
+  return findShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
 }
 
 /** Whether a check counts the replicas of one datacenter alone. */
-export function countsLocally(checks: readonly Check[]): boolean {
-  return checks.some(check => check.kind === 'replicas' && check.clauses.some(clause => clause.datacenter !== null))
+export function hasDatacenterClause(requirements: readonly Requirement[]): boolean {
+  return requirements.some(
+    requirement => requirement.kind === 'replicas' && requirement.clauses.some(clause => clause.datacenter !== null),
+  )
 }
 
-export interface LossQuestion {
-  readonly shape: ClusterShape
+export interface SingleFailureQuery {
+  readonly topology: ClusterTopology
   /** Missing when tokens are not known. */
   readonly ring: TokenRing | undefined
-  readonly replication: PlacedReplication
-  readonly checks: readonly Check[]
+  readonly replication: RingReplication
+  readonly requirements: readonly Requirement[]
   /** Every node is known; without, racks are not judged. */
-  readonly complete: boolean
+  readonly isComplete: boolean
   /** Datacenters whose racks are not all known. */
-  readonly racksUnknown: ReadonlySet<string>
+  readonly datacentersWithUnknownRacks: ReadonlySet<string>
   /** The clients' own, which is not lost as a datacenter. */
-  readonly client: string | undefined
+  readonly clientDatacenter: string | undefined
 }

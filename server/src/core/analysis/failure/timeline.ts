@@ -1,10 +1,10 @@
 /** What happens when, after a loss: the clock that starts with it. Seconds throughout; the words are others' matter. */
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
-import { convictionSeconds } from './failure-detection.ts'
+import { computeConvictionSeconds } from './failure-detection.ts'
 
 export type TimelineEvent = 'convicted' | 'hints-stop' | 'hints-expire' | 'tombstones-expire'
 
-export interface Moment {
+export interface TimelineEntry {
   /** Seconds after the loss. */
   readonly after: number
   readonly event: TimelineEvent
@@ -25,26 +25,35 @@ export interface TimelineSettings {
   readonly tables?: readonly { readonly name: string; readonly gcGraceSeconds: number }[]
 }
 
-export const usualHintWindow = 3 * 3600
+export const defaultHintWindowSeconds = 3 * 3600
 
 /**
  * The events of a loss, by time; only those up to `until` when it is given. Tables without any grace lose their hints
  * at once and are an event of their own: they do not hide when the others' grace ends.
  */
-export function timelineOf(settings: TimelineSettings, until = Number.POSITIVE_INFINITY): readonly Moment[] {
-  const { phiConvictThreshold = 8, maxHintWindow = usualHintWindow, hintsEnabled = true, tables = [] } = settings
-  const graceless = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds === 0).map(({ name }) => name)
-  const graces = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds > 0)
-  const grace = graces.length > 0 ? Math.min(...graces.map(each => each.gcGraceSeconds)) : defaultGcGraceSeconds
-  const shortest = graces.filter(({ gcGraceSeconds }) => gcGraceSeconds === grace).map(({ name }) => name)
-  const hintLife = Math.min(grace, settings.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
-  const ofTables = hintLife === grace ? shortest : []
-  const moments: Moment[] = [
-    { after: convictionSeconds(phiConvictThreshold), event: 'convicted', tables: [] },
+export function buildTimeline(settings: TimelineSettings, until = Number.POSITIVE_INFINITY): readonly TimelineEntry[] {
+  const {
+    phiConvictThreshold = 8,
+    maxHintWindow = defaultHintWindowSeconds,
+    hintsEnabled = true,
+    tables = [],
+  } = settings
+  const tablesWithoutGrace = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds === 0).map(({ name }) => name)
+  const tablesWithGrace = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds > 0)
+  const minGrace =
+    tablesWithGrace.length > 0 ? Math.min(...tablesWithGrace.map(table => table.gcGraceSeconds)) : defaultGcGraceSeconds
+  const minGraceTables = tablesWithGrace
+    .filter(({ gcGraceSeconds }) => gcGraceSeconds === minGrace)
+    .map(({ name }) => name)
+  const hintLifetime = Math.min(minGrace, settings.maxHintTimeToLive ?? Number.POSITIVE_INFINITY)
+  const hintTables = hintLifetime === minGrace ? minGraceTables : []
+  const entries: TimelineEntry[] = [
+    { after: computeConvictionSeconds(phiConvictThreshold), event: 'convicted', tables: [] },
     { after: hintsEnabled ? maxHintWindow : 0, event: 'hints-stop', tables: [] },
-    { after: grace, event: 'tombstones-expire', tables: shortest },
+    { after: minGrace, event: 'tombstones-expire', tables: minGraceTables },
   ]
-  if (hintsEnabled) moments.push({ after: hintLife, event: 'hints-expire', tables: ofTables })
-  if (hintsEnabled && graceless.length > 0) moments.push({ after: 0, event: 'hints-expire', tables: graceless })
-  return moments.filter(({ after }) => after <= until).sort((a, b) => a.after - b.after)
+  if (hintsEnabled) entries.push({ after: hintLifetime, event: 'hints-expire', tables: hintTables })
+  if (hintsEnabled && tablesWithoutGrace.length > 0)
+    entries.push({ after: 0, event: 'hints-expire', tables: tablesWithoutGrace })
+  return entries.filter(({ after }) => after <= until).sort((a, b) => a.after - b.after)
 }

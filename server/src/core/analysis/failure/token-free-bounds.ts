@@ -7,71 +7,74 @@
 
 import { memoizeWithKey } from '../../cache/memo.ts'
 import type { Operation } from '../requests/consistency-level.ts'
-import { answerTo, type CoordinatorView } from '../requests/request-answer.ts'
-import type { Check } from '../requests/request-checks.ts'
-import { type CoordinatorClass, type Requirement, requiredBy } from '../requests/verdict-of-ranges.ts'
+import { type CoordinatorView, evaluateRequirements } from '../requests/request-answer.ts'
+import type { Requirement } from '../requests/request-checks.ts'
+import { type CoordinatorClass, getRequirementCounts, type RequirementCount } from '../requests/verdict-of-ranges.ts'
 import {
-  type ClusterShape,
-  factorIn,
-  type PlacedReplication,
+  type ClusterTopology,
+  getDatacenterRf,
+  getReplicationKey,
   type ReplicationFactor,
-  replicationKey,
+  type RingReplication,
 } from '../ring/cluster-shape.ts'
 import type { Interval } from './interval.ts'
-import type { LossReason } from './outcome.ts'
-import { fewestTaking, takingWithin } from './passed-on-bounds.ts'
+import type { OutcomeReason } from './outcome.ts'
+import { boundForwardedWrite, countMinReceivers } from './passed-on-bounds.ts'
 
 /** What a request needs, and where the copies lie that count for it. */
 export interface BoundedRequest {
   readonly operation?: Operation
-  readonly checks: readonly Check[]
-  readonly copies: PlacedReplication
+  readonly requirements: readonly Requirement[]
+  readonly replication: RingReplication
 }
 
 export interface BoundedVerdict {
   readonly verdict: 'survives' | 'fails'
-  readonly required: readonly Requirement[]
+  readonly required: readonly RequirementCount[]
   readonly dependsOnCoordinator: boolean
-  readonly reason: Extract<LossReason, { kind: 'bounds' }>
+  readonly reason: Extract<OutcomeReason, { kind: 'bounds' }>
 }
 
 /**
  * Copies of any one range that the racks of a datacenter can hold, in the order of `racks`: `nodes` token owners each.
  */
-export function copiesByRack(factor: number, racks: readonly number[]): readonly Interval[] {
-  const nodes = racks.reduce((sum, each) => sum + each, 0)
-  const copies = Math.min(factor, nodes)
-  const filled = racks.filter(each => each > 0).length
-  return racks.map(each => {
-    if (each === 0 || copies <= 0) return { least: 0, most: 0 }
-    if (filled >= copies) return { least: filled === copies ? 1 : 0, most: 1 }
-    return { least: Math.max(1, copies - (nodes - each)), most: Math.min(each, copies - filled + 1) }
+export function boundReplicasPerRack(rf: number, rackSizes: readonly number[]): readonly Interval[] {
+  const nodeCount = rackSizes.reduce((sum, size) => sum + size, 0)
+  const replicaCount = Math.min(rf, nodeCount)
+  const nonEmptyRacks = rackSizes.filter(size => size > 0).length
+  return rackSizes.map(size => {
+    if (size === 0 || replicaCount <= 0) return { min: 0, max: 0 }
+    if (nonEmptyRacks >= replicaCount) return { min: nonEmptyRacks === replicaCount ? 1 : 0, max: 1 }
+    return {
+      min: Math.max(1, replicaCount - (nodeCount - size)),
+      max: Math.min(size, replicaCount - nonEmptyRacks + 1),
+    }
   })
 }
 
 /** Live copies of any one range in a datacenter whose racks have so many token owners, of which so many are alive. */
-export function liveCopies(
-  factor: number,
+export function boundLiveReplicas(
+  rf: number,
   racks: readonly { readonly nodes: number; readonly alive: number }[],
 ): Interval {
-  const bounds = copiesByRack(
-    factor,
+  const bounds = boundReplicasPerRack(
+    rf,
     racks.map(rack => rack.nodes),
   )
-  const copies = Math.min(
-    factor,
+  const replicaCount = Math.min(
+    rf,
     racks.reduce((sum, rack) => sum + rack.nodes, 0),
   )
   return {
-    least:
-      copies -
-      mostOf(
-        copies,
+    min:
+      replicaCount -
+      countMaxOnMarked(
+        replicaCount,
         bounds,
         racks.map(rack => rack.nodes - rack.alive),
       ),
-    most: mostOf(
-      copies,
+    max: countMaxOnMarked(
+      replicaCount,
       bounds,
       racks.map(rack => rack.alive),
     ),
@@ -79,132 +82,134 @@ export function liveCopies(
 }
 
 /** The most copies that can lie on marked nodes: `marked` of each rack, within each rack's bounds. */
-function mostOf(copies: number, bounds: readonly Interval[], marked: readonly number[]): number {
-  let on = 0
-  let left = copies
+function countMaxOnMarked(replicaCount: number, bounds: readonly Interval[], marked: readonly number[]): number {
+  let count = 0
+  let remaining = replicaCount
   bounds.forEach((bound, rack) => {
-    on += Math.min(bound.least, marked[rack]!)
-    left -= bound.least
+    count += Math.min(bound.min, marked[rack]!)
+    remaining -= bound.min
   })
   bounds.forEach((bound, rack) => {
-    const more = Math.min(left, Math.max(0, Math.min(bound.most, marked[rack]!) - bound.least))
-    on += more
-    left -= more
+    const extra = Math.min(remaining, Math.max(0, Math.min(bound.max, marked[rack]!) - bound.min))
+    count += extra
+    remaining -= extra
   })
-  return on
+  return count
 }
 
 /** `survives` or `fails` where every assignment of tokens agrees; undefined where it depends on the tokens. */
-export function boundsOf(
-  shape: ClusterShape,
+export function evaluateBounds(
+  topology: ClusterTopology,
   groups: readonly CoordinatorClass[],
   request: BoundedRequest,
 ): BoundedVerdict | undefined {
-  const { checks, copies } = request
-  const viewsOfGroups = viewsByGroup(shape, copies, groups)
-  const answers = groups.map((group, at) => {
-    const views = viewsOfGroups[at]!
-    return { group, views, ok: views.map(view => answerTo(checks, view).kind === 'ok') }
+  const { requirements, replication } = request
+  const viewsByGroup = getViewsByGroup(topology, replication, groups)
+  const results = groups.map((group, index) => {
+    const views = viewsByGroup[index]!
+    return { group, views, ok: views.map(view => evaluateRequirements(requirements, view).kind === 'ok') }
   })
-  const leads = isLedByAny(shape, groups, request)
-  const serves = ({ ok }: (typeof answers)[number]) => ok.every(Boolean)
-  const sure = leads && !answers.every(serves) ? undefined : answers.find(serves)
-  if (!sure && answers.some(each => each.ok.some(Boolean))) return undefined
-  const shown = sure ?? answers[0]
-  if (!shown) return undefined
-  const worst = shown.views[0]!
-  const check = checks.find(each => answerTo([each], worst).kind !== 'ok') ?? checks[checks.length - 1]!
-  const seenBy = { group: shown.group, datacenter: shape.nodes[shown.group.coordinators[0]!]!.datacenter }
-  const required = requiredBy(check, worst, seenBy)
-  const verdict = sure ? 'survives' : 'fails'
+  const hasUnknownLeader = isLeaderUnknown(topology, groups, request)
+  const alwaysServes = ({ ok }: (typeof results)[number]) => ok.every(Boolean)
+  const serving = hasUnknownLeader && !results.every(alwaysServes) ? undefined : results.find(alwaysServes)
+  if (!serving && results.some(result => result.ok.some(Boolean))) return undefined
+  const reported = serving ?? results[0]
+  if (!reported) return undefined
+  const worst = reported.views[0]!
+  const requirement =
+    requirements.find(candidate => evaluateRequirements([candidate], worst).kind !== 'ok') ??
+    requirements[requirements.length - 1]!
+  const observer = { group: reported.group, datacenter: topology.nodes[reported.group.coordinators[0]!]!.datacenter }
+  const required = getRequirementCounts(requirement, worst, observer)
+  const verdict = serving ? 'survives' : 'fails'
   // Some assignment of tokens leaves another coordinator short of some range.
-  const short = sure && answers.find(each => !each.ok.every(Boolean))
+  const failing = serving && results.find(result => !result.ok.every(Boolean))
   return {
     verdict,
     required,
-    dependsOnCoordinator: short !== undefined || (leads && !isWhole(groups)),
+    dependsOnCoordinator: failing !== undefined || (hasUnknownLeader && !isFullyConnected(groups)),
     reason: {
       kind: 'bounds',
       verdict,
-      check,
+      requirement,
       required,
-      most: requiredBy(check, shown.views.at(-1)!, seenBy),
-      ...(short ? { differ: [sure.group.coordinators[0]!, short.group.coordinators[0]!] } : {}),
+      bestCase: getRequirementCounts(requirement, reported.views.at(-1)!, observer),
+      ...(failing ? { differingCoordinators: [serving.group.coordinators[0]!, failing.group.coordinators[0]!] } : {}),
     },
   }
 }
 
 /** Whether some replica of the coordinators' datacenter writes a counter first, and which one is the tokens' matter. */
-function isLedByAny(
-  { datacenterOf, ownersOfDatacenter, datacenters }: ClusterShape,
+function isLeaderUnknown(
+  { datacenterByNode, ownersByDatacenter, datacenters }: ClusterTopology,
   groups: readonly CoordinatorClass[],
-  { operation, copies }: BoundedRequest,
+  { operation, replication }: BoundedRequest,
 ): boolean {
   if (operation !== 'counter' || groups.length === 1) return false
-  const local = datacenterOf[groups[0]!.coordinators[0]!]!
-  const factor = factorIn(copies, datacenters[local]!)
-  return factor > 0 && (copies.kind === 'simple' || factor < ownersOfDatacenter[local]!.length)
+  const local = datacenterByNode[groups[0]!.coordinators[0]!]!
+  const rf = getDatacenterRf(replication, datacenters[local]!)
+  return rf > 0 && (replication.kind === 'simple' || rf < ownersByDatacenter[local]!.length)
 }
 
 /** Whether all coordinators reach each other. */
-function isWhole(groups: readonly CoordinatorClass[]): boolean {
+function isFullyConnected(groups: readonly CoordinatorClass[]): boolean {
   return groups.every(({ reaches }) => groups.every(other => reaches[other.coordinators[0]!] === 1))
 }
 
 type ViewsByGroup = readonly (readonly CoordinatorView[])[]
 
 /** Kept where coordinators are many: every level asks for the same. */
-function viewsByGroup(
-  shape: ClusterShape,
-  replication: PlacedReplication,
+function getViewsByGroup(
+  topology: ClusterTopology,
+  replication: RingReplication,
   groups: readonly CoordinatorClass[],
 ): ViewsByGroup {
-  if (groups.length === 1) return [possibleViews(shape, replication, groups[0]!)]
-  return memoizedViews(shape, replication, groups)
+  if (groups.length === 1) return [listPossibleViews(topology, replication, groups[0]!)]
+  return memoizedViews(topology, replication, groups)
 }
 
 const memoizedViews = memoizeWithKey(
-  (shape: ClusterShape, replication: PlacedReplication, groups: readonly CoordinatorClass[]): ViewsByGroup =>
-    groups.map(group => possibleViews(shape, replication, group)),
-  (_shape, replication, groups) => [groups, replicationKey(replication)],
+  (topology: ClusterTopology, replication: RingReplication, groups: readonly CoordinatorClass[]): ViewsByGroup =>
+    groups.map(group => listPossibleViews(topology, replication, group)),
+  (_shape, replication, groups) => [groups, getReplicationKey(replication)],
 )
 
 /**
  * Views that some range under some assignment could give, from the worst on: with NetworkTopologyStrategy the worst and
  * the best are enough.
  */
-function possibleViews(
-  shape: ClusterShape,
-  replication: PlacedReplication,
+function listPossibleViews(
+  topology: ClusterTopology,
+  replication: RingReplication,
   group: CoordinatorClass,
 ): readonly CoordinatorView[] {
-  if (replication.kind === 'simple') return simpleViews(shape, replication.factor, group)
-  const places = shape.datacenters.map((name, datacenter) => {
-    const factor = replication.factors.get(name) ?? { all: 0, transient: 0 }
-    const placed = Math.min(factor.all, shape.ownersOfDatacenter[datacenter]!.length)
-    const live = liveCopiesIn(shape, datacenter, { copies: factor.all, placed, group })
-    const taking = takingWithin(shape, datacenter, group, { live, placed })
-    return { live, taking, placed, transient: transientAmong(factor, placed) }
+  if (replication.kind === 'simple') return listSimpleStrategyViews(topology, replication.rf, group)
+  const datacenters = topology.datacenters.map((name, datacenter) => {
+    const rf = replication.rfByDatacenter.get(name) ?? { total: 0, transient: 0 }
+    const placed = Math.min(rf.total, topology.ownersByDatacenter[datacenter]!.length)
+    const live = boundReachableReplicas(topology, datacenter, { rf: rf.total, placed, group })
+    const receiving = boundForwardedWrite(topology, datacenter, group, { live, placed })
+    return { live, receiving, placed, transient: countTransient(rf, placed) }
   })
-  const sumOf = (count: (place: (typeof places)[number]) => number) => (datacenter: string | null) => {
-    if (datacenter === null) return places.reduce((sum, place) => sum + count(place), 0)
-    const place = places[shape.datacenters.indexOf(datacenter)]
-    return place ? count(place) : 0
+  const createCounter = (count: (entry: (typeof datacenters)[number]) => number) => (datacenter: string | null) => {
+    if (datacenter === null) return datacenters.reduce((sum, entry) => sum + count(entry), 0)
+    const entry = datacenters[topology.datacenters.indexOf(datacenter)]
+    return entry ? count(entry) : 0
   }
-  const local = { localNodes: group.localNodes, localAlive: group.localAlive, everyNode: group.everyNode }
-  const placed = sumOf(place => place.placed)
+  const local = { localNodes: group.localNodes, localAlive: group.localAlive, reachesAllNodes: group.reachesAllNodes }
+  const placed = createCounter(entry => entry.placed)
   return [
     {
-      alive: sumOf(({ live }) => live.least),
-      taking: sumOf(({ taking }) => taking.least),
-      fullAlive: sumOf(({ live, transient }) => Math.max(0, live.least - transient)),
+      alive: createCounter(({ live }) => live.min),
+      receiving: createCounter(({ receiving }) => receiving.min),
+      fullAlive: createCounter(({ live, transient }) => Math.max(0, live.min - transient)),
       placed,
       ...local,
     },
     {
-      alive: sumOf(({ live }) => live.most),
-      taking: sumOf(({ taking }) => taking.most),
-      fullAlive: sumOf(({ live, ...place }) => Math.min(live.most, place.placed - place.transient)),
+      alive: createCounter(({ live }) => live.max),
+      receiving: createCounter(({ receiving }) => receiving.max),
+      fullAlive: createCounter(({ live, ...entry }) => Math.min(live.max, entry.placed - entry.transient)),
       placed,
       ...local,
     },
@@ -212,87 +217,90 @@ function possibleViews(
 }
 
 /** Live copies of any one range in a datacenter, as the coordinators see it. */
-function liveCopiesIn(
-  { ownersOfDatacenter, ownersOfRack, racks }: ClusterShape,
+function boundReachableReplicas(
+  { ownersByDatacenter, ownersByRack, racks }: ClusterTopology,
   datacenter: number,
-  { copies, placed, group }: { readonly copies: number; readonly placed: number; readonly group: CoordinatorClass },
+  { rf, placed, group }: { readonly rf: number; readonly placed: number; readonly group: CoordinatorClass },
 ): Interval {
-  const aliveOf = (nodes: readonly number[]) => nodes.reduce((sum, node) => sum + group.reaches[node]!, 0)
-  const alive = aliveOf(ownersOfDatacenter[datacenter]!)
+  const countAlive = (nodes: readonly number[]) => nodes.reduce((sum, node) => sum + group.reaches[node]!, 0)
+  const alive = countAlive(ownersByDatacenter[datacenter]!)
   // Most datacenters are untouched by a loss: racks make no difference there.
-  if (alive === ownersOfDatacenter[datacenter]!.length) return { least: placed, most: placed }
-  if (alive === 0) return { least: 0, most: 0 }
-  return liveCopies(
-    copies,
-    ownersOfRack.flatMap((nodes, rack) =>
-      racks[rack]!.datacenter === datacenter ? [{ nodes: nodes.length, alive: aliveOf(nodes) }] : [],
+  if (alive === ownersByDatacenter[datacenter]!.length) return { min: placed, max: placed }
+  if (alive === 0) return { min: 0, max: 0 }
+  return boundLiveReplicas(
+    rf,
+    ownersByRack.flatMap((nodes, rack) =>
+      racks[rack]!.datacenter === datacenter ? [{ nodes: nodes.length, alive: countAlive(nodes) }] : [],
     ),
   )
 }
 
 /** Copies that nobody places for want of nodes are transient ones. */
-function transientAmong({ all, transient }: ReplicationFactor, placed: number): number {
-  return Math.max(0, transient - (all - placed))
+function countTransient({ total, transient }: ReplicationFactor, placed: number): number {
+  return Math.max(0, transient - (total - placed))
 }
 
 /** How the copies of a range may be split between the datacenter of the coordinators and the others. */
-interface Split {
+interface ReplicaSplit {
   readonly here: number
   readonly there: number
-  readonly liveHere: number
-  readonly liveThere: number
+  readonly liveLocal: number
+  readonly liveRemote: number
 }
 
 /**
  * SimpleStrategy knows no racks or datacenters: any nodes may hold a range, so every split between the local datacenter
  * and the rest may occur.
  */
-function simpleViews(
-  shape: ClusterShape,
-  factor: ReplicationFactor,
+function listSimpleStrategyViews(
+  topology: ClusterTopology,
+  rf: ReplicationFactor,
   group: CoordinatorClass,
 ): readonly CoordinatorView[] {
-  const local = shape.datacenterOf[group.coordinators[0]!]!
-  const elsewhere = shape.ownersOfDatacenter.flatMap((owners, datacenter) => (datacenter === local ? [] : owners))
-  const nodes = { here: shape.ownersOfDatacenter[local]!.length, there: elsewhere.length }
-  const alive = { here: group.localAlive, there: elsewhere.reduce((sum, node) => sum + group.reaches[node]!, 0) }
-  const copies = Math.min(factor.all, nodes.here + nodes.there)
-  const transient = transientAmong(factor, copies)
-  const live = (held: number, side: 'here' | 'there') =>
-    numbers(Math.max(0, held - (nodes[side] - alive[side])), Math.min(held, alive[side]))
-  const splits = numbers(Math.max(0, copies - nodes.there), Math.min(copies, nodes.here)).flatMap(here => {
-    const there = copies - here
-    return live(here, 'here').flatMap(liveHere =>
-      live(there, 'there').map((liveThere): Split => ({ here, there, liveHere, liveThere })),
-    )
-  })
+  const local = topology.datacenterByNode[group.coordinators[0]!]!
+  const remoteOwners = topology.ownersByDatacenter.flatMap((owners, datacenter) => (datacenter === local ? [] : owners))
+  const nodes = { here: topology.ownersByDatacenter[local]!.length, there: remoteOwners.length }
+  const alive = { here: group.localAlive, there: remoteOwners.reduce((sum, node) => sum + group.reaches[node]!, 0) }
+  const replicaCount = Math.min(rf.total, nodes.here + nodes.there)
+  const transient = countTransient(rf, replicaCount)
+  const listLiveCounts = (held: number, side: 'here' | 'there') =>
+    listIntegers(Math.max(0, held - (nodes[side] - alive[side])), Math.min(held, alive[side]))
+  const splits = listIntegers(Math.max(0, replicaCount - nodes.there), Math.min(replicaCount, nodes.here)).flatMap(
+    here => {
+      const there = replicaCount - here
+      return listLiveCounts(here, 'here').flatMap(liveLocal =>
+        listLiveCounts(there, 'there').map((liveRemote): ReplicaSplit => ({ here, there, liveLocal, liveRemote })),
+      )
+    },
+  )
   const pick = (datacenter: string | null, here: number, there: number) => {
     if (datacenter === null) return here + there
-    return datacenter === shape.datacenters[local] ? here : there
+    return datacenter === topology.datacenters[local] ? here : there
   }
   // Those that are lost may be full replicas or transient ones.
-  const lostFull = transient === 0 ? [true] : [true, false]
-  const takingThere = (live: number) => (group.passesOn ? [fewestTaking(shape, group, live), live] : [live])
+  const failedAreFull = transient === 0 ? [true] : [true, false]
+  const listReceiverCounts = (live: number) =>
+    group.forwarderReach ? [countMinReceivers(topology, group, live), live] : [live]
   return splits
-    .sort((a, b) => a.liveHere + a.liveThere - (b.liveHere + b.liveThere))
-    .flatMap(({ here, there, liveHere, liveThere }) =>
-      lostFull.flatMap(isFull =>
-        takingThere(liveThere).map(taking => ({
-          alive: (datacenter: string | null) => pick(datacenter, liveHere, liveThere),
-          taking: (datacenter: string | null) => pick(datacenter, liveHere, taking),
+    .sort((a, b) => a.liveLocal + a.liveRemote - (b.liveLocal + b.liveRemote))
+    .flatMap(({ here, there, liveLocal, liveRemote }) =>
+      failedAreFull.flatMap(isFull =>
+        listReceiverCounts(liveRemote).map(receiving => ({
+          alive: (datacenter: string | null) => pick(datacenter, liveLocal, liveRemote),
+          receiving: (datacenter: string | null) => pick(datacenter, liveLocal, receiving),
           fullAlive: (datacenter: string | null) => {
-            const live = pick(datacenter, liveHere, liveThere)
-            return isFull ? Math.max(0, live - transient) : Math.min(live, copies - transient)
+            const live = pick(datacenter, liveLocal, liveRemote)
+            return isFull ? Math.max(0, live - transient) : Math.min(live, replicaCount - transient)
           },
           placed: (datacenter: string | null) => pick(datacenter, here, there),
           localNodes: group.localNodes,
           localAlive: group.localAlive,
-          everyNode: group.everyNode,
+          reachesAllNodes: group.reachesAllNodes,
         })),
       ),
     )
 }
 
-function numbers(from: number, to: number): readonly number[] {
+function listIntegers(from: number, to: number): readonly number[] {
   return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i)
 }

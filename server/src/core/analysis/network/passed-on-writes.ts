@@ -7,72 +7,82 @@
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
-import { type CoordinatorGroup, coordinatorGroups } from './reach-after-loss.ts'
-import type { Loss, Network } from './reachability.ts'
+import type { ClusterTopology } from '../ring/cluster-shape.ts'
+import { type CoordinatorGroup, groupCoordinators } from './reach-after-loss.ts'
+import type { Failure, Network } from './reachability.ts'
 
 /**
  * By node: 1 for each node that it reaches. Only of datacenters whose live nodes do not all reach each other: in any
  * other a write gets to every replica that the coordinator reaches.
  */
-export type ReachWithin = ReadonlyMap<number, Uint8Array>
+export type ForwarderReach = ReadonlyMap<number, Uint8Array>
 
 /** What a coordinator reaches, and what others reach that pass its writes on. */
-export interface SeenNodes {
+export interface CoordinatorReach {
   readonly reaches: Uint8Array
   /** Missing where no other datacenter is parted. */
-  readonly passesOn?: ReachWithin
+  readonly forwarderReach?: ForwarderReach
 }
 
 /** For the coordinators of a datacenter: the nodes of all others that are parted; undefined where none is. */
-export function reachWithinOthers(
-  { shape, network }: { readonly shape: ClusterShape; readonly network?: Network | undefined },
-  loss: Loss,
-  client: number,
-): ReachWithin | undefined {
+export function getForwarderReach(
+  { topology, network }: { readonly topology: ClusterTopology; readonly network?: Network | undefined },
+  failure: Failure,
+  clientDatacenter: number,
+): ForwarderReach | undefined {
   if (!network) return undefined
-  const found = new Map<number, Uint8Array>()
-  for (let datacenter = 0; datacenter < shape.datacenters.length; datacenter++) {
-    if (datacenter === client) continue
-    for (const { coordinators, reaches } of partedGroups(shape, network, loss, datacenter) ?? [])
-      for (const node of coordinators) found.set(node, reaches)
+  const forwarderReach = new Map<number, Uint8Array>()
+  for (let datacenter = 0; datacenter < topology.datacenters.length; datacenter++) {
+    if (datacenter === clientDatacenter) continue
+    for (const { coordinators, reaches } of findPartitionGroups(topology, network, failure, datacenter) ?? [])
+      for (const node of coordinators) forwarderReach.set(node, reaches)
   }
-  return found.size > 0 ? found : undefined
+  return forwarderReach.size > 0 ? forwarderReach : undefined
 }
 
-const partedGroups = memoizeWithKey(
-  (shape: ClusterShape, network: Network, loss: Loss, datacenter: number): readonly CoordinatorGroup[] | undefined => {
-    const live = shape.ownersOfDatacenter[datacenter]!.filter(node => !loss.hosts.has(node))
-    const groups = coordinatorGroups(shape, network, loss, datacenter)
+const findPartitionGroups = memoizeWithKey(
+  (
+    topology: ClusterTopology,
+    network: Network,
+    failure: Failure,
+    datacenter: number,
+  ): readonly CoordinatorGroup[] | undefined => {
+    const live = topology.ownersByDatacenter[datacenter]!.filter(node => !failure.hosts.has(node))
+    const groups = groupCoordinators(topology, network, failure, datacenter)
     return groups.some(({ reaches }) => live.some(node => !reaches[node])) ? groups : undefined
   },
-  (_shape, network, loss, datacenter) => [network, loss, datacenter],
+  (_shape, network, failure, datacenter) => [network, failure, datacenter],
 )
 
 /** How many of these replicas, of any datacenters, take a write from the coordinator. */
-export function replicasTaking(replicas: readonly number[], seen: SeenNodes, datacenterOf: Int32Array): number {
-  const datacenters = seen.passesOn ? new Set(replicas.map(node => datacenterOf[node]!)) : []
-  let taking = 0
-  for (const node of replicas) taking += seen.reaches[node]!
-  for (const datacenter of datacenters) taking -= replicasMissed(datacenter, replicas, seen, datacenterOf)
-  return taking
+export function countReceivingReplicas(
+  replicas: readonly number[],
+  reachability: CoordinatorReach,
+  datacenterByNode: Int32Array,
+): number {
+  const datacenters = reachability.forwarderReach ? new Set(replicas.map(node => datacenterByNode[node]!)) : []
+  let receiving = 0
+  for (const node of replicas) receiving += reachability.reaches[node]!
+  for (const datacenter of datacenters)
+    receiving -= countMissedReplicas(datacenter, replicas, reachability, datacenterByNode)
+  return receiving
 }
 
 /** Of those that the coordinator reaches in one datacenter: how many miss a write although the best passes it on. */
-export function replicasMissed(
+export function countMissedReplicas(
   datacenter: number,
   replicas: Iterable<number>,
-  { reaches, passesOn }: SeenNodes,
-  datacenterOf: Int32Array,
+  { reaches, forwarderReach }: CoordinatorReach,
+  datacenterByNode: Int32Array,
 ): number {
-  let fewest = Number.POSITIVE_INFINITY
-  for (const first of replicas) {
-    if (!reaches[first] || datacenterOf[first] !== datacenter) continue
-    const within = passesOn?.get(first)
-    if (!within) return 0
+  let minMissed = Number.POSITIVE_INFINITY
+  for (const forwarder of replicas) {
+    if (!reaches[forwarder] || datacenterByNode[forwarder] !== datacenter) continue
+    const reach = forwarderReach?.get(forwarder)
+    if (!reach) return 0
     let missed = 0
-    for (const node of replicas) if (reaches[node] && datacenterOf[node] === datacenter && !within[node]) missed++
-    fewest = Math.min(fewest, missed)
+    for (const node of replicas) if (reaches[node] && datacenterByNode[node] === datacenter && !reach[node]) missed++
+    minMissed = Math.min(minMissed, missed)
   }
-  return fewest === Number.POSITIVE_INFINITY ? 0 : fewest
+  return minMissed === Number.POSITIVE_INFINITY ? 0 : minMissed
 }

@@ -1,9 +1,9 @@
 /** Who reaches whom after a loss, and which coordinators see the same. */
 
-import { memo } from '../../cache/memo.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
-import { type Loss, type Network, route, tunnelEnds, tunnelKey } from './reachability.ts'
-import { wayBetween } from './routes.ts'
+import { memoize } from '../../cache/memo.ts'
+import type { ClusterTopology } from '../ring/cluster-shape.ts'
+import { type Failure, getTunnelEnds, getTunnelKey, type Network, routeKind } from './reachability.ts'
+import { getRoute } from './routes.ts'
 
 /** Coordinators of one datacenter that see the same nodes. */
 export interface CoordinatorGroup {
@@ -13,96 +13,96 @@ export interface CoordinatorGroup {
 }
 
 /** Live coordinators of a datacenter, grouped by what they reach. No group: no live coordinator. */
-export function coordinatorGroups(
-  shape: ClusterShape,
+export function groupCoordinators(
+  topology: ClusterTopology,
   network: Network | undefined,
-  loss: Loss,
+  failure: Failure,
   datacenter: number,
 ): readonly CoordinatorGroup[] {
-  const live = shape.nodesOfDatacenter[datacenter]!.filter(node => !loss.hosts.has(node))
+  const live = topology.nodesByDatacenter[datacenter]!.filter(node => !failure.hosts.has(node))
   if (live.length === 0) return []
-  const size = shape.nodes.length
-  if (!network) return [{ coordinators: live, reaches: withoutLost(new Uint8Array(size).fill(1), loss) }]
-  const views = viewsAfter(network, size, loss)
+  const nodeCount = topology.nodes.length
+  if (!network) return [{ coordinators: live, reaches: clearFailedHosts(new Uint8Array(nodeCount).fill(1), failure) }]
+  const matrix = createReachabilityMatrix(network, nodeCount, failure)
   const groups = new Map<number, { readonly coordinators: number[]; readonly reaches: Uint8Array }[]>()
-  const groupOfClass = new Map<number, { readonly coordinators: number[] }>()
+  const groupByClass = new Map<number, { readonly coordinators: number[] }>()
   for (const from of live) {
-    const alike = views.classOf(from)
-    const known = alike === undefined ? undefined : groupOfClass.get(alike)
-    if (known) {
-      known.coordinators.push(from)
+    const classId = matrix.getClass(from)
+    const existing = classId === undefined ? undefined : groupByClass.get(classId)
+    if (existing) {
+      existing.coordinators.push(from)
       continue
     }
-    const reaches = views.rowOf(from)
-    const hash = hashOf(reaches)
+    const reaches = matrix.getRow(from)
+    const hash = hashRow(reaches)
     const candidates = groups.get(hash) ?? []
     groups.set(hash, candidates)
-    let group = candidates.find(each => each.reaches.every((yes, to) => yes === reaches[to]))
+    let group = candidates.find(candidate => candidate.reaches.every((bit, to) => bit === reaches[to]))
     if (group) group.coordinators.push(from)
     else {
       group = { coordinators: [from], reaches }
       candidates.push(group)
     }
-    if (alike !== undefined) groupOfClass.set(alike, group)
+    if (classId !== undefined) groupByClass.set(classId, group)
   }
   return [...groups.values()].flat()
 }
 
-function withoutLost(row: Uint8Array, { hosts }: Loss): Uint8Array {
+function clearFailedHosts(row: Uint8Array, { hosts }: Failure): Uint8Array {
   for (const host of hosts) if (host < row.length) row[host] = 0
   return row
 }
 
-function hashOf(row: Uint8Array): number {
+function hashRow(row: Uint8Array): number {
   let hash = 0
   for (let to = 0; to < row.length; to++) hash = (Math.imul(hash, 31) + (row[to] ? to + 1 : 0)) | 0
   return hash
 }
 
-interface Views {
+interface ReachabilityMatrix {
   /** The same number for nodes that surely see the same; undefined where each must be asked. */
-  classOf(node: number): number | undefined
+  getClass(node: number): number | undefined
   /** 1 for each node that the node reaches, itself included. */
-  rowOf(node: number): Uint8Array
+  getRow(node: number): Uint8Array
 }
 
-function viewsAfter(network: Network, size: number, loss: Loss): Views {
-  const { groupOf, groups } = network.routes
-  const partners = lostPartners(network, loss)
-  if (partners) {
-    const { talks, classOf } = talksBefore(network)
+function createReachabilityMatrix(network: Network, nodeCount: number, failure: Failure): ReachabilityMatrix {
+  const { groupByNode, groups } = network.routes
+  const cutPeers = findCutPeers(network, failure)
+  if (cutPeers) {
+    const { connected, classByGroup } = getHealthyConnectivity(network)
     return {
-      classOf: node => (partners.has(node) ? undefined : classOf[groupOf[node]!]),
-      rowOf(node) {
-        const own = groupOf[node]! * groups.length
-        const row = new Uint8Array(size)
-        for (let to = 0; to < size; to++) row[to] = talks[own + groupOf[to]!]!
+      getClass: node => (cutPeers.has(node) ? undefined : classByGroup[groupByNode[node]!]),
+      getRow(node) {
+        const offset = groupByNode[node]! * groups.length
+        const row = new Uint8Array(nodeCount)
+        for (let to = 0; to < nodeCount; to++) row[to] = connected[offset + groupByNode[to]!]!
         row[node] = 1
-        for (const partner of partners.get(node) ?? []) row[partner] = 0
-        return withoutLost(row, loss)
+        for (const peer of cutPeers.get(node) ?? []) row[peer] = 0
+        return clearFailedHosts(row, failure)
       },
     }
   }
-  const talk = talkAfter(network, loss)
-  const touched = new Set([...loss.tunnels].flatMap(key => tunnelEnds(network.hosts.length, key)))
-  const isWhole = (node: number) => !touched.has(node) && !loss.hosts.has(node)
+  const isConnected = createConnectivityTest(network, failure)
+  const tunnelHosts = new Set([...failure.tunnels].flatMap(key => getTunnelEnds(network.hosts.length, key)))
+  const isUnaffected = (node: number) => !tunnelHosts.has(node) && !failure.hosts.has(node)
   // Of a group whose nodes do not talk among themselves each one sees another part of it.
   const classes = groups.map((nodes, group) => {
-    const a = nodes.find(isWhole)
-    const b = nodes.find(node => node !== a && isWhole(node))
-    return a === undefined || b === undefined || talk(a, b) ? group : undefined
+    const a = nodes.find(isUnaffected)
+    const b = nodes.find(node => node !== a && isUnaffected(node))
+    return a === undefined || b === undefined || isConnected(a, b) ? group : undefined
   })
   return {
-    classOf: node => (touched.has(node) ? undefined : classes[groupOf[node]!]),
-    rowOf(node) {
-      const row = new Uint8Array(size)
+    getClass: node => (tunnelHosts.has(node) ? undefined : classes[groupByNode[node]!]),
+    getRow(node) {
+      const row = new Uint8Array(nodeCount)
       for (const nodes of groups) {
         // One answers for all of its group that have lost nothing of their own.
-        const usual = nodes.find(to => to !== node && isWhole(to))
-        if (usual !== undefined && talk(node, usual)) for (const to of nodes) row[to] = 1
+        const representative = nodes.find(to => to !== node && isUnaffected(to))
+        if (representative !== undefined && isConnected(node, representative)) for (const to of nodes) row[to] = 1
       }
-      for (const to of touched) if (to < size && to !== node) row[to] = Number(talk(node, to))
-      withoutLost(row, loss)[node] = 1
+      for (const to of tunnelHosts) if (to < nodeCount && to !== node) row[to] = Number(isConnected(node, to))
+      clearFailedHosts(row, failure)[node] = 1
       return row
     },
   }
@@ -112,67 +112,71 @@ function viewsAfter(network: Network, size: number, loss: Loss): Views {
  * The others that each node no longer talks to, where only its own tunnels are lost; undefined where a lost one may be
  * part of anybody's way.
  */
-function lostPartners(network: Network, loss: Loss): ReadonlyMap<number, readonly number[]> | undefined {
-  if (network.chains.length === 0) return tunnelPartners(network, loss)
-  return loss.tunnels.size === 0 && !brokenChains(network, loss).includes(1) ? new Map() : undefined
+function findCutPeers(network: Network, failure: Failure): ReadonlyMap<number, readonly number[]> | undefined {
+  if (network.chains.length === 0) return collectTunnelPeers(network, failure)
+  return failure.tunnels.size === 0 && !findBrokenChains(network, failure).includes(1) ? new Map() : undefined
 }
 
 /** Who talks to whom while nothing is lost. */
-interface TalksBefore {
+interface HealthyConnectivity {
   /** `groups × groups`, 1 where their nodes talk; of a group with itself: its nodes to each other. */
-  readonly talks: Uint8Array
+  readonly connected: Uint8Array
   /** By group: the same number where nodes talk to the same nodes; undefined where each node must be asked. */
-  readonly classOf: readonly (number | undefined)[]
+  readonly classByGroup: readonly (number | undefined)[]
 }
 
-const talksBefore = memo((network: Network): TalksBefore => {
-  const { groups, ways } = network.routes
+const getHealthyConnectivity = memoize((network: Network): HealthyConnectivity => {
+  const { groups, matrix } = network.routes
   const size = groups.length
-  const talks = new Uint8Array(size * size).fill(1)
+  const connected = new Uint8Array(size * size).fill(1)
   for (let from = 0; from < size; from++)
     for (let to = 0; to < size; to++) {
       const isAlone = from === to && groups[from]!.length < 2
-      if (!isAlone && ways[from * size + to] === route.none) talks[from * size + to] = talks[to * size + from] = 0
+      if (!isAlone && matrix[from * size + to] === routeKind.none)
+        connected[from * size + to] = connected[to * size + from] = 0
     }
   const byHash = new Map<number, number[]>()
-  const classOf = groups.map((_, group) => {
-    if (!talks[group * size + group]) return undefined
-    const row = talks.subarray(group * size, (group + 1) * size)
-    const hash = hashOf(row)
+  const classByGroup = groups.map((_, group) => {
+    if (!connected[group * size + group]) return undefined
+    const row = connected.subarray(group * size, (group + 1) * size)
+    const hash = hashRow(row)
     const candidates = byHash.get(hash) ?? []
     byHash.set(hash, candidates)
-    const like = candidates.find(other => row.every((yes, to) => yes === talks[other * size + to]))
-    if (like === undefined) candidates.push(group)
-    return like ?? group
+    const match = candidates.find(other => row.every((bit, to) => bit === connected[other * size + to]))
+    if (match === undefined) candidates.push(group)
+    return match ?? group
   })
-  return { talks, classOf }
+  return { connected, classByGroup }
 })
 
 /** Of each node the others that it talked to through a tunnel that is lost, in a network without chains. */
-function tunnelPartners({ hosts, routes }: Network, loss: Loss): ReadonlyMap<number, readonly number[]> {
-  const found = new Map<number, number[]>()
-  const size = routes.groupOf.length
-  for (const key of loss.tunnels) {
-    const [a, b] = tunnelEnds(hosts.length, key)
-    if (a >= size || b >= size) continue
-    if (wayBetween(routes, a, b) !== route.tunnel && wayBetween(routes, b, a) !== route.tunnel) continue
-    found.set(a, [...(found.get(a) ?? []), b])
-    found.set(b, [...(found.get(b) ?? []), a])
+function collectTunnelPeers({ hosts, routes }: Network, failure: Failure): ReadonlyMap<number, readonly number[]> {
+  const peers = new Map<number, number[]>()
+  const nodeCount = routes.groupByNode.length
+  for (const key of failure.tunnels) {
+    const [a, b] = getTunnelEnds(hosts.length, key)
+    if (a >= nodeCount || b >= nodeCount) continue
+    if (getRoute(routes, a, b) !== routeKind.tunnel && getRoute(routes, b, a) !== routeKind.tunnel) continue
+    peers.set(a, [...(peers.get(a) ?? []), b])
+    peers.set(b, [...(peers.get(b) ?? []), a])
   }
-  return found
+  return peers
 }
 
 /**
  * 1 for each chain that runs over a lost gateway, or over a lost tunnel between two gateways. Its ends' own tunnels
  * differ from pair to pair.
  */
-function brokenChains(network: Network, loss: Loss): Uint8Array {
+function findBrokenChains(network: Network, failure: Failure): Uint8Array {
   const broken = new Uint8Array(network.chains.length)
-  if (loss.hosts.size === 0 && loss.tunnels.size === 0) return broken
+  if (failure.hosts.size === 0 && failure.tunnels.size === 0) return broken
   network.chains.forEach((chain, index) => {
-    if (chain.via.some(host => loss.hosts.has(host))) broken[index] = 1
+    if (chain.via.some(host => failure.hosts.has(host))) broken[index] = 1
     for (let hop = 1; hop < chain.via.length; hop++) {
-      if (chain.tunnels[hop] && loss.tunnels.has(tunnelKey(network.hosts.length, chain.via[hop - 1]!, chain.via[hop]!)))
+      if (
+        chain.tunnels[hop] &&
+        failure.tunnels.has(getTunnelKey(network.hosts.length, chain.via[hop - 1]!, chain.via[hop]!))
+      )
         broken[index] = 1
     }
   })
@@ -180,28 +184,28 @@ function brokenChains(network: Network, loss: Loss): Uint8Array {
 }
 
 /** Answers whether a live node talks to another after the loss: the way there and the way back are whole. */
-function talkAfter(network: Network, loss: Loss): (from: number, to: number) => boolean {
-  const broken = brokenChains(network, loss)
-  const isLost = (a: number, b: number) => loss.tunnels.has(tunnelKey(network.hosts.length, a, b))
-  const passes = (from: number, to: number): boolean => {
-    const way = wayBetween(network.routes, from, to)
-    if (way === route.none) return false
-    if (way === route.underlay) return true
-    if (way === route.tunnel) return !isLost(from, to)
-    if (broken[way]) return false
-    const { via, tunnels } = network.chains[way]!
-    return !(tunnels[0] && isLost(from, via[0]!)) && !(tunnels.at(-1) && isLost(via.at(-1)!, to))
+function createConnectivityTest(network: Network, failure: Failure): (from: number, to: number) => boolean {
+  const broken = findBrokenChains(network, failure)
+  const isTunnelDown = (a: number, b: number) => failure.tunnels.has(getTunnelKey(network.hosts.length, a, b))
+  const isRouteIntact = (from: number, to: number): boolean => {
+    const route = getRoute(network.routes, from, to)
+    if (route === routeKind.none) return false
+    if (route === routeKind.underlay) return true
+    if (route === routeKind.tunnel) return !isTunnelDown(from, to)
+    if (broken[route]) return false
+    const { via, tunnels } = network.chains[route]!
+    return !(tunnels[0] && isTunnelDown(from, via[0]!)) && !(tunnels.at(-1) && isTunnelDown(via.at(-1)!, to))
   }
-  return (from, to) => !loss.hosts.has(to) && passes(from, to) && passes(to, from)
+  return (from, to) => !failure.hosts.has(to) && isRouteIntact(from, to) && isRouteIntact(to, from)
 }
 
 /** Whether two nodes are alive and talk after the loss. */
-export function nodesTalk(
+export function canNodesCommunicate(
   { network }: { readonly network?: Network | undefined },
-  loss: Loss,
+  failure: Failure,
   a: number,
   b: number,
 ): boolean {
-  if (loss.hosts.has(a) || loss.hosts.has(b)) return false
-  return a === b || !network || talkAfter(network, loss)(a, b)
+  if (failure.hosts.has(a) || failure.hosts.has(b)) return false
+  return a === b || !network || createConnectivityTest(network, failure)(a, b)
 }

@@ -2,83 +2,95 @@
  * How each node sends to each other one. Behind a gateway all hosts are treated alike: ways are kept between groups of
  * such nodes, so that a cluster of thousands costs as much as its datacenters.
  */
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 
-export interface Routes {
+export interface RouteTable {
   /** By node. */
-  readonly groupOf: Int32Array
+  readonly groupByNode: Int32Array
   /** The nodes of each group, ascending. */
   readonly groups: readonly (readonly number[])[]
   /**
    * `groups × groups`, row by row: how a node of the row's group sends to a node of the column's. Between a group and
    * itself: to another one of it.
    */
-  readonly ways: Int32Array
+  readonly matrix: Int32Array
 }
 
 /** How a node sends to another; of a node to itself it means nothing. */
-export function wayBetween({ groupOf, groups, ways }: Routes, from: number, to: number): number {
-  return ways[groupOf[from]! * groups.length + groupOf[to]!]!
+export function getRoute({ groupByNode, groups, matrix }: RouteTable, from: number, to: number): number {
+  return matrix[groupByNode[from]! * groups.length + groupByNode[to]!]!
 }
 
 /** Every node a group of its own: `ways` are `nodes × nodes`. */
-export function routesOfPairs(ways: Int32Array): Routes {
-  const size = Math.round(Math.sqrt(ways.length))
-  return { groupOf: Int32Array.from({ length: size }, (_, node) => node), groups: singles(size), ways }
+export function createPairwiseRoutes(matrix: Int32Array): RouteTable {
+  const size = Math.round(Math.sqrt(matrix.length))
+  return {
+    groupByNode: Int32Array.from({ length: size }, (_, node) => node),
+    groups: createSingletonGroups(size),
+    matrix,
+  }
 }
 
-const singles = (size: number) => Array.from({ length: size }, (_, node) => [node])
+const createSingletonGroups = (size: number) => Array.from({ length: size }, (_, node) => [node])
 
-export interface WayOfGroups {
+export interface GroupRoute {
   readonly from: readonly number[]
   readonly to: readonly number[]
-  readonly way: number
+  readonly route: number
 }
 
 /** The ways between two groups, or inside of one, that some node takes: of millions only those that are asked for. */
-export function* usedWays({ groups, ways }: Routes, isAsked: (way: number) => boolean): Generator<WayOfGroups> {
+export function* filterUsedRoutes(
+  { groups, matrix }: RouteTable,
+  filter: (route: number) => boolean,
+): Generator<GroupRoute> {
   const size = groups.length
   for (let a = 0; a < size; a++)
     for (let b = 0; b < size; b++) {
-      const way = ways[a * size + b]!
-      if ((a !== b || groups[a]!.length > 1) && isAsked(way)) yield { from: groups[a]!, to: groups[b]!, way }
+      const route = matrix[a * size + b]!
+      if ((a !== b || groups[a]!.length > 1) && filter(route)) yield { from: groups[a]!, to: groups[b]!, route }
     }
 }
 
 /** Every way that some node takes to another one. */
-export const waysTaken = memo((routes: Routes): ReadonlySet<number> => {
-  const { groups, ways } = routes
-  const taken = new Set<number>()
-  for (let from = 0, at = 0; from < groups.length; from++)
-    for (let to = 0; to < groups.length; to++, at++) if (from !== to || groups[from]!.length > 1) taken.add(ways[at]!)
-  return taken
+export const getDistinctRoutes = memoize((routes: RouteTable): ReadonlySet<number> => {
+  const { groups, matrix } = routes
+  const distinct = new Set<number>()
+  for (let from = 0, index = 0; from < groups.length; from++)
+    for (let to = 0; to < groups.length; to++, index++)
+      if (from !== to || groups[from]!.length > 1) distinct.add(matrix[index]!)
+  return distinct
 })
 
 /** The same with some nodes that nobody sends to, and that send to nobody. */
-export function withoutNodes({ groupOf, groups, ways }: Routes, cutOff: readonly number[], none: number): Routes {
-  if (cutOff.length === 0) return { groupOf, groups, ways }
-  const off = new Set(cutOff)
-  const left = groups.flatMap((nodes, before) => {
-    const others = nodes.filter(node => !off.has(node))
-    return others.length > 0 ? [{ nodes: others, before }] : []
+export function isolateNodes(
+  { groupByNode, groups, matrix }: RouteTable,
+  cutOff: readonly number[],
+  none: number,
+): RouteTable {
+  if (cutOff.length === 0) return { groupByNode, groups, matrix }
+  const isolated = new Set(cutOff)
+  const remaining = groups.flatMap((nodes, oldGroup) => {
+    const connected = nodes.filter(node => !isolated.has(node))
+    return connected.length > 0 ? [{ nodes: connected, oldGroup }] : []
   })
-  const parts = [...left, ...[...off].map(node => ({ nodes: [node], before: undefined }))]
-  const wayOf = (from: number | undefined, to: number | undefined) =>
-    from === undefined || to === undefined ? none : ways[from * groups.length + to]!
-  return routesOfGroups(
-    parts.map(({ nodes }) => nodes),
-    (from, to) => wayOf(parts[from]!.before, parts[to]!.before),
+  const newGroups = [...remaining, ...[...isolated].map(node => ({ nodes: [node], oldGroup: undefined }))]
+  const getOldRoute = (from: number | undefined, to: number | undefined) =>
+    from === undefined || to === undefined ? none : matrix[from * groups.length + to]!
+  return createGroupRoutes(
+    newGroups.map(({ nodes }) => nodes),
+    (from, to) => getOldRoute(newGroups[from]!.oldGroup, newGroups[to]!.oldGroup),
   )
 }
 
-export function routesOfGroups(
+export function createGroupRoutes(
   groups: readonly (readonly number[])[],
-  wayOf: (from: number, to: number) => number,
-): Routes {
-  const groupOf = new Int32Array(groups.reduce((sum, { length }) => sum + length, 0))
-  for (const [group, nodes] of groups.entries()) for (const node of nodes) groupOf[node] = group
-  const ways = new Int32Array(groups.length ** 2)
-  for (let from = 0, at = 0; from < groups.length; from++)
-    for (let to = 0; to < groups.length; to++) ways[at++] = wayOf(from, to)
-  return { groupOf, groups, ways }
+  getGroupRoute: (from: number, to: number) => number,
+): RouteTable {
+  const groupByNode = new Int32Array(groups.reduce((sum, { length }) => sum + length, 0))
+  for (const [group, nodes] of groups.entries()) for (const node of nodes) groupByNode[node] = group
+  const matrix = new Int32Array(groups.length ** 2)
+  for (let from = 0, index = 0; from < groups.length; from++)
+    for (let to = 0; to < groups.length; to++) matrix[index++] = getGroupRoute(from, to)
+  return { groupByNode, groups, matrix }
 }

@@ -1,27 +1,30 @@
 /** Which share of all keys each node has a copy of: from tokens where they are known, else as racks spread them. */
-import type { ClusterView } from '../failure/cluster-view.ts'
-import type { PlacedReplication } from '../ring/cluster-shape.ts'
-import { placeReplicas, replicatedOwnership } from './replica-placement.ts'
+import type { SimulatedCluster } from '../failure/cluster-view.ts'
+import type { RingReplication } from '../ring/cluster-shape.ts'
+import { computeEffectiveOwnership, placeReplicas } from './replica-placement.ts'
 
 /** By node index, 0 to 1. With as many racks as copies each rack holds everything once, evenly among its nodes. */
-export function copyShares({ shape, ring }: ClusterView, replication: PlacedReplication): Float64Array {
-  const owned = ring && replicatedOwnership(placeReplicas(ring, replication))
-  if (owned) return owned
-  const shares = new Float64Array(shape.nodes.length)
-  const spread = (nodes: readonly number[], copies: number) => {
-    for (const node of nodes) shares[node] = Math.min(1, copies / nodes.length)
+export function estimateEffectiveOwnership(
+  { topology, ring }: SimulatedCluster,
+  replication: RingReplication,
+): Float64Array {
+  const ownership = ring && computeEffectiveOwnership(placeReplicas(ring, replication))
+  if (ownership) return ownership
+  const shares = new Float64Array(topology.nodes.length)
+  const spread = (nodes: readonly number[], replicaCount: number) => {
+    for (const node of nodes) shares[node] = Math.min(1, replicaCount / nodes.length)
   }
   if (replication.kind === 'simple') {
-    spread(shape.ownersOfDatacenter.flat(), replication.factor.all)
+    spread(topology.ownersByDatacenter.flat(), replication.rf.total)
     return shares
   }
-  shape.datacenters.forEach((name, datacenter) => {
-    const factor = replication.factors.get(name)?.all ?? 0
-    const racks = shape.ownersOfRack.filter(
-      (owners, rack) => shape.racks[rack]!.datacenter === datacenter && owners.length > 0,
+  topology.datacenters.forEach((name, datacenter) => {
+    const rf = replication.rfByDatacenter.get(name)?.total ?? 0
+    const racks = topology.ownersByRack.filter(
+      (owners, rack) => topology.racks[rack]!.datacenter === datacenter && owners.length > 0,
     )
-    if (racks.length === factor) for (const owners of racks) spread(owners, 1)
-    else spread(shape.ownersOfDatacenter[datacenter]!, factor)
+    if (racks.length === rf) for (const owners of racks) spread(owners, 1)
+    else spread(topology.ownersByDatacenter[datacenter]!, rf)
   })
   return shares
 }

@@ -6,20 +6,20 @@
  * factor - racks repeats were taken; until min(factor, nodes) are taken. Rings are walked once, backwards, keeping
  * racks in the order in which they come next (move to front), so that a far-away rack costs nothing.
  */
-import { memoByKey, memoizeWithKey } from '../../cache/memo.ts'
+import { memoizeByKey, memoizeWithKey } from '../../cache/memo.ts'
 import {
-  type ClusterShape,
-  type PlacedReplication,
+  type ClusterTopology,
+  getReplicationKey,
   type ReplicationFactor,
-  replicationKey,
+  type RingReplication,
 } from '../ring/cluster-shape.ts'
-import { positionOfToken, type TokenRing } from '../ring/token-ring.ts'
+import { findTokenPosition, type TokenRing } from '../ring/token-ring.ts'
 
-export interface Placement {
+export interface ReplicaPlacement {
   readonly ring: TokenRing
-  readonly replication: PlacedReplication
+  readonly replication: RingReplication
   /** Replicas of each range: the same number for all. */
-  readonly copies: number
+  readonly replicaCount: number
   /** Node indexes, `copies` for each position of the ring, in replica order: the first is the primary. */
   readonly replicas: Int32Array
   /** 1 where the replica of the same index is transient; undefined when none is. */
@@ -37,13 +37,13 @@ export interface PlacementPart {
   readonly at: Int32Array
   /** For each position of the whole ring, the position within the part whose replicas its range has. */
   readonly indexOf: Int32Array
-  readonly copies: number
+  readonly replicaCount: number
   /** How many of the copies, from the first on, are full replicas. */
-  readonly full: number
+  readonly fullCount: number
   /** Node indexes, `copies` for each position of the part, in replica order. */
-  readonly members: Int32Array
+  readonly replicas: Int32Array
   /** The ring positions of the tokens at which they were met. */
-  readonly met: Int32Array
+  readonly foundAt: Int32Array
 }
 
 interface PartPositions {
@@ -55,31 +55,31 @@ interface PartPositions {
  * Places the replicas of every range. A datacenter without nodes adds nothing; a factor above the number of nodes takes
  * every node.
  */
-export function placeReplicas(ring: TokenRing, replication: PlacedReplication): Placement {
-  return merged(ring, replication, placementParts(ring, replication))
+export function placeReplicas(ring: TokenRing, replication: RingReplication): ReplicaPlacement {
+  return mergeParts(ring, replication, getPlacementParts(ring, replication))
 }
 
 /**
  * The parts of a placement, one for each datacenter that holds replicas. The same array for the same ring and
  * replication.
  */
-export const placementParts = memoizeWithKey(
-  (ring: TokenRing, replication: PlacedReplication): readonly PlacementPart[] => {
-    const { shape } = ring
+export const getPlacementParts = memoizeWithKey(
+  (ring: TokenRing, replication: RingReplication): readonly PlacementPart[] => {
+    const { topology } = ring
     const parts: PlacementPart[] = []
     if (replication.kind === 'simple') {
-      const part = partPlacement(ring, undefined, replication.factor)
+      const part = getPart(ring, undefined, replication.rf)
       if (part) parts.push(part)
     } else {
-      shape.datacenters.forEach((name, datacenter) => {
-        const factor = replication.factors.get(name)
-        const part = factor && partPlacement(ring, datacenter, factor)
+      topology.datacenters.forEach((name, datacenter) => {
+        const rf = replication.rfByDatacenter.get(name)
+        const part = rf && getPart(ring, datacenter, rf)
         if (part) parts.push(part)
       })
     }
     return parts
   },
-  (ring, replication) => [ring, replicationKey(replication)],
+  (ring, replication) => [ring, getReplicationKey(replication)],
 )
 
 /**
@@ -87,100 +87,102 @@ export const placementParts = memoizeWithKey(
  * replicas where `tellsApart` says that it makes no difference which of them they are. Nothing is kept: what is placed
  * on drawn rings weighs more than all else.
  */
-export function partsToldApart(
+export function computeUncachedParts(
   ring: TokenRing,
-  replication: PlacedReplication,
-  tellsApart: (datacenter: number) => boolean,
+  replication: RingReplication,
+  isDistinguished: (datacenter: number) => boolean,
 ): readonly PlacementPart[] {
-  if (replication.kind === 'simple') return [walk(ring, undefined, replication.factor) ?? []].flat()
-  const first = new Int32Array(ring.owners.length)
-  return ring.shape.datacenters.flatMap((name, datacenter) => {
-    const factor = replication.factors.get(name)
-    if (!factor) return []
-    const part = tellsApart(datacenter)
-      ? walk(ring, datacenter, factor)
-      : standIn(ring.shape, datacenter, factor, first)
+  if (replication.kind === 'simple') return [walkRing(ring, undefined, replication.rf) ?? []].flat()
+  const zeros = new Int32Array(ring.owners.length)
+  return ring.topology.datacenters.flatMap((name, datacenter) => {
+    const rf = replication.rfByDatacenter.get(name)
+    if (!rf) return []
+    const part = isDistinguished(datacenter)
+      ? walkRing(ring, datacenter, rf)
+      : createUniformPart(ring.topology, datacenter, rf, zeros)
     return part ?? []
   })
 }
 
 /** One set of replicas for all ranges; `indexOf`: zeros, as many as there are ranges. */
-function standIn(
-  shape: ClusterShape,
+function createUniformPart(
+  topology: ClusterTopology,
   datacenter: number,
-  factor: ReplicationFactor,
+  rf: ReplicationFactor,
   indexOf: Int32Array,
 ): PlacementPart | undefined {
-  const nodes = shape.ownersOfDatacenter[datacenter]!
-  const copies = Math.min(factor.all, nodes.length)
-  if (copies <= 0) return undefined
+  const nodes = topology.ownersByDatacenter[datacenter]!
+  const replicaCount = Math.min(rf.total, nodes.length)
+  if (replicaCount <= 0) return undefined
   return {
     datacenter,
     at: new Int32Array(1),
     indexOf,
-    copies,
-    full: fullCopies(factor, copies),
-    members: Int32Array.from(nodes.slice(0, copies)),
-    met: new Int32Array(copies),
+    replicaCount,
+    fullCount: countFullReplicas(rf, replicaCount),
+    replicas: Int32Array.from(nodes.slice(0, replicaCount)),
+    foundAt: new Int32Array(replicaCount),
   }
 }
 
 /** Cassandra takes what is missing of the factor from the transient copies. */
-const fullCopies = ({ all, transient }: ReplicationFactor, copies: number) =>
-  copies - Math.max(transient - (all - copies), 0)
+const countFullReplicas = ({ total, transient }: ReplicationFactor, replicaCount: number) =>
+  replicaCount - Math.max(transient - (total - replicaCount), 0)
 
 /** Kept for the life of the ring. */
-const partPlacement = memoizeWithKey(
-  (ring: TokenRing, datacenter: number | undefined, factor: ReplicationFactor): PlacementPart | undefined =>
-    walk(ring, datacenter, factor, knownPositions(ring, datacenter)),
-  (ring, datacenter, { all, transient }) => [ring, `${datacenter}:${all}/${transient}`],
+const getPart = memoizeWithKey(
+  (ring: TokenRing, datacenter: number | undefined, rf: ReplicationFactor): PlacementPart | undefined =>
+    walkRing(ring, datacenter, rf, getPositions(ring, datacenter)),
+  (ring, datacenter, { total, transient }) => [ring, `${datacenter}:${total}/${transient}`],
 )
 
 /** Positions of one part, as the walk needs them: who owns each, and of which group that is. */
-interface WalkedPart {
+interface WalkInput {
   readonly at: Int32Array
   readonly owner: Int32Array
   readonly group: Int32Array
-  readonly copies: number
+  readonly replicaCount: number
   /** How many nodes may be taken of groups that have one already. */
   readonly repeats: number
 }
 
-function walk(
+function walkRing(
   ring: TokenRing,
   datacenter: number | undefined,
-  factor: ReplicationFactor,
-  { at, indexOf } = positionsOf(ring, datacenter),
+  rf: ReplicationFactor,
+  { at, indexOf } = computePositions(ring, datacenter),
 ): PlacementPart | undefined {
-  const { shape, owners } = ring
-  const nodes = datacenter === undefined ? countOwners(shape) : shape.ownersOfDatacenter[datacenter]!.length
-  const copies = Math.min(factor.all, nodes)
-  if (at.length === 0 || copies <= 0) return undefined
+  const { topology, owners } = ring
+  const nodeCount = datacenter === undefined ? countOwners(topology) : topology.ownersByDatacenter[datacenter]!.length
+  const replicaCount = Math.min(rf.total, nodeCount)
+  if (at.length === 0 || replicaCount <= 0) return undefined
   // When every node is taken, or racks do not count, each node is its own group: then nothing is ever a repeat.
-  const byNode = datacenter === undefined || factor.all >= nodes
-  const racks = shape.racks.filter((rack, i) => rack.datacenter === datacenter && shape.ownersOfRack[i]!.length > 0)
+  const byNode = datacenter === undefined || rf.total >= nodeCount
+  const racks = topology.racks.filter(
+    (rack, i) => rack.datacenter === datacenter && topology.ownersByRack[i]!.length > 0,
+  )
   const owner = at.map(position => owners[position]!)
-  const part: WalkedPart = {
+  const part: WalkInput = {
     at,
     owner,
-    group: byNode ? owner : owner.map(node => shape.rackOf[node]!),
-    copies,
-    repeats: byNode ? 0 : Math.max(0, copies - racks.length),
+    group: byNode ? owner : owner.map(node => topology.rackByNode[node]!),
+    replicaCount,
+    repeats: byNode ? 0 : Math.max(0, replicaCount - racks.length),
   }
-  const met = metReplicas(part, byNode ? shape.nodes.length : shape.racks.length)
+  const foundAt = findReplicaPositions(part, byNode ? topology.nodes.length : topology.racks.length)
   return {
     datacenter,
     at,
     indexOf,
-    copies,
-    full: fullCopies(factor, copies),
-    members: met.map(position => owners[position]!),
-    met,
+    replicaCount,
+    fullCount: countFullReplicas(rf, replicaCount),
+    replicas: foundAt.map(position => owners[position]!),
+    foundAt,
   }
 }
 
 /** Groups in the order in which they come next on the ring, as a linked list; -1 ends it. */
-interface NextGroups {
+interface GroupList {
   head: number
   readonly next: Int32Array
   readonly previous: Int32Array
@@ -189,29 +191,29 @@ interface NextGroups {
 }
 
 /** Ring positions of the replicas of every position, in replica order. Twice round, for the ring has no end. */
-function metReplicas(part: WalkedPart, groups: number): Int32Array {
-  const { at, group, copies, repeats } = part
+function findReplicaPositions(part: WalkInput, groupCount: number): Int32Array {
+  const { at, group, replicaCount, repeats } = part
   const size = at.length
-  const empty = () => new Int32Array(groups).fill(-1)
-  const list: NextGroups = { head: -1, next: empty(), previous: empty(), nearest: empty() }
-  const met = new Int32Array(size * copies)
-  const walked: Walk = { list, seenAt: empty(), met, taken: new Int32Array(copies) }
+  const empty = () => new Int32Array(groupCount).fill(-1)
+  const list: GroupList = { head: -1, next: empty(), previous: empty(), nearest: empty() }
+  const foundAt = new Int32Array(size * replicaCount)
+  const state: WalkState = { list, seenAt: empty(), foundAt, taken: new Int32Array(replicaCount) }
   for (let step = 2 * size - 1; step >= 0; step--) {
     const i = step >= size ? step - size : step
-    bringToFront(list, group[i]!, i)
+    moveToFront(list, group[i]!, i)
     if (step >= size) continue
     if (repeats > 0) {
-      takeWithRepeats(part, i, walked)
+      takeWithRepeats(part, i, state)
       continue
     }
     const { next, nearest } = list
-    let from = i * copies
-    for (let g = list.head, end = from + copies; from < end; g = next[g]!) met[from++] = at[nearest[g]!]!
+    let slot = i * replicaCount
+    for (let g = list.head, end = slot + replicaCount; slot < end; g = next[g]!) foundAt[slot++] = at[nearest[g]!]!
   }
-  return met
+  return foundAt
 }
 
-function bringToFront(list: NextGroups, group: number, position: number): void {
+function moveToFront(list: GroupList, group: number, position: number): void {
   const { next, previous, nearest, head } = list
   if (head !== group) {
     if (nearest[group] !== -1) {
@@ -228,105 +230,111 @@ function bringToFront(list: NextGroups, group: number, position: number): void {
   nearest[group] = position
 }
 
-interface Walk {
-  readonly list: NextGroups
+interface WalkState {
+  readonly list: GroupList
   /** The last position whose replicas have a node of the group. */
   readonly seenAt: Int32Array
-  readonly met: Int32Array
+  readonly foundAt: Int32Array
   /** Room for the nodes of one range. */
   readonly taken: Int32Array
 }
 
 /** With fewer racks than copies: nodes as they come while repeats are left, then the racks that are still missing. */
-function takeWithRepeats(part: WalkedPart, i: number, { list, seenAt, met, taken }: Walk): void {
-  const { at, owner, group, copies } = part
+function takeWithRepeats(part: WalkInput, i: number, { list, seenAt, foundAt, taken }: WalkState): void {
+  const { at, owner, group, replicaCount } = part
   const size = at.length
-  const base = i * copies
-  let left = part.repeats
+  const base = i * replicaCount
+  let repeatsLeft = part.repeats
   let count = 0
-  for (let j = i, steps = 0; left > 0 && count < copies && steps < size; steps++, j = j + 1 === size ? 0 : j + 1) {
+  for (
+    let j = i, steps = 0;
+    repeatsLeft > 0 && count < replicaCount && steps < size;
+    steps++, j = j + 1 === size ? 0 : j + 1
+  ) {
     const g = group[j]!
     const node = owner[j]!
     if (seenAt[g] !== i) seenAt[g] = i
     else if (isAmong(taken, count, node)) continue
-    else left--
+    else repeatsLeft--
     taken[count] = node
-    met[base + count++] = at[j]!
+    foundAt[base + count++] = at[j]!
   }
-  for (let g = list.head; count < copies && g !== -1; g = list.next[g]!)
-    if (seenAt[g] !== i) met[base + count++] = at[list.nearest[g]!]!
+  for (let g = list.head; count < replicaCount && g !== -1; g = list.next[g]!)
+    if (seenAt[g] !== i) foundAt[base + count++] = at[list.nearest[g]!]!
 }
-function countOwners(shape: ClusterShape): number {
-  return shape.ownersOfDatacenter.reduce((sum, nodes) => sum + nodes.length, 0)
+function countOwners(topology: ClusterTopology): number {
+  return topology.ownersByDatacenter.reduce((sum, nodes) => sum + nodes.length, 0)
 }
 
 /** The same for all factors of a datacenter. */
-const knownPositions = memoByKey(positionsOf)
+const getPositions = memoizeByKey(computePositions)
 
-function positionsOf(ring: TokenRing, datacenter: number | undefined): PartPositions {
-  const { owners, shape } = ring
+function computePositions(ring: TokenRing, datacenter: number | undefined): PartPositions {
+  const { owners, topology } = ring
   const at = new Int32Array(owners.length)
   const indexOf = new Int32Array(owners.length)
   let size = 0
   for (let i = 0; i < owners.length; i++) {
     indexOf[i] = size
-    if (datacenter === undefined || shape.datacenterOf[owners[i]!] === datacenter) at[size++] = i
+    if (datacenter === undefined || topology.datacenterByNode[owners[i]!] === datacenter) at[size++] = i
   }
   for (let i = owners.length - 1; i >= 0 && indexOf[i] === size; i--) indexOf[i] = 0
   return { at: at.slice(0, size), indexOf }
 }
 
 /** Replicas of all parts, interleaved in the order in which the walk meets them. */
-function merged(ring: TokenRing, replication: PlacedReplication, parts: readonly PlacementPart[]): Placement {
+function mergeParts(ring: TokenRing, replication: RingReplication, parts: readonly PlacementPart[]): ReplicaPlacement {
   const size = ring.owners.length
-  const copies = parts.reduce((sum, part) => sum + part.copies, 0)
-  const replicas = new Int32Array(size * copies)
-  const transient = parts.some(part => part.full < part.copies) ? new Uint8Array(size * copies) : undefined
-  const distances = new Int32Array(copies)
+  const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
+  const replicas = new Int32Array(size * replicaCount)
+  const transient = parts.some(part => part.fullCount < part.replicaCount)
+    ? new Uint8Array(size * replicaCount)
+    : undefined
+  const distances = new Int32Array(replicaCount)
   for (let i = 0; i < size; i++) {
-    const base = i * copies
+    const base = i * replicaCount
     let count = 0
     for (const part of parts) {
-      const from = part.indexOf[i]! * part.copies
-      for (let c = 0; c < part.copies; c++) {
-        const position = part.met[from + c]!
-        const place = makeRoom(distances, count++, position >= i ? position - i : position - i + size)
-        insertAt(replicas, base + place, base + count - 1, ring.owners[position]!)
-        if (transient) insertAt(transient, base + place, base + count - 1, c >= part.full ? 1 : 0)
+      const offset = part.indexOf[i]! * part.replicaCount
+      for (let c = 0; c < part.replicaCount; c++) {
+        const position = part.foundAt[offset + c]!
+        const index = insertSorted(distances, count++, position >= i ? position - i : position - i + size)
+        insertValue(replicas, base + index, base + count - 1, ring.owners[position]!)
+        if (transient) insertValue(transient, base + index, base + count - 1, c >= part.fullCount ? 1 : 0)
       }
     }
   }
-  return { ring, replication, copies, replicas, transient }
+  return { ring, replication, replicaCount, replicas, transient }
 }
 
 /** Values from `at` on move by one, the last of them to `end`. */
-function insertAt(values: Int32Array | Uint8Array, at: number, end: number, value: number): void {
-  for (let k = end; k > at; k--) values[k] = values[k - 1]!
-  values[at] = value
+function insertValue(values: Int32Array | Uint8Array, index: number, end: number, value: number): void {
+  for (let k = end; k > index; k--) values[k] = values[k - 1]!
+  values[index] = value
 }
 
 /** Puts a distance in its place among the first `count`, which are ascending; the place. */
-function makeRoom(distances: Int32Array, count: number, distance: number): number {
-  let place = count
-  while (place > 0 && distances[place - 1]! > distance) {
-    distances[place] = distances[place - 1]!
-    place--
+function insertSorted(distances: Int32Array, count: number, distance: number): number {
+  let index = count
+  while (index > 0 && distances[index - 1]! > distance) {
+    distances[index] = distances[index - 1]!
+    index--
   }
-  distances[place] = distance
-  return place
+  distances[index] = distance
+  return index
 }
 
 /** Node indexes that hold the key with this token, in replica order. */
-export function replicasOfToken(placement: Placement, token: bigint): readonly number[] {
-  const position = positionOfToken(placement.ring, token)
-  return position < 0 ? [] : replicasOfPosition(placement, position)
+export function getTokenReplicas(placement: ReplicaPlacement, token: bigint): readonly number[] {
+  const position = findTokenPosition(placement.ring, token)
+  return position < 0 ? [] : getPositionReplicas(placement, position)
 }
 
-export function replicasOfPosition(placement: Placement, position: number): readonly number[] {
-  return [...placement.replicas.subarray(position * placement.copies, (position + 1) * placement.copies)]
+export function getPositionReplicas(placement: ReplicaPlacement, position: number): readonly number[] {
+  return [...placement.replicas.subarray(position * placement.replicaCount, (position + 1) * placement.replicaCount)]
 }
 
-export interface PlacedRange {
+export interface ReplicatedRange {
   /** Exclusive; the first range's lies at the end of the ring and wraps. */
   readonly after: bigint
   readonly upTo: bigint
@@ -335,12 +343,12 @@ export interface PlacedRange {
 }
 
 /** Every range of the ring with the names of its replicas, ascending by token. */
-export function* placedRanges(placement: Placement): Generator<PlacedRange> {
-  const { ring, copies, replicas } = placement
-  const { tokens, shape } = ring
+export function* listReplicatedRanges(placement: ReplicaPlacement): Generator<ReplicatedRange> {
+  const { ring, replicaCount, replicas } = placement
+  const { tokens, topology } = ring
   for (let i = 0; i < tokens.length; i++) {
     const names: string[] = []
-    for (let c = 0; c < copies; c++) names.push(shape.nodes[replicas[i * copies + c]!]!.name)
+    for (let c = 0; c < replicaCount; c++) names.push(topology.nodes[replicas[i * replicaCount + c]!]!.name)
     yield { after: tokens[i === 0 ? tokens.length - 1 : i - 1]!, upTo: tokens[i]!, replicas: names }
   }
 }
@@ -348,12 +356,12 @@ export function* placedRanges(placement: Placement): Generator<PlacedRange> {
 /**
  * Share of the ring, 0 to 1, that each node replicates (transient copies too); undefined without a known ring width.
  */
-export function replicatedOwnership(placement: Placement): Float64Array | undefined {
-  const { ring, copies, replicas } = placement
+export function computeEffectiveOwnership(placement: ReplicaPlacement): Float64Array | undefined {
+  const { ring, replicaCount, replicas } = placement
   if (!ring.shares) return undefined
-  const owned = new Float64Array(ring.shape.nodes.length)
-  for (let i = 0; i < replicas.length; i++) owned[replicas[i]!]! += ring.shares[Math.floor(i / copies)]!
-  return owned
+  const ownership = new Float64Array(ring.topology.nodes.length)
+  for (let i = 0; i < replicas.length; i++) ownership[replicas[i]!]! += ring.shares[Math.floor(i / replicaCount)]!
+  return ownership
 }
 
 function isAmong(nodes: Int32Array, count: number, node: number): boolean {

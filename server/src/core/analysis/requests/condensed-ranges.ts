@@ -5,40 +5,40 @@
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
-import { type ReachWithin, replicasMissed } from '../network/passed-on-writes.ts'
+import { countMissedReplicas, type ForwarderReach } from '../network/passed-on-writes.ts'
 import type { RangeState } from '../replicas/range-states.ts'
 import type { PlacementPart } from '../replicas/replica-placement.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
+import type { ClusterTopology } from '../ring/cluster-shape.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
-import { type Deviations, deviations, kindsOfRanges } from './deviating-coordinators.ts'
-import { isPassedOn } from './request-checks.ts'
-import { type TouchedNodes, touchedNodes } from './touched-nodes.ts'
-import type { CoordinatorClass, JudgedRequest } from './verdict-of-ranges.ts'
+import { createRangeClassifier, getReachDeviations, type ReachDeviations } from './deviating-coordinators.ts'
+import { isForwardedWrite } from './request-checks.ts'
+import { type AffectedNodes, getAffectedNodes } from './touched-nodes.ts'
+import type { CoordinatorClass, RangeRequest } from './verdict-of-ranges.ts'
 
 export interface CondensedRanges {
   readonly states: readonly RangeState[]
   /** The state of each ring position. */
-  readonly stateOf: Int32Array
+  readonly stateByPosition: Int32Array
   /** For every state, whatever some coordinator of all sees one of these sees. */
   readonly groups: readonly CoordinatorClass[]
 }
 
 /** As many coordinators as this are asked one by one. */
-export const fewCoordinators = 12
+export const maxUncondensedGroups = 12
 
 /**
  * Undefined where it gains nothing, and where one coordinator must serve the whole ring: then each is asked by itself.
  */
-export function condensedRanges(
+export function condenseRanges(
   ring: TokenRing,
   parts: readonly PlacementPart[],
-  { groups, atRest }: Coordinators,
-  request: JudgedRequest,
+  { groups, healthyGroups }: CoordinatorSets,
+  request: RangeRequest,
 ): CondensedRanges | undefined {
-  const { operation, checks } = request
-  if (groups.length <= fewCoordinators || operation === 'scan' || operation === 'truncate') return undefined
-  const passesOn = isPassedOn(checks) ? groups[0]!.passesOn : undefined
-  return condenseAfterFailure(ring, parts, { groups, atRest, passesOn }, request)
+  const { operation, requirements } = request
+  if (groups.length <= maxUncondensedGroups || operation === 'scan' || operation === 'truncate') return undefined
+  const forwarderReach = isForwardedWrite(requirements) ? groups[0]!.forwarderReach : undefined
+  return condenseAfterFailure(ring, parts, { groups, healthyGroups, forwarderReach }, request)
 }
 
 /** Keyed by the coordinators or, for forwarded writes, by their forwarders. `atRest` only saves time. */
@@ -46,306 +46,322 @@ const condenseAfterFailure = memoizeWithKey(
   (
     ring: TokenRing,
     parts: readonly PlacementPart[],
-    { groups, atRest, passesOn }: Coordinators & Pick<Condensing, 'passesOn'>,
-    request: JudgedRequest,
+    { groups, healthyGroups, forwarderReach }: CoordinatorSets & Pick<CondenseOptions, 'forwarderReach'>,
+    request: RangeRequest,
   ): CondensedRanges | undefined => {
-    const healthy = atRest && atRest !== groups ? condensedRanges(ring, parts, { groups: atRest }, request) : undefined
-    const touched = healthy && touchedByLoss(ring, parts, groups, atRest!)
-    return condense(ring, parts, groups, { passesOn, ...(touched ? { healthy, touched } : {}) })
+    const healthy =
+      healthyGroups && healthyGroups !== groups
+        ? condenseRanges(ring, parts, { groups: healthyGroups }, request)
+        : undefined
+    const affected = healthy && findAffectedNodes(ring, parts, groups, healthyGroups!)
+    return buildCondensedRanges(ring, parts, groups, { forwarderReach, ...(affected ? { healthy, affected } : {}) })
   },
-  (_ring, parts, { groups, passesOn }) => [parts, passesOn ?? groups],
+  (_ring, parts, { groups, forwarderReach }) => [parts, forwarderReach ?? groups],
 )
 
 /** Who is left to coordinate, and who does with nothing lost, where that is known. */
-export interface Coordinators {
+export interface CoordinatorSets {
   readonly groups: readonly CoordinatorClass[]
-  readonly atRest?: readonly CoordinatorClass[] | undefined
+  readonly healthyGroups?: readonly CoordinatorClass[] | undefined
 }
 
 /** Undefined where some range may have no coordinator that sees its replicas as most do: then any may matter. */
-function touchedByLoss(
-  { shape }: TokenRing,
+function findAffectedNodes(
+  { topology }: TokenRing,
   parts: readonly PlacementPart[],
   groups: readonly CoordinatorClass[],
-  atRest: readonly CoordinatorClass[],
-): TouchedNodes | undefined {
-  const views = [deviations(shape.nodes.length, atRest), deviations(shape.nodes.length, groups)]
-  const copies = parts.reduce((sum, part) => sum + part.copies, 0)
-  const most = Math.max(...views.map(({ mostOthers }) => mostOthers))
-  return copies * most < Math.min(groups.length, atRest.length)
-    ? touchedNodes(atRest, groups, views[0]!.usual)
+  healthyGroups: readonly CoordinatorClass[],
+): AffectedNodes | undefined {
+  const views = [
+    getReachDeviations(topology.nodes.length, healthyGroups),
+    getReachDeviations(topology.nodes.length, groups),
+  ]
+  const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
+  const maxDeviations = Math.max(...views.map(({ maxDeviants }) => maxDeviants))
+  return replicaCount * maxDeviations < Math.min(groups.length, healthyGroups.length)
+    ? getAffectedNodes(healthyGroups, groups, views[0]!.majority)
     : undefined
 }
 
-interface Condensing {
-  readonly passesOn: ReachWithin | undefined
+interface CondenseOptions {
+  readonly forwarderReach: ForwarderReach | undefined
   /** With nothing lost; ranges without a touched node are seen as they were. */
   readonly healthy?: CondensedRanges | undefined
-  readonly touched?: TouchedNodes
+  readonly affected?: AffectedNodes
 }
 
-function condense(
+function buildCondensedRanges(
   ring: TokenRing,
   parts: readonly PlacementPart[],
   groups: readonly CoordinatorClass[],
-  { passesOn, ...before }: Condensing,
+  { forwarderReach, ...previous }: CondenseOptions,
 ): CondensedRanges | undefined {
-  const codes = countCodes(ring, parts)
-  if (!codes) return undefined
-  const views = deviations(ring.shape.nodes.length, groups)
-  const found = seenStates()
-  const chosen = new Set<number>()
-  const look = lookAt(views, groups, passesOn && missedWeight(ring.shape, passesOn))
-  const kindOf = kindsOfRanges(ring.shape, views, passesOn !== undefined)
-  const stateOfKind = new Map<number, number>()
-  const stateAt = (members: Int32Array, position: number) => {
-    const kind = kindOf(members)
-    const alike = stateOfKind.get(kind)
-    if (alike !== undefined) return alike
-    const seen = look(members, codes)
-    const state = found.numberOf(seen, position)
-    if (found.all[state]!.position === position) for (const group of seen.examples()) chosen.add(group)
-    if (kind >= 0) stateOfKind.set(kind, state)
+  const encoder = createCountEncoder(ring, parts)
+  if (!encoder) return undefined
+  const views = getReachDeviations(ring.topology.nodes.length, groups)
+  const table = createStateTable()
+  const representatives = new Set<number>()
+  const observe = createObserver(views, groups, forwarderReach && createMissedWeight(ring.topology, forwarderReach))
+  const getKind = createRangeClassifier(ring.topology, views, forwarderReach !== undefined)
+  const stateByKind = new Map<number, number>()
+  const getState = (replicas: Int32Array, position: number) => {
+    const kind = getKind(replicas)
+    const cached = stateByKind.get(kind)
+    if (cached !== undefined) return cached
+    const observation = observe(replicas, encoder)
+    const state = table.intern(observation, position)
+    if (table.states[state]!.position === position)
+      for (const group of observation.listExamples()) representatives.add(group)
+    if (kind >= 0) stateByKind.set(kind, state)
     return state
   }
-  const stateOf = statesByPosition(codes.membersAt, stateAt, before, ring.owners.length)
-  for (let position = 0; position < stateOf.length; position++)
-    found.all[stateOf[position]!]!.share += ring.shares ? ring.shares[position]! : 1 / ring.owners.length
-  const states = found.all.map(({ share, position }): RangeState => {
-    const members = [...codes.membersAt(position)]
-    return { share, position, members, full: members.map((_, i) => codes.full[i]!) }
+  const stateByPosition = assignStates(encoder.getReplicas, getState, previous, ring.owners.length)
+  for (let position = 0; position < stateByPosition.length; position++)
+    table.states[stateByPosition[position]!]!.share += ring.shares ? ring.shares[position]! : 1 / ring.owners.length
+  const states = table.states.map(({ share, position }): RangeState => {
+    const replicas = [...encoder.getReplicas(position)]
+    return { share, position, replicas, isFull: replicas.map((_, i) => encoder.isFull[i]!) }
   })
-  return { states, stateOf, groups: [...chosen].sort((a, b) => a - b).map(group => groups[group]!) }
+  return { states, stateByPosition, groups: [...representatives].sort((a, b) => a - b).map(group => groups[group]!) }
 }
 
 /** Looks only at ranges that may not be seen as they were with nothing lost, and once at each state that is kept. */
-function statesByPosition(
-  membersAt: CountCodes['membersAt'],
-  stateAt: (members: Int32Array, position: number) => number,
-  { healthy, touched }: Omit<Condensing, 'passesOn'>,
+function assignStates(
+  getReplicas: CountEncoder['getReplicas'],
+  getState: (replicas: Int32Array, position: number) => number,
+  { healthy, affected }: Omit<CondenseOptions, 'forwarderReach'>,
   size: number,
 ): Int32Array {
-  const stateOf = new Int32Array(size)
+  const stateByPosition = new Int32Array(size)
   /** States by those that they were. */
-  const kept = new Int32Array(healthy ? healthy.states.length : 0).fill(-1)
+  const newStates = new Int32Array(healthy ? healthy.states.length : 0).fill(-1)
   for (let position = 0; position < size; position++) {
-    const members = membersAt(position)
-    const was = healthy && touched && !isAnyOf(touched, members) ? healthy.stateOf[position]! : -1
-    const known = was < 0 ? -1 : kept[was]!
-    const state = known < 0 ? stateAt(members, position) : known
-    if (was >= 0) kept[was] = state
-    stateOf[position] = state
+    const replicas = getReplicas(position)
+    const oldState = healthy && affected && !hasMarkedNode(affected, replicas) ? healthy.stateByPosition[position]! : -1
+    const reused = oldState < 0 ? -1 : newStates[oldState]!
+    const state = reused < 0 ? getState(replicas, position) : reused
+    if (oldState >= 0) newStates[oldState] = state
+    stateByPosition[position] = state
   }
-  return stateOf
+  return stateByPosition
 }
 
-function isAnyOf(marked: Uint8Array, nodes: Int32Array): boolean {
+function hasMarkedNode(marked: Uint8Array, nodes: Int32Array): boolean {
   for (let i = 0; i < nodes.length; i++) if (marked[nodes[i]!]) return true
   return false
 }
 
-interface SeenState {
+interface InternedState {
   readonly placed: number
   readonly counts: Float64Array
   /** The first one. */
   readonly position: number
-  readonly number: number
+  readonly id: number
   share: number
 }
 
 /** Ranges by what is seen of them. Hundreds of thousands are asked for: a text for each would be most of the work. */
-function seenStates() {
-  const all: SeenState[] = []
-  const byHash = new Map<number, SeenState[]>()
+function createStateTable() {
+  const states: InternedState[] = []
+  const byHash = new Map<number, InternedState[]>()
   return {
-    all: all as readonly SeenState[],
-    numberOf({ placed, counts, length }: Look, position: number): number {
+    states: states as readonly InternedState[],
+    intern({ placed, counts, length }: Observation, position: number): number {
       let hash = placed | 0
       for (let i = 0; i < length; i++) hash = (Math.imul(hash, 31) + counts[i]!) | 0
-      const alike = byHash.get(hash)
-      const same = alike?.find(each => {
-        if (each.placed !== placed || each.counts.length !== length) return false
-        for (let i = 0; i < length; i++) if (each.counts[i] !== counts[i]) return false
+      const bucket = byHash.get(hash)
+      const existing = bucket?.find(candidate => {
+        if (candidate.placed !== placed || candidate.counts.length !== length) return false
+        for (let i = 0; i < length; i++) if (candidate.counts[i] !== counts[i]) return false
         return true
       })
-      if (same) return same.number
-      const made = { placed, counts: counts.slice(0, length), position, share: 0, number: all.length }
-      all.push(made)
-      if (alike) alike.push(made)
-      else byHash.set(hash, [made])
-      return made.number
+      if (existing) return existing.id
+      const state = { placed, counts: counts.slice(0, length), position, share: 0, id: states.length }
+      states.push(state)
+      if (bucket) bucket.push(state)
+      else byHash.set(hash, [state])
+      return state.id
     },
   }
 }
 
-interface CountCodes {
+interface CountEncoder {
   /** The same array each time. */
-  membersAt(position: number): Int32Array
-  readonly full: readonly boolean[]
+  getReplicas(position: number): Int32Array
+  readonly isFull: readonly boolean[]
   /** What a live replica adds to the number that stands for all counts, by its place among the members and its node. */
-  weightOf(place: number, node: number): number
+  getWeight(index: number, node: number): number
   /** What one live replica of a datacenter adds, full or not. */
-  weightIn(datacenter: number): number
+  getDatacenterWeight(datacenter: number): number
 }
 
 /** Counts of live and of full live replicas for each datacenter as one number; undefined where that gets too large. */
-function countCodes({ shape }: TokenRing, parts: readonly PlacementPart[]): CountCodes | undefined {
-  const copies = parts.reduce((sum, part) => sum + part.copies, 0)
-  const full = parts.flatMap(part => Array.from({ length: part.copies }, (_, copy) => copy < part.full))
-  const isTransient = full.includes(false)
-  const digits = isTransient ? 2 * shape.datacenters.length : shape.datacenters.length
-  if ((copies + 1) ** digits > 2 ** 50) return undefined
-  const powers = Array.from({ length: digits }, (_, digit) => (copies + 1) ** digit)
-  const members = new Int32Array(copies)
+function createCountEncoder({ topology }: TokenRing, parts: readonly PlacementPart[]): CountEncoder | undefined {
+  const replicaCount = parts.reduce((sum, part) => sum + part.replicaCount, 0)
+  const isFull = parts.flatMap(part =>
+    Array.from({ length: part.replicaCount }, (_, replica) => replica < part.fullCount),
+  )
+  const hasTransient = isFull.includes(false)
+  const digits = hasTransient ? 2 * topology.datacenters.length : topology.datacenters.length
+  if ((replicaCount + 1) ** digits > 2 ** 50) return undefined
+  const powers = Array.from({ length: digits }, (_, digit) => (replicaCount + 1) ** digit)
+  const replicas = new Int32Array(replicaCount)
   return {
-    full,
-    membersAt(position) {
-      let place = 0
+    isFull,
+    getReplicas(position) {
+      let index = 0
       for (const part of parts) {
-        const from = part.indexOf[position]! * part.copies
-        for (let copy = 0; copy < part.copies; copy++) members[place++] = part.members[from + copy]!
+        const offset = part.indexOf[position]! * part.replicaCount
+        for (let replica = 0; replica < part.replicaCount; replica++)
+          replicas[index++] = part.replicas[offset + replica]!
       }
-      return members
+      return replicas
     },
-    weightIn: datacenter => powers[datacenter]!,
-    weightOf(place, node) {
-      const datacenter = shape.datacenterOf[node]!
+    getDatacenterWeight: datacenter => powers[datacenter]!,
+    getWeight(index, node) {
+      const datacenter = topology.datacenterByNode[node]!
       const alive = powers[datacenter]!
-      return isTransient && full[place] ? alive + powers[shape.datacenters.length + datacenter]! : alive
+      return hasTransient && isFull[index] ? alive + powers[topology.datacenters.length + datacenter]! : alive
     },
   }
 }
 
 /** What all groups see of one range. The same object each time: good until the next question. */
-interface Look {
+interface Observation {
   /** All replicas, as their weights add up. */
   placed: number
   /** The different counts that some group sees, ascending, twice each and one more for groups with the trait. */
   readonly counts: Float64Array
   length: number
   /** One group for each of the counts. */
-  examples(): readonly number[]
+  listExamples(): readonly number[]
 }
 
 /** What those replicas weigh that a coordinator reaches, and that miss its write as others pass it on. */
-type MissedWeight = (members: Int32Array, reaches: Uint8Array, codes: CountCodes) => number
+type MissedWeight = (replicas: Int32Array, reaches: Uint8Array, encoder: CountEncoder) => number
 
-function missedWeight({ datacenters, datacenterOf }: ClusterShape, passesOn: ReachWithin): MissedWeight {
-  return (members, reaches, codes) => {
+function createMissedWeight(
+  { datacenters, datacenterByNode }: ClusterTopology,
+  forwarderReach: ForwarderReach,
+): MissedWeight {
+  return (replicas, reaches, encoder) => {
     let weight = 0
     for (let datacenter = 0; datacenter < datacenters.length; datacenter++)
-      weight += codes.weightIn(datacenter) * replicasMissed(datacenter, members, { reaches, passesOn }, datacenterOf)
+      weight +=
+        encoder.getDatacenterWeight(datacenter) *
+        countMissedReplicas(datacenter, replicas, { reaches, forwarderReach }, datacenterByNode)
     return weight
   }
 }
 
-function lookAt(
-  views: Deviations,
+function createObserver(
+  views: ReachDeviations,
   groups: readonly CoordinatorClass[],
-  missed: MissedWeight | undefined,
-): (members: Int32Array, codes: CountCodes) => Look {
-  const { trait, usual } = views
-  const withTrait = trait.reduce((sum, each) => sum + each, 0)
-  const changes = changeCounter(views, groups.length)
-  const { touched, change, times } = changes
+  getMissed: MissedWeight | undefined,
+): (replicas: Int32Array, encoder: CountEncoder) => Observation {
+  const { hasBatchlog, majority } = views
+  const batchlogGroups = hasBatchlog.reduce((sum, flag) => sum + flag, 0)
+  const counter = createDeviationCounter(views, groups.length)
+  const { deviating, delta, hits } = counter
   /** A group that sees the count; -1 and -2 stand for the rest, without the trait and with it. */
   const example = new Int32Array(groups.length + 2)
-  const seen: Look = {
+  const observation: Observation = {
     placed: 0,
     counts: new Float64Array(groups.length + 2),
     length: 0,
-    examples() {
-      const taken = new Set(touched.subarray(0, changes.length))
-      return Array.from(example.subarray(0, seen.length), group =>
-        group >= 0 ? group : trait.findIndex((value, other) => value === -1 - group && !taken.has(other)),
+    listExamples() {
+      const taken = new Set(deviating.subarray(0, counter.length))
+      return Array.from(example.subarray(0, observation.length), group =>
+        group >= 0 ? group : hasBatchlog.findIndex((value, other) => value === -1 - group && !taken.has(other)),
       )
     },
   }
-  const { counts } = seen
-  const note = (count: number, group: number) => {
-    let at = seen.length
-    while (at > 0 && counts[at - 1]! > count) at--
-    if (at === 0 || counts[at - 1] !== count) {
-      for (let i = seen.length; i > at; i--) {
+  const { counts } = observation
+  const record = (count: number, group: number) => {
+    let slot = observation.length
+    while (slot > 0 && counts[slot - 1]! > count) slot--
+    if (slot === 0 || counts[slot - 1] !== count) {
+      for (let i = observation.length; i > slot; i--) {
         counts[i] = counts[i - 1]!
         example[i] = example[i - 1]!
       }
-      counts[at] = count
-      seen.length++
-    } else at--
-    example[at] = group
+      counts[slot] = count
+      observation.length++
+    } else slot--
+    example[slot] = group
   }
-  return (members, codes) => {
-    changes.count(members, codes)
-    const { base, length } = changes
-    seen.placed = changes.placed
-    seen.length = 0
-    let touchedWithTrait = 0
+  return (replicas, encoder) => {
+    counter.count(replicas, encoder)
+    const { base, length } = counter
+    observation.placed = counter.placed
+    observation.length = 0
+    let deviatingWithBatchlog = 0
     for (let i = 0; i < length; i++) {
-      const group = touched[i]!
-      touchedWithTrait += trait[group]!
+      const group = deviating[i]!
+      deviatingWithBatchlog += hasBatchlog[group]!
       // The only replica that is reached passes the write on to itself.
-      const misses = missed && (base > 0 || times[group]! > 1) ? missed(members, groups[group]!.reaches, codes) : 0
-      note((base + change[group]! - misses) * 2 + trait[group]!, group)
+      const misses =
+        getMissed && (base > 0 || hits[group]! > 1) ? getMissed(replicas, groups[group]!.reaches, encoder) : 0
+      record((base + delta[group]! - misses) * 2 + hasBatchlog[group]!, group)
     }
     // The rest sees what most see.
-    const takingOfRest = base - (missed && base > 0 ? missed(members, usual, codes) : 0)
-    if (groups.length - withTrait > length - touchedWithTrait) note(takingOfRest * 2, -1)
-    if (withTrait > touchedWithTrait) note(takingOfRest * 2 + 1, -2)
-    return seen
+    const majorityCount = base - (getMissed && base > 0 ? getMissed(replicas, majority, encoder) : 0)
+    if (groups.length - batchlogGroups > length - deviatingWithBatchlog) record(majorityCount * 2, -1)
+    if (batchlogGroups > deviatingWithBatchlog) record(majorityCount * 2 + 1, -2)
+    return observation
   }
 }
 
 /** Counts for one range after the other, in the same arrays. */
-interface Changes {
-  count(members: Int32Array, codes: CountCodes): void
+interface DeviationCounter {
+  count(replicas: Int32Array, encoder: CountEncoder): void
   /** All replicas, and those that most groups reach, as their weights add up. */
   placed: number
   base: number
   /** So many groups see some replica otherwise: the first of `touched`. */
   length: number
-  readonly touched: Int32Array
+  readonly deviating: Int32Array
   /** By group: by how much its sum differs, and how many replicas it sees otherwise. */
-  readonly change: Float64Array
-  readonly times: Uint8Array
+  readonly delta: Float64Array
+  readonly hits: Uint8Array
 }
 
-function changeCounter({ usual, others, from }: Deviations, size: number): Changes {
-  const touched = new Int32Array(size)
-  const change = new Float64Array(size)
-  const times = new Uint8Array(size)
-  const changes: Changes = {
+function createDeviationCounter({ majority, deviants, starts }: ReachDeviations, size: number): DeviationCounter {
+  const deviating = new Int32Array(size)
+  const delta = new Float64Array(size)
+  const hits = new Uint8Array(size)
+  const counter: DeviationCounter = {
     placed: 0,
     base: 0,
     length: 0,
-    touched,
-    change,
-    times,
-    count(members, codes) {
-      for (let i = 0; i < changes.length; i++) times[touched[i]!] = 0
+    deviating,
+    delta,
+    hits,
+    count(replicas, encoder) {
+      for (let i = 0; i < counter.length; i++) hits[deviating[i]!] = 0
       let placed = 0
       let base = 0
       let length = 0
-      for (let place = 0; place < members.length; place++) {
-        const node = members[place]!
-        const weight = codes.weightOf(place, node)
+      for (let index = 0; index < replicas.length; index++) {
+        const node = replicas[index]!
+        const weight = encoder.getWeight(index, node)
         placed += weight
-        if (usual[node]) base += weight
-        const difference = usual[node] ? -weight : weight
-        for (let at = from[node]!; at < from[node + 1]!; at++) {
-          const group = others[at]!
-          if (times[group] === 0) {
-            touched[length++] = group
-            change[group] = 0
+        if (majority[node]) base += weight
+        const difference = majority[node] ? -weight : weight
+        for (let entry = starts[node]!; entry < starts[node + 1]!; entry++) {
+          const group = deviants[entry]!
+          if (hits[group] === 0) {
+            deviating[length++] = group
+            delta[group] = 0
           }
-          times[group]!++
-          change[group]! += difference
+          hits[group]!++
+          delta[group]! += difference
         }
       }
-      changes.placed = placed
-      changes.base = base
-      changes.length = length
+      counter.placed = placed
+      counter.base = base
+      counter.length = length
     },
   }
-  return changes
+  return counter
 }

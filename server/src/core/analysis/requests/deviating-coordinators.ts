@@ -1,78 +1,81 @@
 /** Which coordinators see a node otherwise than most do, and which ranges that makes alike. */
 import { memoizeWithKey } from '../../cache/memo.ts'
-import type { ClusterShape } from '../ring/cluster-shape.ts'
+import type { ClusterTopology } from '../ring/cluster-shape.ts'
 import type { CoordinatorClass } from './verdict-of-ranges.ts'
 
-export interface Deviations {
+export interface ReachDeviations {
   /** 1 for a node that most groups reach. */
-  readonly usual: Uint8Array
+  readonly majority: Uint8Array
   /** The groups that see a node otherwise than most: from `from[node]` to `from[node + 1]`. */
-  readonly others: Int32Array
-  readonly from: Int32Array
+  readonly deviants: Int32Array
+  readonly starts: Int32Array
   /** Of one node. */
-  readonly mostOthers: number
+  readonly maxDeviants: number
   /** 1 for a group that finds two nodes for a batchlog. */
-  readonly trait: Uint8Array
+  readonly hasBatchlog: Uint8Array
 }
 
-export const deviations = memoizeWithKey(
-  (nodes: number, groups: readonly CoordinatorClass[]): Deviations => {
-    const usual = new Uint8Array(nodes)
-    const from = new Int32Array(nodes + 1)
-    const others: number[] = []
-    let mostOthers = 0
-    for (let node = 0; node < nodes; node++) {
+export const getReachDeviations = memoizeWithKey(
+  (nodeCount: number, groups: readonly CoordinatorClass[]): ReachDeviations => {
+    const majority = new Uint8Array(nodeCount)
+    const starts = new Int32Array(nodeCount + 1)
+    const deviants: number[] = []
+    let maxDeviants = 0
+    for (let node = 0; node < nodeCount; node++) {
       let reached = 0
       for (const { reaches } of groups) reached += reaches[node]!
-      const most = reached * 2 > groups.length ? 1 : 0
-      usual[node] = most
-      if (reached !== most * groups.length)
+      const majorityBit = reached * 2 > groups.length ? 1 : 0
+      majority[node] = majorityBit
+      if (reached !== majorityBit * groups.length)
         for (let group = 0; group < groups.length; group++)
-          if (groups[group]!.reaches[node] !== most) others.push(group)
-      from[node + 1] = others.length
-      mostOthers = Math.max(mostOthers, others.length - from[node]!)
+          if (groups[group]!.reaches[node] !== majorityBit) deviants.push(group)
+      starts[node + 1] = deviants.length
+      maxDeviants = Math.max(maxDeviants, deviants.length - starts[node]!)
     }
-    const trait = Uint8Array.from(groups, each => Number(each.localAlive >= Math.min(2, each.localNodes)))
-    return { usual, others: Int32Array.from(others), from, mostOthers, trait }
+    const hasBatchlog = Uint8Array.from(groups, group => Number(group.localAlive >= Math.min(2, group.localNodes)))
+    return { majority, deviants: Int32Array.from(deviants), starts, maxDeviants, hasBatchlog }
   },
   (_nodes, groups) => [groups],
 )
 
 interface NodeKinds {
   /** Equal for nodes of one datacenter that as many groups, with the trait and without, see in the same way. */
-  readonly kindOf: Int32Array
-  readonly kinds: number
+  readonly kindByNode: Int32Array
+  readonly kindCount: number
   /** `nodes × nodes`, 1 where some group deviates on both. */
-  readonly together: Uint8Array
+  readonly conflicts: Uint8Array
 }
 
 /** Entries of `together`, and steps to fill it. Beyond that a mesh is not sparse, and few ranges would gain. */
-const mostPairs = 1 << 22
+const maxPairs = 1 << 22
 
-const nodeKinds = memoizeWithKey(
-  ({ datacenterOf }: ClusterShape, { usual, others, from, trait }: Deviations): NodeKinds | undefined => {
-    const nodes = usual.length
-    const nodesOfGroup = Array.from(trait, (): number[] => [])
-    const numbers = new Map<string, number>()
-    const kindOf = Int32Array.from(usual, (isReached, node) => {
-      const groups = others.subarray(from[node], from[node + 1])
-      for (const group of groups) nodesOfGroup[group]!.push(node)
+const computeNodeKinds = memoizeWithKey(
+  (
+    { datacenterByNode }: ClusterTopology,
+    { majority, deviants, starts, hasBatchlog }: ReachDeviations,
+  ): NodeKinds | undefined => {
+    const nodeCount = majority.length
+    const nodesByGroup = Array.from(hasBatchlog, (): number[] => [])
+    const kindIds = new Map<string, number>()
+    const kindByNode = Int32Array.from(majority, (isReached, node) => {
+      const groups = deviants.subarray(starts[node], starts[node + 1])
+      for (const group of groups) nodesByGroup[group]!.push(node)
       const key = [
-        datacenterOf[node],
+        datacenterByNode[node],
         isReached,
         groups.length,
-        groups.reduce((sum, group) => sum + trait[group]!, 0),
+        groups.reduce((sum, group) => sum + hasBatchlog[group]!, 0),
       ].join()
-      if (!numbers.has(key)) numbers.set(key, numbers.size)
-      return numbers.get(key)!
+      if (!kindIds.has(key)) kindIds.set(key, kindIds.size)
+      return kindIds.get(key)!
     })
-    if (nodes ** 2 > mostPairs || nodesOfGroup.reduce((sum, { length }) => sum + length ** 2, 0) > mostPairs)
+    if (nodeCount ** 2 > maxPairs || nodesByGroup.reduce((sum, { length }) => sum + length ** 2, 0) > maxPairs)
       return undefined
-    const together = new Uint8Array(nodes * nodes)
-    for (const seen of nodesOfGroup) for (const a of seen) for (const b of seen) together[a * nodes + b] = 1
-    return { kindOf, kinds: numbers.size, together }
+    const conflicts = new Uint8Array(nodeCount * nodeCount)
+    for (const nodes of nodesByGroup) for (const a of nodes) for (const b of nodes) conflicts[a * nodeCount + b] = 1
+    return { kindByNode, kindCount: kindIds.size, conflicts }
   },
-  (_shape, views) => [views],
+  (_shape, deviations) => [deviations],
 )
 
 /**
@@ -80,22 +83,22 @@ const nodeKinds = memoizeWithKey(
  * with one number for equal kinds, and with -1 for a range that has to be looked at. Of writes that are passed on
  * that holds only while no coordinator reaches two replicas.
  */
-export function kindsOfRanges(
-  shape: ClusterShape,
-  views: Deviations,
-  isPassedOn: boolean,
-): (members: Int32Array) => number {
-  const known = nodeKinds(shape, views)
-  if (!known) return () => -1
-  const { kindOf, kinds, together } = known
-  const { usual } = views
-  return members => {
+export function createRangeClassifier(
+  topology: ClusterTopology,
+  deviations: ReachDeviations,
+  isForwarded: boolean,
+): (replicas: Int32Array) => number {
+  const nodeKinds = computeNodeKinds(topology, deviations)
+  if (!nodeKinds) return () => -1
+  const { kindByNode, kindCount, conflicts } = nodeKinds
+  const { majority } = deviations
+  return replicas => {
     let code = 0
-    for (let place = 0; place < members.length; place++) {
-      const node = members[place]!
-      if (isPassedOn && usual[node]) return -1
-      for (let other = 0; other < place; other++) if (together[node * usual.length + members[other]!]) return -1
-      code = code * kinds + kindOf[node]!
+    for (let index = 0; index < replicas.length; index++) {
+      const node = replicas[index]!
+      if (isForwarded && majority[node]) return -1
+      for (let other = 0; other < index; other++) if (conflicts[node * majority.length + replicas[other]!]) return -1
+      code = code * kindCount + kindByNode[node]!
     }
     return code <= Number.MAX_SAFE_INTEGER ? code : -1
   }

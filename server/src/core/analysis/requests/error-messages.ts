@@ -1,31 +1,35 @@
 /**
  * The text that a client and the log of an operator show when a request is not served, release by release (measured).
  */
-import { sinceTable } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import type { Answer } from './request-answer.ts'
-import type { Request } from './request-checks.ts'
+import { createSeriesLookup } from '../../catalog/release.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import type { RequestResult } from './request-answer.ts'
+import type { ClientRequest } from './request-checks.ts'
 
 interface MessageStyle {
   /** Whether the text of a plain Unavailable ends with the numbers. */
-  readonly numbers: boolean
+  readonly includesCounts: boolean
   /** Whether the batchlog has a text of its own. */
-  readonly batchlog: boolean
+  readonly hasBatchlogMessage: boolean
 }
 
-const styles = sinceTable<MessageStyle>({
-  '3.11': { numbers: false, batchlog: false },
-  '4.0': { numbers: false, batchlog: true },
-  '6.0': { numbers: true, batchlog: true },
+const getMessageStyle = createSeriesLookup<MessageStyle>({
+  '3.11': { includesCounts: false, hasBatchlogMessage: false },
+  '4.0': { includesCounts: false, hasBatchlogMessage: true },
+  '6.0': { includesCounts: true, hasBatchlogMessage: true },
 })
 
 /**
  * The error's text; undefined for an answer that is none. How many answers a timeout received is not deterministic and
  * left out.
  */
-export function errorMessage(answer: Answer, request: Request, release: ReleaseLine): string | undefined {
-  const style = styles(release)!
-  switch (answer.kind) {
+export function formatRequestError(
+  result: RequestResult,
+  request: ClientRequest,
+  series: VersionSeries,
+): string | undefined {
+  const style = getMessageStyle(series)!
+  switch (result.kind) {
     case 'ok':
       return undefined
     case 'truncate error':
@@ -33,17 +37,17 @@ export function errorMessage(answer: Answer, request: Request, release: ReleaseL
     case 'timeout':
       return 'Operation timed out - received only some of the responses.'
     case 'unavailable': {
-      const plain = `Cannot achieve consistency level ${answer.level}`
-      const batchlog =
-        request.operation === 'batch' && answer.level === 'TWO' && answer.alive === 0 && request.level !== 'TWO'
-      if (batchlog && style.batchlog)
-        return `${plain} for batchlog in local DC, required:${answer.required}, available:${answer.alive}`
-      if (answer.level === 'EACH_QUORUM' && answer.datacenter !== null) return `${plain} in DC ${answer.datacenter}`
-      if (!style.numbers) return plain
-      const serial = answer.level === 'SERIAL' || answer.level === 'LOCAL_SERIAL'
-      return request.paxos === 'v2' && serial
-        ? `${plain} ${answer.required} > ${answer.alive}`
-        : `${plain}. Required ${answer.required} but only ${answer.alive} alive.`
+      const plain = `Cannot achieve consistency level ${result.level}`
+      const isBatchlogError =
+        request.operation === 'batch' && result.level === 'TWO' && result.alive === 0 && request.level !== 'TWO'
+      if (isBatchlogError && style.hasBatchlogMessage)
+        return `${plain} for batchlog in local DC, required:${result.required}, available:${result.alive}`
+      if (result.level === 'EACH_QUORUM' && result.datacenter !== null) return `${plain} in DC ${result.datacenter}`
+      if (!style.includesCounts) return plain
+      const isSerial = result.level === 'SERIAL' || result.level === 'LOCAL_SERIAL'
+      return request.paxos === 'v2' && isSerial
+        ? `${plain} ${result.required} > ${result.alive}`
+        : `${plain}. Required ${result.required} but only ${result.alive} alive.`
     }
   }
 }

@@ -17,6 +17,6 @@ export const levelOrder: readonly ConsistencyLevel[] = [
 ]
 
 /** EACH_QUORUM is the same as QUORUM in a single datacenter. */
-export function commonLevels(datacenterCount: number): readonly ConsistencyLevel[] {
+export function listCommonLevels(datacenterCount: number): readonly ConsistencyLevel[] {
   return ['LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', ...(datacenterCount > 1 ? (['EACH_QUORUM'] as const) : []), 'ALL']
 }

@@ -1,7 +1,7 @@
 /** Why a server refuses a request as such: a level that the operation does not take. */
 import type { ConsistencyLevel, Operation } from './consistency-level.ts'
 
-export function refusalOfLevel(operation: Operation, level: ConsistencyLevel): string {
+export function describeUnsupportedLevel(operation: Operation, level: ConsistencyLevel): string {
   if (level === 'ANY')
     return operation === 'counter' ? 'ANY is not supported for counters' : 'ANY is only supported for writes'
   if (operation === 'lwt') return `${level} is no serial level: an LWT takes SERIAL or LOCAL_SERIAL`

@@ -1,12 +1,12 @@
 /** What the server answers to a request for one range, given how many of its replicas the coordinator sees alive. */
-import type { Check, ReplicaCheck } from './request-checks.ts'
+import type { ReplicaRequirement, Requirement } from './request-checks.ts'
 
 /** What one coordinator sees of one range, and of the cluster. */
 export interface CoordinatorView {
   /** Live replicas of the range that the coordinator reaches, in a datacenter or (null) anywhere. */
   alive(datacenter: string | null): number
   /** Those of them that take a write which others pass on; missing where all do. */
-  taking?(datacenter: string | null): number
+  receiving?(datacenter: string | null): number
   /** Natural replicas of the range, alive or not. */
   placed(datacenter: string | null): number
   /** As `alive`, full replicas only. Same as `alive` when nothing is transient. */
@@ -15,10 +15,10 @@ export interface CoordinatorView {
   readonly localNodes: number
   readonly localAlive: number
   /** Whether it reaches every node of the cluster. */
-  readonly everyNode: boolean
+  readonly reachesAllNodes: boolean
 }
 
-export type Answer =
+export type RequestResult =
   | { readonly kind: 'ok' }
   | {
       readonly kind: 'unavailable' | 'timeout'
@@ -35,67 +35,87 @@ export type Answer =
   | { readonly kind: 'truncate error' }
 
 /** The first check that fails decides. */
-export function answerTo(checks: readonly Check[], view: CoordinatorView): Answer {
-  for (const check of checks) {
-    const short = failureOf(check, view)
-    if (short) return short
+export function evaluateRequirements(requirements: readonly Requirement[], view: CoordinatorView): RequestResult {
+  for (const requirement of requirements) {
+    const error = checkRequirement(requirement, view)
+    if (error) return error
   }
   return { kind: 'ok' }
 }
 
-function failureOf(check: Check, view: CoordinatorView): Answer | undefined {
-  switch (check.kind) {
+function checkRequirement(requirement: Requirement, view: CoordinatorView): RequestResult | undefined {
+  switch (requirement.kind) {
     case 'every node':
-      return view.everyNode ? undefined : { kind: 'truncate error' }
+      return view.reachesAllNodes ? undefined : { kind: 'truncate error' }
     case 'batchlog':
       // The batchlog goes to two nodes of the datacenter, or to the only one there is.
       if (view.localAlive >= Math.min(2, view.localNodes)) return undefined
-      return { kind: 'unavailable', level: check.level, required: check.required, alive: check.alive, datacenter: null }
+      return {
+        kind: 'unavailable',
+        level: requirement.level,
+        required: requirement.required,
+        alive: requirement.alive,
+        datacenter: null,
+      }
     case 'replicas':
-      return shortOf(check, view)
+      return checkReplicas(requirement, view)
   }
 }
 
-function shortOf(check: ReplicaCheck, view: CoordinatorView): Answer | undefined {
-  if (check.anyFirst && view.alive(null) === 0) {
-    return { kind: 'unavailable', level: check.level, required: check.anyFirst, alive: 0, datacenter: null }
+function checkReplicas(requirement: ReplicaRequirement, view: CoordinatorView): RequestResult | undefined {
+  if (requirement.counterBlockFor && view.alive(null) === 0) {
+    return {
+      kind: 'unavailable',
+      level: requirement.level,
+      required: requirement.counterBlockFor,
+      alive: 0,
+      datacenter: null,
+    }
   }
-  for (const clause of check.clauses) {
-    const required = neededOf(clause.needed, view.placed(clause.datacenter))
-    const answering = answeringTo(check, view, clause.datacenter)
-    if (answering < required)
+  for (const clause of requirement.clauses) {
+    const required = countNeededReplicas(clause.needed, view.placed(clause.datacenter))
+    const responding = countRespondingReplicas(requirement, view, clause.datacenter)
+    if (responding < required)
       return {
         // Those that get nothing count as alive: the coordinator waits for them.
-        kind: view.alive(clause.datacenter) < required ? check.failure : 'timeout',
-        level: check.level,
+        kind: view.alive(clause.datacenter) < required ? requirement.errorKind : 'timeout',
+        level: requirement.level,
         required,
-        alive: check.aliveInError ? answering : 0,
+        alive: requirement.reportsAlive ? responding : 0,
         datacenter: clause.datacenter,
       }
   }
-  const scope = check.clauses.length === 1 ? check.clauses[0]!.datacenter : null
-  if (check.needsFull && countedIn(check, view.fullAlive, scope) === 0) {
-    return { kind: 'unavailable', level: check.level, required: 1, alive: 0, datacenter: null }
+  const scope = requirement.clauses.length === 1 ? requirement.clauses[0]!.datacenter : null
+  if (requirement.needsFull && countNonEmptyReplicas(requirement, view.fullAlive, scope) === 0) {
+    return { kind: 'unavailable', level: requirement.level, required: 1, alive: 0, datacenter: null }
   }
   return undefined
 }
 
 /** Live replicas that the request gets to, and that count for it. */
-export function answeringTo(check: ReplicaCheck, view: CoordinatorView, datacenter: string | null): number {
-  return countedIn(check, check.passedOn && view.taking ? view.taking : view.alive, datacenter)
+export function countRespondingReplicas(
+  requirement: ReplicaRequirement,
+  view: CoordinatorView,
+  datacenter: string | null,
+): number {
+  return countNonEmptyReplicas(
+    requirement,
+    requirement.forwarded && view.receiving ? view.receiving : view.alive,
+    datacenter,
+  )
 }
 
 /** Replicas in a datacenter or (null) anywhere, without those that hold nothing yet. */
-export function countedIn(
-  { empty = [] }: Pick<ReplicaCheck, 'empty'>,
+export function countNonEmptyReplicas(
+  { emptyDatacenters = [] }: Pick<ReplicaRequirement, 'emptyDatacenters'>,
   count: (datacenter: string | null) => number,
   datacenter: string | null,
 ): number {
-  if (datacenter !== null) return empty.includes(datacenter) ? 0 : count(datacenter)
-  return empty.reduce((sum, name) => sum - count(name), count(null))
+  if (datacenter !== null) return emptyDatacenters.includes(datacenter) ? 0 : count(datacenter)
+  return emptyDatacenters.reduce((sum, name) => sum - count(name), count(null))
 }
 
 /** The number that a clause asks for, of so many placed replicas. */
-export function neededOf(needed: number | 'majority of placed', placed: number): number {
+export function countNeededReplicas(needed: number | 'majority of placed', placed: number): number {
   return needed === 'majority of placed' ? Math.floor(placed / 2) + 1 : needed
 }

@@ -4,57 +4,63 @@
  */
 
 import { memoizeWithKey } from '../../cache/memo.ts'
-import type { ReachWithin } from '../network/passed-on-writes.ts'
+import type { ForwarderReach } from '../network/passed-on-writes.ts'
 import type { CoordinatorClass } from './verdict-of-ranges.ts'
 
 /** 1 for each node that some coordinator, or some node that passes a write on, reaches otherwise than before. */
-export type TouchedNodes = Uint8Array
+export type AffectedNodes = Uint8Array
 
 /**
  * `usual`: 1 for nodes that most coordinators reach with nothing lost. Undefined where the loss changes more than who
  * is reached.
  */
-export function touchedNodes(
-  atRest: readonly CoordinatorClass[],
+export function getAffectedNodes(
+  healthyGroups: readonly CoordinatorClass[],
   groups: readonly CoordinatorClass[],
-  usual: Uint8Array,
-): TouchedNodes | undefined {
-  const findsBatchlog = ({ localAlive, localNodes }: CoordinatorClass) => localAlive >= Math.min(2, localNodes)
-  if (!atRest.every(findsBatchlog) || !groups.every(findsBatchlog)) return undefined
-  return compared(atRest, groups, usual)
+  majority: Uint8Array,
+): AffectedNodes | undefined {
+  const hasBatchlog = ({ localAlive, localNodes }: CoordinatorClass) => localAlive >= Math.min(2, localNodes)
+  if (!healthyGroups.every(hasBatchlog) || !groups.every(hasBatchlog)) return undefined
+  return diffReachability(healthyGroups, groups, majority)
 }
 
-const compared = memoizeWithKey(
-  (atRest: readonly CoordinatorClass[], groups: readonly CoordinatorClass[], usual: Uint8Array): TouchedNodes => {
-    const touched = new Uint8Array(usual.length)
+const diffReachability = memoizeWithKey(
+  (
+    healthyGroups: readonly CoordinatorClass[],
+    groups: readonly CoordinatorClass[],
+    majority: Uint8Array,
+  ): AffectedNodes => {
+    const affected = new Uint8Array(majority.length)
     const compare = (a: Uint8Array, b: Uint8Array) => {
-      for (let node = 0; node < touched.length; node++) if (a[node] !== b[node]) touched[node] = 1
+      for (let node = 0; node < affected.length; node++) if (a[node] !== b[node]) affected[node] = 1
     }
-    const before = new Map(atRest.flatMap(({ coordinators, reaches }) => coordinators.map(node => [node, reaches])))
+    const before = new Map(
+      healthyGroups.flatMap(({ coordinators, reaches }) => coordinators.map(node => [node, reaches])),
+    )
     for (const { coordinators, reaches } of groups)
       for (const node of coordinators) {
-        compare(before.get(node) ?? usual, reaches)
+        compare(before.get(node) ?? majority, reaches)
         before.delete(node)
       }
     // Whoever coordinates no longer saw what most see of the others, and most still do.
     for (const [node, reaches] of before) {
-      compare(reaches, usual)
-      touched[node] = 1
+      compare(reaches, majority)
+      affected[node] = 1
     }
-    comparePassing(atRest[0]!.passesOn, groups[0]!.passesOn, { touched, compare })
-    return touched
+    diffForwarders(healthyGroups[0]!.forwarderReach, groups[0]!.forwarderReach, { affected, compare })
+    return affected
   },
-  (atRest, groups) => [atRest, groups],
+  (healthyGroups, groups) => [healthyGroups, groups],
 )
 
-function comparePassing(
-  before: ReachWithin = new Map(),
-  after: ReachWithin = new Map(),
-  { touched, compare }: { readonly touched: Uint8Array; readonly compare: (a: Uint8Array, b: Uint8Array) => void },
+function diffForwarders(
+  before: ForwarderReach = new Map(),
+  after: ForwarderReach = new Map(),
+  { affected, compare }: { readonly affected: Uint8Array; readonly compare: (a: Uint8Array, b: Uint8Array) => void },
 ): void {
   for (const node of new Set([...before.keys(), ...after.keys()])) {
     const [a, b] = [before.get(node), after.get(node)]
     if (a && b) compare(a, b)
-    else touched[node] = 1
+    else affected[node] = 1
   }
 }

@@ -1,10 +1,10 @@
 /** What a server prints when it cannot allocate tokens, word for word: TokenAllocation, BootStrapper. */
 
-export function tokenTaken(token: bigint, node: string): string {
+export function formatTokenTakenError(token: bigint, node: string): string {
   return `Allocated token ${token} already assigned to node ${node}. Is another node also allocating tokens?`
 }
 
-export function tooFewRacks(racks: number, datacenter: string, factor: number): string {
-  const here = `the number of racks ${racks} in datacenter ${datacenter}`
-  return `Token allocation failed: ${here} is lower than its replication factor ${factor}.`
+export function formatTooFewRacksError(rackCount: number, datacenter: string, rf: number): string {
+  const subject = `the number of racks ${rackCount} in datacenter ${datacenter}`
+  return `Token allocation failed: ${subject} is lower than its replication factor ${rf}.`
 }

@@ -15,7 +15,7 @@
  * - rings as nodes allocate them: `allocateTokens`; when what happens: `timelineOf`
  * - how long and how much: `requestTime`, `hintBacklog`, `streamingTime`, `readLoad`, `cycleSeconds`
  */
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 
 /** The placeholder datacenter of nodes that no file places. */
 export const unknownDatacenter = '(unknown)'
@@ -38,21 +38,21 @@ export interface RingNode {
 
 export interface ReplicationFactor {
   /** All replicas, transient ones included (the 3 of `3/1`). */
-  readonly all: number
+  readonly total: number
   /** How many of them are transient (the 1 of `3/1`). */
   readonly transient: number
 }
 
 export type Replication =
-  | { readonly kind: 'networkTopology'; readonly factors: ReadonlyMap<string, ReplicationFactor> }
-  | { readonly kind: 'simple'; readonly factor: ReplicationFactor }
+  | { readonly kind: 'networkTopology'; readonly rfByDatacenter: ReadonlyMap<string, ReplicationFactor> }
+  | { readonly kind: 'simple'; readonly rf: ReplicationFactor }
   /** LocalStrategy: every node holds its own rows; nothing is replicated. */
   | { readonly kind: 'local' }
   /** A strategy whose placement is not known here; `name` is what the keyspace says. */
   | { readonly kind: 'unrecognised'; readonly name: string }
 
 /** The strategies that place replicas on a ring. */
-export type PlacedReplication = Extract<Replication, { kind: 'networkTopology' | 'simple' }>
+export type RingReplication = Extract<Replication, { kind: 'networkTopology' | 'simple' }>
 
 /** Murmur3: tokens -2^63 .. 2^63 - 1. Random: 0 .. 2^127 - 1. Any other has no ring width that is known here. */
 export type Partitioner = 'murmur3' | 'random' | 'other'
@@ -61,19 +61,19 @@ export type Partitioner = 'murmur3' | 'random' | 'other'
  * Nodes by datacenter and rack. Nodes, datacenters and racks are spoken of by index below; indexes follow the order of
  * `nodes`.
  */
-export interface ClusterShape {
+export interface ClusterTopology {
   readonly nodes: readonly RingNode[]
   /** Datacenters by name, ascending by code unit. */
   readonly datacenters: readonly string[]
   readonly racks: readonly { readonly datacenter: number; readonly name: string }[]
   /** Of each node. */
-  readonly datacenterOf: Int32Array
-  readonly rackOf: Int32Array
+  readonly datacenterByNode: Int32Array
+  readonly rackByNode: Int32Array
   /** Nodes that own tokens, by datacenter; and by rack. */
-  readonly ownersOfDatacenter: readonly (readonly number[])[]
-  readonly ownersOfRack: readonly (readonly number[])[]
+  readonly ownersByDatacenter: readonly (readonly number[])[]
+  readonly ownersByRack: readonly (readonly number[])[]
   /** Nodes of each datacenter that clients may ask: all that have joined, token owners or not. */
-  readonly nodesOfDatacenter: readonly (readonly number[])[]
+  readonly nodesByDatacenter: readonly (readonly number[])[]
   /** Position of each node in the order of names. */
   readonly nameRank: Int32Array
 }
@@ -84,16 +84,16 @@ export function ownsTokens(node: RingNode): boolean {
 }
 
 /** Indexes nodes by datacenter and rack. Racks of different datacenters are different racks, whatever their names. */
-export function clusterShape(nodes: readonly RingNode[]): ClusterShape {
-  const datacenters = [...new Set(nodes.map(node => node.datacenter))].sort(byCodeUnit)
+export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
+  const datacenters = [...new Set(nodes.map(node => node.datacenter))].sort(compareCodeUnits)
   const datacenterIndex = new Map(datacenters.map((name, index) => [name, index]))
   const rackIndex = new Map<string, number>()
   const racks: { datacenter: number; name: string }[] = []
-  const datacenterOf = new Int32Array(nodes.length)
-  const rackOf = new Int32Array(nodes.length)
-  const ownersOfDatacenter: number[][] = datacenters.map(() => [])
-  const nodesOfDatacenter: number[][] = datacenters.map(() => [])
-  const ownersOfRack: number[][] = []
+  const datacenterByNode = new Int32Array(nodes.length)
+  const rackByNode = new Int32Array(nodes.length)
+  const ownersByDatacenter: number[][] = datacenters.map(() => [])
+  const nodesByDatacenter: number[][] = datacenters.map(() => [])
+  const ownersByRack: number[][] = []
   nodes.forEach((node, index) => {
     const datacenter = datacenterIndex.get(node.datacenter)!
     const key = `${datacenter}/${node.rack}`
@@ -102,16 +102,16 @@ export function clusterShape(nodes: readonly RingNode[]): ClusterShape {
       rack = racks.length
       rackIndex.set(key, rack)
       racks.push({ datacenter, name: node.rack })
-      ownersOfRack.push([])
+      ownersByRack.push([])
     }
-    datacenterOf[index] = datacenter
-    rackOf[index] = rack
-    if (node.coordinates !== false) nodesOfDatacenter[datacenter]!.push(index)
+    datacenterByNode[index] = datacenter
+    rackByNode[index] = rack
+    if (node.coordinates !== false) nodesByDatacenter[datacenter]!.push(index)
     if (!ownsTokens(node)) return
-    ownersOfDatacenter[datacenter]!.push(index)
-    ownersOfRack[rack]!.push(index)
+    ownersByDatacenter[datacenter]!.push(index)
+    ownersByRack[rack]!.push(index)
   })
-  const order = nodes.map((_, index) => index).sort((a, b) => byCodeUnit(nodes[a]!.name, nodes[b]!.name))
+  const order = nodes.map((_, index) => index).sort((a, b) => compareCodeUnits(nodes[a]!.name, nodes[b]!.name))
   const nameRank = new Int32Array(nodes.length)
   order.forEach((node, rank) => {
     nameRank[node] = rank
@@ -120,11 +120,11 @@ export function clusterShape(nodes: readonly RingNode[]): ClusterShape {
     nodes,
     datacenters,
     racks,
-    datacenterOf,
-    rackOf,
-    ownersOfDatacenter,
-    ownersOfRack,
-    nodesOfDatacenter,
+    datacenterByNode,
+    rackByNode,
+    ownersByDatacenter,
+    ownersByRack,
+    nodesByDatacenter,
     nameRank,
   }
 }
@@ -133,19 +133,19 @@ export function clusterShape(nodes: readonly RingNode[]): ClusterShape {
  * Groups of racks that are in one datacenter and whose nodes have the same token counts. Each rack is the list of its
  * token owners, ordered by token count.
  */
-export function interchangeableRacks(shape: ClusterShape): readonly (readonly (readonly number[])[])[] {
-  const tokenCount = (node: number) => shape.nodes[node]!.tokenCount
+export function groupInterchangeableRacks(topology: ClusterTopology): readonly (readonly (readonly number[])[])[] {
+  const tokenCount = (node: number) => topology.nodes[node]!.tokenCount
   const groups = new Map<string, (readonly number[])[]>()
-  for (const [rack, owners] of shape.ownersOfRack.entries()) {
+  for (const [rack, owners] of topology.ownersByRack.entries()) {
     const sorted = owners.toSorted((a, b) => tokenCount(a) - tokenCount(b))
-    const key = `${shape.racks[rack]!.datacenter} ${sorted.map(tokenCount)}`
+    const key = `${topology.racks[rack]!.datacenter} ${sorted.map(tokenCount)}`
     if (!groups.has(key)) groups.set(key, [])
     groups.get(key)!.push(sorted)
   }
   return [...groups.values()]
 }
 
-export function byCodeUnit(a: string, b: string): number {
+export function compareCodeUnits(a: string, b: string): number {
   if (a === b) return 0
   return a < b ? -1 : 1
 }
@@ -154,26 +154,26 @@ export function byCodeUnit(a: string, b: string): number {
  * The configured factor in a datacenter: 0 where the map leaves it out; the whole factor with SimpleStrategy, which
  * knows no datacenters.
  */
-export function factorIn(replication: PlacedReplication, datacenter: string): number {
-  return replication.kind === 'simple' ? replication.factor.all : (replication.factors.get(datacenter)?.all ?? 0)
+export function getDatacenterRf(replication: RingReplication, datacenter: string): number {
+  return replication.kind === 'simple' ? replication.rf.total : (replication.rfByDatacenter.get(datacenter)?.total ?? 0)
 }
 
 /** Sum of all factors: what QUORUM and ALL count, whether or not so many nodes exist. */
-export function totalFactor(replication: PlacedReplication): number {
-  if (replication.kind === 'simple') return replication.factor.all
+export function getTotalRf(replication: RingReplication): number {
+  if (replication.kind === 'simple') return replication.rf.total
   let sum = 0
-  for (const factor of replication.factors.values()) sum += factor.all
+  for (const rf of replication.rfByDatacenter.values()) sum += rf.total
   return sum
 }
 
 /** Two replications with the same text place and require the same. */
-export const replicationKey = memo((replication: Replication): string => {
+export const getReplicationKey = memoize((replication: Replication): string => {
   switch (replication.kind) {
     case 'simple':
-      return `simple ${replication.factor.all}/${replication.factor.transient}`
+      return `simple ${replication.rf.total}/${replication.rf.transient}`
     case 'networkTopology': {
-      const factors = [...replication.factors].sort(([a], [b]) => byCodeUnit(a, b))
-      return `nts ${JSON.stringify(factors.map(([name, { all, transient }]) => [name, all, transient]))}`
+      const entries = [...replication.rfByDatacenter].sort(([a], [b]) => compareCodeUnits(a, b))
+      return `nts ${JSON.stringify(entries.map(([name, { total, transient }]) => [name, total, transient]))}`
     }
     case 'local':
       return 'local'

@@ -7,7 +7,7 @@ const multiplier = 0x5deece66dn
 const mask = (1n << 48n) - 1n
 
 /** `nextDouble` of `new java.util.Random(seed)`: the linear congruential generator that its documentation fixes. */
-export function javaRandomDoubles(seed: number): () => number {
+export function createJavaRandom(seed: number): () => number {
   let state = (BigInt(seed) ^ multiplier) & mask
   const next = (bits: bigint) => {
     state = (state * multiplier + 0xbn) & mask
@@ -17,16 +17,16 @@ export function javaRandomDoubles(seed: number): () => number {
 }
 
 /** A binary heap whose heaviest comes first and whose ties come out as those of java.util.PriorityQueue do. */
-export interface HeaviestFirst<T> {
+export interface JavaMaxHeap<T> {
   add(weight: number, value: T): void
   /** Removes and returns the heaviest; undefined when empty. */
-  take(): { readonly weight: number; readonly value: T } | undefined
+  poll(): { readonly weight: number; readonly value: T } | undefined
   peek(): { readonly weight: number; readonly value: T } | undefined
 }
 
-export function heaviestFirst<T>(): HeaviestFirst<T> {
+export function createJavaMaxHeap<T>(): JavaMaxHeap<T> {
   const heap: { readonly weight: number; readonly value: T }[] = []
-  const compare = (a: { readonly weight: number }, b: { readonly weight: number }) => doubleCompare(b.weight, a.weight)
+  const compare = (a: { readonly weight: number }, b: { readonly weight: number }) => compareDoubles(b.weight, a.weight)
   return {
     add(weight, value) {
       const item = { weight, value }
@@ -40,7 +40,7 @@ export function heaviestFirst<T>(): HeaviestFirst<T> {
       }
       heap[k] = item
     },
-    take() {
+    poll() {
       const first = heap[0]
       const last = heap.pop()
       if (!first || !last || heap.length === 0) return first
@@ -61,7 +61,7 @@ export function heaviestFirst<T>(): HeaviestFirst<T> {
 }
 
 /** Double.compare: 0.0 is greater than -0.0. */
-function doubleCompare(a: number, b: number): number {
+function compareDoubles(a: number, b: number): number {
   if (a < b) return -1
   if (a > b) return 1
   if (Object.is(a, b)) return 0

@@ -2,8 +2,8 @@
  * Partition keys as Cassandra serializes them: one column's bytes as they are; of several each with two bytes of length
  * before and a zero after.
  */
-import { murmur3Token } from './murmur3.ts'
-import { randomPartitionerToken } from './random-partitioner-token.ts'
+import { computeMurmur3Token } from './murmur3.ts'
+import { computeRandomPartitionerToken } from './random-partitioner-token.ts'
 
 export const keyTypes = [
   'ascii',
@@ -37,28 +37,28 @@ export interface KeyColumn {
   readonly value: string
 }
 
-export type Serialized =
+export type SerializedKey =
   | { readonly kind: 'bytes'; readonly bytes: Uint8Array }
-  | { readonly kind: 'refused'; readonly why: string }
+  | { readonly kind: 'refused'; readonly reason: string }
 
 export function isKeyType(text: string): text is KeyType {
   return (keyTypes as readonly string[]).includes(text)
 }
 
 /** The token of a partition key, or why a value is none of its type. */
-export function tokenOfKey(
+export function computeKeyToken(
   columns: readonly KeyColumn[],
   partitioner: 'murmur3' | 'random' = 'murmur3',
-): { readonly kind: 'token'; readonly token: bigint } | { readonly kind: 'refused'; readonly why: string } {
-  const key = partitionKey(columns)
+): { readonly kind: 'token'; readonly token: bigint } | { readonly kind: 'refused'; readonly reason: string } {
+  const key = serializePartitionKey(columns)
   if (key.kind === 'refused') return key
   return {
     kind: 'token',
-    token: partitioner === 'murmur3' ? murmur3Token(key.bytes) : randomPartitionerToken(key.bytes),
+    token: partitioner === 'murmur3' ? computeMurmur3Token(key.bytes) : computeRandomPartitionerToken(key.bytes),
   }
 }
 
-export function partitionKey(columns: readonly KeyColumn[]): Serialized {
+export function serializePartitionKey(columns: readonly KeyColumn[]): SerializedKey {
   const parts: Uint8Array[] = []
   for (const column of columns) {
     const part = serializeColumn(column)
@@ -67,54 +67,54 @@ export function partitionKey(columns: readonly KeyColumn[]): Serialized {
   }
   if (parts.length === 1) return { kind: 'bytes', bytes: parts[0]! }
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length + 3, 0))
-  let at = 0
+  let offset = 0
   for (const part of parts) {
     if (part.length > 0xffff)
-      return refused(`a column of ${part.length} bytes is too long for a composite partition key (65535 at most)`)
-    bytes[at++] = part.length >> 8
-    bytes[at++] = part.length & 255
-    bytes.set(part, at)
-    at += part.length + 1
+      return reject(`a column of ${part.length} bytes is too long for a composite partition key (65535 at most)`)
+    bytes[offset++] = part.length >> 8
+    bytes[offset++] = part.length & 255
+    bytes.set(part, offset)
+    offset += part.length + 1
   }
   return { kind: 'bytes', bytes }
 }
 
-function refused(why: string): { readonly kind: 'refused'; readonly why: string } {
-  return { kind: 'refused', why }
+function reject(reason: string): { readonly kind: 'refused'; readonly reason: string } {
+  return { kind: 'refused', reason }
 }
 
 /** One column's bytes. */
-export function serializeColumn({ type, value }: KeyColumn): Serialized {
+export function serializeColumn({ type, value }: KeyColumn): SerializedKey {
   const bytes = serializers[type](value)
-  return bytes ? { kind: 'bytes', bytes } : refused(`${JSON.stringify(value)} is no ${type}`)
+  return bytes ? { kind: 'bytes', bytes } : reject(`${JSON.stringify(value)} is no ${type}`)
 }
 
 const serializers: { readonly [T in KeyType]: (value: string) => Uint8Array | undefined } = {
-  ascii: value => ([...value].every(c => c.codePointAt(0)! < 128) ? utf8(value) : undefined),
-  text: utf8,
-  varchar: utf8,
-  blob: value => hex(/^0x/i.test(value) ? value.slice(2) : value),
+  ascii: value => ([...value].every(c => c.codePointAt(0)! < 128) ? encodeJavaUtf8(value) : undefined),
+  text: encodeJavaUtf8,
+  varchar: encodeJavaUtf8,
+  blob: value => parseHex(/^0x/i.test(value) ? value.slice(2) : value),
   boolean: value => (/^(?:true|false)$/i.test(value) ? Uint8Array.of(/^t/i.test(value) ? 1 : 0) : undefined),
-  tinyint: value => integer(value, 1),
-  smallint: value => integer(value, 2),
-  int: value => integer(value, 4),
-  bigint: value => integer(value, 8),
-  varint: value => (/^[+-]?\d+$/.test(value) ? twosComplement(BigInt(value.replace('+', ''))) : undefined),
-  decimal,
-  float: value => floating(value, 4),
-  double: value => floating(value, 8),
-  uuid: value => (uuidPattern.test(value) ? hex(value.replaceAll('-', '')) : undefined),
-  timeuuid: value => (uuidPattern.test(value) && value[14] === '1' ? hex(value.replaceAll('-', '')) : undefined),
-  timestamp,
-  date,
-  time,
-  inet,
+  tinyint: value => serializeInteger(value, 1),
+  smallint: value => serializeInteger(value, 2),
+  int: value => serializeInteger(value, 4),
+  bigint: value => serializeInteger(value, 8),
+  varint: value => (/^[+-]?\d+$/.test(value) ? toTwosComplement(BigInt(value.replace('+', ''))) : undefined),
+  decimal: serializeDecimal,
+  float: value => serializeFloat(value, 4),
+  double: value => serializeFloat(value, 8),
+  uuid: value => (uuidPattern.test(value) ? parseHex(value.replaceAll('-', '')) : undefined),
+  timeuuid: value => (uuidPattern.test(value) && value[14] === '1' ? parseHex(value.replaceAll('-', '')) : undefined),
+  timestamp: serializeTimestamp,
+  date: serializeDate,
+  time: serializeTime,
+  inet: serializeInet,
 }
 
 const uuidPattern = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i
 
 /** UTF-8; a lone surrogate becomes a question mark, as Java encodes it. */
-export function utf8(text: string): Uint8Array {
+export function encodeJavaUtf8(text: string): Uint8Array {
   const bytes: number[] = []
   for (const character of text) {
     const code = character.codePointAt(0)!
@@ -127,32 +127,32 @@ export function utf8(text: string): Uint8Array {
   return Uint8Array.from(bytes)
 }
 
-function hex(text: string): Uint8Array | undefined {
+function parseHex(text: string): Uint8Array | undefined {
   if (text.length % 2 === 1 || !/^[0-9a-f]*$/i.test(text)) return undefined
   return Uint8Array.from({ length: text.length / 2 }, (_, i) => Number.parseInt(text.slice(2 * i, 2 * i + 2), 16))
 }
 
-function bigEndian(value: bigint, width: number): Uint8Array {
+function toBigEndian(value: bigint, width: number): Uint8Array {
   const bytes = new Uint8Array(width)
   for (let i = width - 1, rest = value; i >= 0; i--, rest >>= 8n) bytes[i] = Number(rest & 255n)
   return bytes
 }
 
-function integer(text: string, width: number): Uint8Array | undefined {
+function serializeInteger(text: string, width: number): Uint8Array | undefined {
   if (!/^[+-]?\d{1,40}$/.test(text)) return undefined
   const value = BigInt(text.replace('+', ''))
-  return BigInt.asIntN(width * 8, value) === value ? bigEndian(value, width) : undefined
+  return BigInt.asIntN(width * 8, value) === value ? toBigEndian(value, width) : undefined
 }
 
 /** The shortest two's complement, as java.math.BigInteger.toByteArray. */
-function twosComplement(value: bigint): Uint8Array {
+function toTwosComplement(value: bigint): Uint8Array {
   const size = (value < 0n ? -value - 1n : value).toString(16).length
   let width = Math.max(1, Math.ceil(size / 2))
   if (BigInt.asIntN(width * 8, value) !== value) width++
-  return bigEndian(value, width)
+  return toBigEndian(value, width)
 }
 
-function decimal(text: string): Uint8Array | undefined {
+function serializeDecimal(text: string): Uint8Array | undefined {
   const match = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d{1,9}))?$/.exec(text)
   if (!match) return undefined
   const whole = match[2] ?? ''
@@ -161,17 +161,17 @@ function decimal(text: string): Uint8Array | undefined {
   const unscaled = BigInt(whole + fraction) * (match[1] === '-' ? -1n : 1n)
   const scale = fraction.length - Number(match[4] ?? 0)
   if (BigInt.asIntN(32, BigInt(scale)) !== BigInt(scale)) return undefined
-  const digits = twosComplement(unscaled)
+  const digits = toTwosComplement(unscaled)
   const bytes = new Uint8Array(4 + digits.length)
-  bytes.set(bigEndian(BigInt(scale), 4))
+  bytes.set(toBigEndian(BigInt(scale), 4))
   bytes.set(digits, 4)
   return bytes
 }
 
-function floating(text: string, width: 4 | 8): Uint8Array | undefined {
+function serializeFloat(text: string, width: 4 | 8): Uint8Array | undefined {
   const number = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?[fFdD]?$/.test(text)
     ? Number(text.replace(/[fFdD]$/, ''))
-    : special[text]
+    : specialFloats[text]
   if (number === undefined) return undefined
   const view = new DataView(new ArrayBuffer(width))
   if (Number.isNaN(number)) view.setUint16(0, width === 4 ? 0x7fc0 : 0x7ff8)
@@ -180,23 +180,23 @@ function floating(text: string, width: 4 | 8): Uint8Array | undefined {
   return new Uint8Array(view.buffer)
 }
 
-const special: { readonly [text: string]: number } = {
+const specialFloats: { readonly [text: string]: number } = {
   NaN: Number.NaN,
   Infinity: Infinity,
   '+Infinity': Infinity,
   '-Infinity': -Infinity,
 }
 
-const millisecondsOfDay = 86_400_000n
+const millisecondsPerDay = 86_400_000n
 
-function timestamp(text: string): Uint8Array | undefined {
-  if (/^[+-]?\d{5,}$/.test(text) || /^[+-]?\d{1,3}$/.test(text)) return integer(text, 8)
+function serializeTimestamp(text: string): Uint8Array | undefined {
+  if (/^[+-]?\d{5,}$/.test(text) || /^[+-]?\d{1,3}$/.test(text)) return serializeInteger(text, 8)
   const match =
     /^([+-]?\d{4,})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?)?(?:\s*(Z|[+-]\d\d(?::?\d\d)?))?$/.exec(
       text,
     )
-  if (!match) return integer(text, 8)
-  const days = daysOf(match[1]!, match[2]!, match[3]!)
+  if (!match) return serializeInteger(text, 8)
+  const days = toEpochDays(match[1]!, match[2]!, match[3]!)
   if (days === undefined) return undefined
   const [hours, minutes, seconds] = [Number(match[4] ?? 0), Number(match[5] ?? 0), Number(match[6] ?? 0)]
   if (hours > 23 || minutes > 59 || seconds > 59) return undefined
@@ -204,15 +204,15 @@ function timestamp(text: string): Uint8Array | undefined {
   const offset = (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(3, 5) || 0)) * (zone[0] === '-' ? -1 : 1)
   const milliseconds =
     ((hours * 60 + minutes - offset) * 60 + seconds) * 1000 + Number((match[7] ?? '').padEnd(3, '0').slice(0, 3))
-  return bigEndian(BigInt(days) * millisecondsOfDay + BigInt(milliseconds), 8)
+  return toBigEndian(BigInt(days) * millisecondsPerDay + BigInt(milliseconds), 8)
 }
 
 /** Days since 1970-01-01 in the proleptic Gregorian calendar. */
-function daysOf(year: string, month: string, day: string): number | undefined {
+function toEpochDays(year: string, month: string, day: string): number | undefined {
   const [y, m, d] = [Number(year), Number(month), Number(day)]
-  const leap = (y % 4 === 0 && y % 100 !== 0) || y % 400 === 0
-  const lengths = [31, leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
-  if (m < 1 || m > 12 || d < 1 || d > lengths[m - 1]!) return undefined
+  const isLeapYear = (y % 4 === 0 && y % 100 !== 0) || y % 400 === 0
+  const monthLengths = [31, isLeapYear ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
+  if (m < 1 || m > 12 || d < 1 || d > monthLengths[m - 1]!) return undefined
   const shifted = m <= 2 ? y - 1 : y
   const era = Math.floor(shifted / 400)
   const yearOfEra = shifted - era * 400
@@ -220,50 +220,52 @@ function daysOf(year: string, month: string, day: string): number | undefined {
   return era * 146_097 + yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear - 719_468
 }
 
-function date(text: string): Uint8Array | undefined {
+function serializeDate(text: string): Uint8Array | undefined {
   const match = /^([+-]?\d{4,7})-(\d\d)-(\d\d)$/.exec(text)
-  if (!match) return /^\d+$/.test(text) && BigInt(text) < 1n << 32n ? bigEndian(BigInt(text), 4) : undefined
-  const days = daysOf(match[1]!, match[2]!, match[3]!)
-  return days === undefined ? undefined : bigEndian(BigInt(days) + (1n << 31n), 4)
+  if (!match) return /^\d+$/.test(text) && BigInt(text) < 1n << 32n ? toBigEndian(BigInt(text), 4) : undefined
+  const days = toEpochDays(match[1]!, match[2]!, match[3]!)
+  return days === undefined ? undefined : toBigEndian(BigInt(days) + (1n << 31n), 4)
 }
 
-function time(text: string): Uint8Array | undefined {
+function serializeTime(text: string): Uint8Array | undefined {
   const match = /^(\d{1,2}):(\d\d):(\d\d)(?:\.(\d{1,9}))?$/.exec(text)
   if (!match)
-    return /^\d+$/.test(text) && BigInt(text) < millisecondsOfDay * 1_000_000n ? bigEndian(BigInt(text), 8) : undefined
+    return /^\d+$/.test(text) && BigInt(text) < millisecondsPerDay * 1_000_000n
+      ? toBigEndian(BigInt(text), 8)
+      : undefined
   const [hours, minutes, seconds] = [Number(match[1]), Number(match[2]), Number(match[3])]
   if (hours > 23 || minutes > 59 || seconds > 59) return undefined
-  return bigEndian(
+  return toBigEndian(
     BigInt((hours * 60 + minutes) * 60 + seconds) * 1_000_000_000n + BigInt((match[4] ?? '').padEnd(9, '0')),
     8,
   )
 }
 
-function inet(text: string): Uint8Array | undefined {
-  if (!text.includes(':')) return dotted(text)
+function serializeInet(text: string): Uint8Array | undefined {
+  if (!text.includes(':')) return parseIpv4Bytes(text)
   const last = text.slice(text.lastIndexOf(':') + 1)
-  const tail = last.includes('.') ? dotted(last) : undefined
+  const tail = last.includes('.') ? parseIpv4Bytes(last) : undefined
   if (last.includes('.') && !tail) return undefined
-  const group = (high: number, low: number) => (high * 256 + low).toString(16)
+  const formatGroup = (high: number, low: number) => (high * 256 + low).toString(16)
   const groupsText = tail
-    ? `${text.slice(0, text.length - last.length)}${group(tail[0]!, tail[1]!)}:${group(tail[2]!, tail[3]!)}`
+    ? `${text.slice(0, text.length - last.length)}${formatGroup(tail[0]!, tail[1]!)}:${formatGroup(tail[2]!, tail[3]!)}`
     : text
   const halves = groupsText.split('::')
   if (halves.length > 2) return undefined
   const groups = halves.map(half => (half === '' ? [] : half.split(':')))
-  const given = groups.reduce((sum, half) => sum + half.length, 0)
-  if (halves.length === 1 ? given !== 8 : given > 7) return undefined
-  const all =
-    halves.length === 1 ? groups[0]! : [...groups[0]!, ...new Array<string>(8 - given).fill('0'), ...groups[1]!]
-  if (!all.every(group => /^[0-9a-f]{1,4}$/i.test(group))) return undefined
+  const groupCount = groups.reduce((sum, half) => sum + half.length, 0)
+  if (halves.length === 1 ? groupCount !== 8 : groupCount > 7) return undefined
+  const allGroups =
+    halves.length === 1 ? groups[0]! : [...groups[0]!, ...new Array<string>(8 - groupCount).fill('0'), ...groups[1]!]
+  if (!allGroups.every(group => /^[0-9a-f]{1,4}$/i.test(group))) return undefined
   const bytes = Uint8Array.from(
-    all.flatMap(group => [Number.parseInt(group, 16) >> 8, Number.parseInt(group, 16) & 255]),
+    allGroups.flatMap(group => [Number.parseInt(group, 16) >> 8, Number.parseInt(group, 16) & 255]),
   )
   // java.net.InetAddress turns an IPv4-mapped address into an IPv4 one.
   return bytes.subarray(0, 10).every(b => b === 0) && bytes[10] === 255 && bytes[11] === 255 ? bytes.slice(12) : bytes
 }
 
-function dotted(text: string): Uint8Array | undefined {
+function parseIpv4Bytes(text: string): Uint8Array | undefined {
   const parts = text.split('.')
   return parts.length === 4 && parts.every(part => /^\d{1,3}$/.test(part) && Number(part) < 256)
     ? Uint8Array.from(parts.map(Number))

@@ -5,7 +5,7 @@
 import { md5 } from '@noble/hashes/legacy.js'
 
 /** 0 to 2^127; the empty key has the minimum token, -1. */
-export function randomPartitionerToken(key: Uint8Array): bigint {
+export function computeRandomPartitionerToken(key: Uint8Array): bigint {
   if (key.length === 0) return -1n
   let value = 0n
   for (const byte of md5(key)) value = (value << 8n) | BigInt(byte)

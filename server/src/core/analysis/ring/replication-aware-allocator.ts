@@ -3,8 +3,8 @@
  * every range, and the best by variance of ownership are taken one by one. Follows the server's
  * ReplicationAwareTokenAllocator, ties and rounding included, so that plans are what a bootstrap will do.
  */
-import { heaviestFirst } from './java-random.ts'
-import { midpoint, rangeSize } from './token-arithmetic.ts'
+import { createJavaMaxHeap } from './java-random.ts'
+import { computeMidpoint, computeRangeSize } from './token-arithmetic.ts'
 
 interface Group {
   seen: boolean
@@ -15,12 +15,12 @@ interface Unit {
   readonly group: Group
   ownership: number
   tokenCount: number
-  adjusted: number
+  adjustedOwnership: number
   /** Chain of units that a candidate affects; the last points to itself. */
   previous: Unit | undefined
 }
 
-interface Span {
+interface TokenInfo {
   readonly token: bigint
   readonly unit: Unit
   /** First token of the range that the unit replicates up to this token. */
@@ -30,22 +30,22 @@ interface Span {
   ownership: number
 }
 
-interface Vnode extends Span {
+interface Vnode extends TokenInfo {
   prev: Vnode
   next: Vnode
 }
 
-interface Candidate extends Span {
+interface Candidate extends TokenInfo {
   /** The token whose range it halves. */
   readonly split: Vnode
   prev: Candidate
   next: Candidate
 }
 
-export interface NewNode {
+export interface NewNodeOptions {
   readonly newNode: string
   /** Rack of a node, or the node itself. */
-  readonly groupOf: (node: string) => string
+  readonly getGroupName: (node: string) => string
   readonly replicas: number
   readonly numTokens: number
 }
@@ -54,59 +54,59 @@ export interface NewNode {
  * New tokens for a node, or undefined when there are too few units or tokens for the method (then ranges are split
  * instead).
  */
-export function replicationAwareTokens(
+export function allocateReplicationAwareTokens(
   ring: readonly { readonly token: bigint; readonly node: string }[],
-  { newNode, groupOf, replicas, numTokens }: NewNode,
+  { newNode, getGroupName, replicas, numTokens }: NewNodeOptions,
 ): readonly bigint[] | undefined {
-  if (new Set(ring.map(each => each.node)).size < replicas || numTokens > ring.length) return undefined
+  if (new Set(ring.map(entry => entry.node)).size < replicas || numTokens > ring.length) return undefined
   const optimal = (1.0 * replicas) / (ring.length + numTokens)
   const groups = new Map<string, Group>()
-  const groupFor = (node: string): Group => {
-    const name = groupOf(node)
+  const getGroup = (node: string): Group => {
+    const name = getGroupName(node)
     const group = groups.get(name) ?? { seen: false, populated: false }
     groups.set(name, group)
     return group
   }
   const units = new Map<string, Unit>()
-  const unitOf = (node: string, ownership: number): Unit => ({
-    group: groupFor(node),
+  const createUnit = (node: string, ownership: number): Unit => ({
+    group: getGroup(node),
     ownership,
     tokenCount: 0,
-    adjusted: 0,
+    adjustedOwnership: 0,
     previous: undefined,
   })
   for (const { node } of ring) {
-    const unit = units.get(node) ?? unitOf(node, 0)
+    const unit = units.get(node) ?? createUnit(node, 0)
     units.set(node, unit)
     unit.tokenCount++
   }
   if (groups.size < replicas) return undefined
-  const newUnit = unitOf(newNode, numTokens * optimal)
-  const first = vnodesOf(ring, units)
+  const newUnit = createUnit(newNode, numTokens * optimal)
+  const first = createVnodeList(ring, units)
   for (let vnode = first; ; ) {
-    settle(vnode, vnode.prev, newUnit.group, replicas)
+    updateOwnership(vnode, vnode.prev, newUnit.group, replicas)
     vnode = vnode.next
     if (vnode === first) break
   }
   newUnit.tokenCount = numTokens
-  const candidates = candidatesOf(first, newUnit, optimal, replicas)
-  const improvements = heaviestFirst<Candidate>()
+  const candidates = createCandidates(first, newUnit, optimal, replicas)
+  const improvements = createJavaMaxHeap<Candidate>()
   for (let candidate = candidates; ; ) {
-    improvements.add(improvementOf(candidate, optimal, 1.0 / numTokens, replicas), candidate)
+    improvements.add(evaluateImprovement(candidate, optimal, 1.0 / numTokens, replicas), candidate)
     candidate = candidate.next
     if (candidate === candidates) break
   }
   const tokens: bigint[] = []
-  let best = improvements.take()!.value
+  let best = improvements.poll()!.value
   for (let count = 1; ; count++) {
     best.next.prev = best.prev
     best.prev.next = best.next
-    confirm(best, newUnit, replicas)
+    confirmCandidate(best, newUnit, replicas)
     tokens.push(best.token)
     if (count === numTokens) return tokens
     for (;;) {
-      best = improvements.take()!.value
-      const improvement = improvementOf(best, optimal, (count + 1.0) / numTokens, replicas)
+      best = improvements.poll()!.value
+      const improvement = evaluateImprovement(best, optimal, (count + 1.0) / numTokens, replicas)
       const next = improvements.peek()
       if (!next || improvement >= next.weight) break
       improvements.add(improvement, best)
@@ -114,7 +114,7 @@ export function replicationAwareTokens(
   }
 }
 
-function vnodesOf(
+function createVnodeList(
   ring: readonly { readonly token: bigint; readonly node: string }[],
   units: ReadonlyMap<string, Unit>,
 ): Vnode {
@@ -128,12 +128,12 @@ function vnodesOf(
   return vnodes[0]!
 }
 
-function candidatesOf(first: Vnode, unit: Unit, ownership: number, replicas: number): Candidate {
+function createCandidates(first: Vnode, unit: Unit, ownership: number, replicas: number): Candidate {
   const candidates: Candidate[] = []
   for (let vnode = first; ; ) {
-    const token = midpoint(vnode.prev.token, vnode.token)
+    const token = computeMidpoint(vnode.prev.token, vnode.token)
     const candidate = { token, unit, start: token, threshold: token, ownership, split: vnode } as Candidate
-    populate(candidate, vnode.prev, unit.group, replicas)
+    populateRange(candidate, vnode.prev, unit.group, replicas)
     candidates.push(candidate)
     vnode = vnode.next
     if (vnode === first) break
@@ -149,13 +149,13 @@ function candidatesOf(first: Vnode, unit: Unit, ownership: number, replicas: num
  * Where the span of a token starts: at the first token of the last of `replicas` groups met before it, or of its own
  * group.
  */
-function populate(span: Span, before: Vnode, newGroup: Group, replicas: number): void {
-  const own = span.unit.group
+function populateRange(info: TokenInfo, previous: Vnode, newGroup: Group, replicas: number): void {
+  const ownGroup = info.unit.group
   const visited: Group[] = []
   let start: bigint
-  let threshold = span.token
+  let threshold = info.token
   let group: Group
-  for (let vnode = before; ; vnode = vnode.prev) {
+  for (let vnode = previous; ; vnode = vnode.prev) {
     start = vnode.token
     group = vnode.unit.group
     if (group.populated) continue
@@ -163,25 +163,25 @@ function populate(span: Span, before: Vnode, newGroup: Group, replicas: number):
     visited.push(group)
     if (visited.length >= replicas) break
     threshold = start
-    if (group === own) break
+    if (group === ownGroup) break
   }
-  if (newGroup === own) threshold = span.token
+  if (newGroup === ownGroup) threshold = info.token
   else if (newGroup !== group && newGroup.populated) threshold = start
-  for (const each of visited) each.populated = false
-  span.threshold = threshold
-  span.start = start
+  for (const visitedGroup of visited) visitedGroup.populated = false
+  info.threshold = threshold
+  info.start = start
 }
 
-function settle(vnode: Vnode, before: Vnode, newGroup: Group, replicas: number): void {
-  populate(vnode, before, newGroup, replicas)
-  const ownership = rangeSize(vnode.start, vnode.token)
-  const old = vnode.ownership
+function updateOwnership(vnode: Vnode, previous: Vnode, newGroup: Group, replicas: number): void {
+  populateRange(vnode, previous, newGroup, replicas)
+  const ownership = computeRangeSize(vnode.start, vnode.token)
+  const oldOwnership = vnode.ownership
   vnode.ownership = ownership
-  vnode.unit.ownership += ownership - old
+  vnode.unit.ownership += ownership - oldOwnership
 }
 
 /** Puts a candidate into the ring and brings the spans behind it up to date. */
-function confirm(chosen: Candidate, newUnit: Unit, replicas: number): void {
+function confirmCandidate(chosen: Candidate, newUnit: Unit, replicas: number): void {
   const { split } = chosen
   const prev = split.prev
   const vnode: Vnode = {
@@ -195,17 +195,17 @@ function confirm(chosen: Candidate, newUnit: Unit, replicas: number): void {
   }
   prev.next = vnode
   split.prev = vnode
-  settle(vnode, prev, newUnit.group, replicas)
+  updateOwnership(vnode, prev, newUnit.group, replicas)
   const visited: Group[] = []
   let candidate = chosen
   for (let current = vnode.next; visited.length < replicas; current = current.next) {
     candidate = candidate.next
-    populate(candidate, candidate.split.prev, newUnit.group, replicas)
+    populateRange(candidate, candidate.split.prev, newUnit.group, replicas)
     const { group } = current.unit
     if (group.seen) continue
     group.seen = true
     visited.push(group)
-    settle(current, current.prev, newUnit.group, replicas)
+    updateOwnership(current, current.prev, newUnit.group, replicas)
   }
   for (const group of visited) group.seen = false
 }
@@ -213,19 +213,24 @@ function confirm(chosen: Candidate, newUnit: Unit, replicas: number): void {
 const square = (x: number) => x * x
 
 /** How much the variance of ownership, by token and by unit, falls when the candidate is taken. */
-function improvementOf(candidate: Candidate, optimal: number, newUnitMultiplier: number, replicas: number): number {
+function evaluateImprovement(
+  candidate: Candidate,
+  optimal: number,
+  newUnitMultiplier: number,
+  replicas: number,
+): number {
   let chain = candidate.unit
-  const adjust = (span: Span, start: bigint): number => {
-    const { unit } = span
-    const old = span.ownership
-    const ownership = rangeSize(start, span.token)
-    const difference = ownership - old
+  const adjust = (info: TokenInfo, start: bigint): number => {
+    const { unit } = info
+    const oldOwnership = info.ownership
+    const ownership = computeRangeSize(start, info.token)
+    const difference = ownership - oldOwnership
     if (unit.previous === undefined) {
-      unit.adjusted = unit.ownership + difference
+      unit.adjustedOwnership = unit.ownership + difference
       unit.previous = chain
       chain = unit
-    } else unit.adjusted += difference
-    return (square(ownership - optimal) - square(old - optimal)) / square(unit.tokenCount)
+    } else unit.adjustedOwnership += difference
+    return (square(ownership - optimal) - square(oldOwnership - optimal)) / square(unit.tokenCount)
   }
   let tokenChange = adjust(candidate, candidate.start)
   const visited: Group[] = []
@@ -234,13 +239,14 @@ function improvementOf(candidate: Candidate, optimal: number, newUnitMultiplier:
     if (group.seen) continue
     group.seen = true
     visited.push(group)
-    tokenChange += adjust(vnode, further(vnode.threshold, candidate.token, vnode.token))
+    tokenChange += adjust(vnode, pickFurthest(vnode.threshold, candidate.token, vnode.token))
   }
   for (const group of visited) group.seen = false
   let unitChange = 0
   for (;;) {
     const change =
-      square(chain.adjusted / chain.tokenCount - optimal) - square(chain.ownership / chain.tokenCount - optimal)
+      square(chain.adjustedOwnership / chain.tokenCount - optimal) -
+      square(chain.ownership / chain.tokenCount - optimal)
     const previous = chain.previous!
     chain.previous = undefined
     if (chain === previous) {
@@ -254,8 +260,8 @@ function improvementOf(candidate: Candidate, optimal: number, newUnitMultiplier:
 }
 
 /** Whichever of two tokens is further before the third; one that equals it is not. */
-function further(a: bigint, b: bigint, towards: bigint): bigint {
-  if (a === towards) return b
-  if (b === towards) return a
-  return rangeSize(a, towards) > rangeSize(b, towards) ? a : b
+function pickFurthest(a: bigint, b: bigint, target: bigint): bigint {
+  if (a === target) return b
+  if (b === target) return a
+  return computeRangeSize(a, target) > computeRangeSize(b, target) ? a : b
 }

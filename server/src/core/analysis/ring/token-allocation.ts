@@ -5,15 +5,15 @@
  */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { placeReplicas, replicatedOwnership } from '../replicas/replica-placement.ts'
-import { tokenTaken, tooFewRacks } from './allocation-words.ts'
-import { clusterShape, type RingNode } from './cluster-shape.ts'
-import { heaviestFirst, javaRandomDoubles } from './java-random.ts'
-import { replicationAwareTokens } from './replication-aware-allocator.ts'
-import { compareTokens, rangeSize, sortTokens, splitRange } from './token-arithmetic.ts'
-import { ringOf } from './token-ring.ts'
+import { computeEffectiveOwnership, placeReplicas } from '../replicas/replica-placement.ts'
+import { formatTokenTakenError, formatTooFewRacksError } from './allocation-words.ts'
+import { createTopology, type RingNode } from './cluster-shape.ts'
+import { createJavaMaxHeap, createJavaRandom } from './java-random.ts'
+import { allocateReplicationAwareTokens } from './replication-aware-allocator.ts'
+import { compareTokens, computeRangeSize, sortTokens, splitRange } from './token-arithmetic.ts'
+import { buildTokenRing } from './token-ring.ts'
 
-export interface Joining {
+export interface JoiningNode {
   readonly name: string
   readonly datacenter: string
   readonly rack: string
@@ -25,11 +25,11 @@ export interface AllocationPlan {
   readonly startsUsed: number
 }
 
-export type AllocatedNode = Joining &
+export type AllocatedNode = JoiningNode &
   (
     | { readonly kind: 'allocated'; readonly tokens: readonly bigint[] }
     /** The server refuses to start the node, with this message. */
-    | { readonly kind: 'refused'; readonly why: string }
+    | { readonly kind: 'refused'; readonly reason: string }
   )
 
 export interface AllocationOptions {
@@ -46,52 +46,54 @@ export interface AllocationOptions {
   readonly mode: 'bootstrap' | 'generatetokens'
 }
 
-interface Owned {
+interface OwnedToken {
   readonly token: bigint
-  readonly node: Joining
+  readonly node: JoiningNode
 }
 
-interface Method {
+interface AllocationStrategy {
   readonly replicas: number
   readonly byRack: boolean
-  readonly inRing: (node: Joining) => boolean
+  readonly inRing: (node: JoiningNode) => boolean
 }
 
 /** Allocates tokens for nodes in the order in which they join. */
-export function allocateTokens(joining: readonly Joining[], options: AllocationOptions): AllocationPlan {
-  const ring: Owned[] = (options.existing ?? []).flatMap(node => (node.tokens ?? []).map(token => ({ token, node })))
-  const methods = new Map<string, Method>()
+export function allocateTokens(joining: readonly JoiningNode[], options: AllocationOptions): AllocationPlan {
+  const ring: OwnedToken[] = (options.existing ?? []).flatMap(node =>
+    (node.tokens ?? []).map(token => ({ token, node })),
+  )
+  const strategies = new Map<string, AllocationStrategy>()
   let startsUsed = 0
-  const start = () => options.starts[startsUsed++ % options.starts.length]!
+  const nextStart = () => options.starts[startsUsed++ % options.starts.length]!
   const nodes = joining.map((node): AllocatedNode => {
     const key = JSON.stringify([node.datacenter, node.rack])
-    const previous = options.mode === 'generatetokens' ? methods.get(key) : undefined
-    const chosen = previous ? ok(previous) : methodFor(ring, node, options.localReplicationFactor)
-    if (!chosen.ok) return { ...node, kind: 'refused', why: chosen.error }
-    const method = chosen.value
-    methods.set(key, method)
-    const own = sorted(ring.filter(each => method.inRing(each.node)))
-    const fresh =
-      method.replicas === 1
-        ? tokensAlone(own, options.numTokens, start)
-        : (replicationAwareTokens(
-            own.map(each => ({ token: each.token, node: each.node.name })),
+    const previous = options.mode === 'generatetokens' ? strategies.get(key) : undefined
+    const chosen = previous ? ok(previous) : chooseStrategy(ring, node, options.localReplicationFactor)
+    if (!chosen.ok) return { ...node, kind: 'refused', reason: chosen.error }
+    const strategy = chosen.value
+    strategies.set(key, strategy)
+    const allocationRing = sortByToken(ring.filter(entry => strategy.inRing(entry.node)))
+    const proposed =
+      strategy.replicas === 1
+        ? allocateUnreplicatedTokens(allocationRing, options.numTokens, nextStart)
+        : (allocateReplicationAwareTokens(
+            allocationRing.map(entry => ({ token: entry.token, node: entry.node.name })),
             {
               newNode: node.name,
-              groupOf: rackOrNode(own, node, method),
-              replicas: method.replicas,
+              getGroupName: createGroupLookup(allocationRing, node, strategy),
+              replicas: strategy.replicas,
               numTokens: options.numTokens,
             },
-          ) ?? splitWidest(own, options.numTokens, start))
-    const taken = new Map(ring.map(each => [each.token, each.node]))
+          ) ?? splitWidestRanges(allocationRing, options.numTokens, nextStart))
+    const ownerByToken = new Map(ring.map(entry => [entry.token, entry.node]))
     const tokens: bigint[] = []
-    for (let token of fresh) {
-      for (let other = taken.get(token); other; other = taken.get(token)) {
-        if (method.inRing(other))
+    for (let token of proposed) {
+      for (let owner = ownerByToken.get(token); owner; owner = ownerByToken.get(token)) {
+        if (strategy.inRing(owner))
           return {
             ...node,
             kind: 'refused',
-            why: tokenTaken(token, other.name),
+            reason: formatTokenTakenError(token, owner.name),
           }
         token++
       }
@@ -104,14 +106,18 @@ export function allocateTokens(joining: readonly Joining[], options: AllocationO
   return { nodes, startsUsed }
 }
 
-function sorted(ring: Owned[]): Owned[] {
+function sortByToken(ring: OwnedToken[]): OwnedToken[] {
   return ring.sort((a, b) => compareTokens(a.token, b.token))
 }
 
-function rackOrNode(ring: readonly Owned[], node: Joining, method: Method): (name: string) => string {
-  if (!method.byRack) return name => name
+function createGroupLookup(
+  ring: readonly OwnedToken[],
+  node: JoiningNode,
+  strategy: AllocationStrategy,
+): (name: string) => string {
+  if (!strategy.byRack) return name => name
   const racks = new Map([
-    ...ring.map(each => [each.node.name, each.node.rack] as const),
+    ...ring.map(entry => [entry.node.name, entry.node.rack] as const),
     [node.name, node.rack] as const,
   ])
   return name => racks.get(name)!
@@ -121,111 +127,122 @@ function rackOrNode(ring: readonly Owned[], node: Joining, method: Method): (nam
  * How the server allocates in this datacenter and rack, or the message with which it refuses. A rack that is not in the
  * ring counts as the only one.
  */
-function methodFor(ring: readonly Owned[], { datacenter, rack }: Joining, factor: number): Result<Method> {
-  const racks = new Set(ring.filter(each => each.node.datacenter === datacenter).map(each => each.node.rack))
-  const count = racks.has(rack) ? racks.size : 1
-  const here = (node: Joining) => node.datacenter === datacenter
-  if (factor <= 1) return ok({ replicas: 1, byRack: false, inRing: here })
-  if (count === factor) return ok({ replicas: 1, byRack: false, inRing: node => here(node) && node.rack === rack })
-  if (count > factor) return ok({ replicas: factor, byRack: true, inRing: here })
-  if (count === 1) return ok({ replicas: factor, byRack: false, inRing: here })
-  return err(tooFewRacks(count, datacenter, factor))
+function chooseStrategy(
+  ring: readonly OwnedToken[],
+  { datacenter, rack }: JoiningNode,
+  rf: number,
+): Result<AllocationStrategy> {
+  const racks = new Set(ring.filter(entry => entry.node.datacenter === datacenter).map(entry => entry.node.rack))
+  const rackCount = racks.has(rack) ? racks.size : 1
+  const isLocal = (node: JoiningNode) => node.datacenter === datacenter
+  if (rf <= 1) return ok({ replicas: 1, byRack: false, inRing: isLocal })
+  if (rackCount === rf) return ok({ replicas: 1, byRack: false, inRing: node => isLocal(node) && node.rack === rack })
+  if (rackCount > rf) return ok({ replicas: rf, byRack: true, inRing: isLocal })
+  if (rackCount === 1) return ok({ replicas: rf, byRack: false, inRing: isLocal })
+  return err(formatTooFewRacksError(rackCount, datacenter, rf))
 }
 
-const leastSplit = 1.0 - 1.0 / Math.sqrt(5.0)
-const mostSplit = leastSplit + 0.075
+const minSplitRatio = 1.0 - 1.0 / Math.sqrt(5.0)
+const maxSplitRatio = minSplitRatio + 0.075
 
 /** Splits the widest range again and again: what the first nodes of a ring get. */
-function splitWidest(ring: readonly Owned[], numTokens: number, start: () => bigint): readonly bigint[] {
-  const random = javaRandomDoubles(ring.length)
-  const all = ring.map(each => each.token)
+function splitWidestRanges(ring: readonly OwnedToken[], numTokens: number, nextStart: () => bigint): readonly bigint[] {
+  const random = createJavaRandom(ring.length)
+  const allTokens = ring.map(entry => entry.token)
   const tokens: bigint[] = []
-  if (all.length === 0) {
-    const token = start()
+  if (allTokens.length === 0) {
+    const token = nextStart()
     tokens.push(token)
-    all.push(token)
+    allTokens.push(token)
   }
   while (tokens.length < numTokens) {
     let widest = 0
-    let at = 0
-    for (let i = 0; i < all.length; i++) {
-      const size = rangeSize(all[i === 0 ? all.length - 1 : i - 1]!, all[i]!)
+    let widestIndex = 0
+    for (let i = 0; i < allTokens.length; i++) {
+      const size = computeRangeSize(allTokens[i === 0 ? allTokens.length - 1 : i - 1]!, allTokens[i]!)
       if (size > widest) {
         widest = size
-        at = i
+        widestIndex = i
       }
     }
     const token = splitRange(
-      all[at === 0 ? all.length - 1 : at - 1]!,
-      all[at]!,
-      leastSplit + (mostSplit - leastSplit) * random(),
+      allTokens[widestIndex === 0 ? allTokens.length - 1 : widestIndex - 1]!,
+      allTokens[widestIndex]!,
+      minSplitRatio + (maxSplitRatio - minSplitRatio) * random(),
     )
     tokens.push(token)
-    all.push(token)
-    sortTokens(all)
+    allTokens.push(token)
+    sortTokens(allTokens)
   }
   return tokens
 }
 
-interface LoneUnit {
+interface UnreplicatedUnit {
   ownership: number
-  readonly tokens: ReturnType<typeof heaviestFirst<LoneVnode>>
+  readonly tokens: ReturnType<typeof createJavaMaxHeap<UnreplicatedVnode>>
 }
 
-interface LoneVnode {
+interface UnreplicatedVnode {
   readonly token: bigint
   previous: bigint
 }
 
-const mostTakeover = 0.9
-const leastTakeover = 1.0 - mostTakeover
+const maxTakeoverRatio = 0.9
+const minTakeoverRatio = 1.0 - maxTakeoverRatio
 
 /** One replica in this ring: the new node takes a share of the widest ranges of the nodes that own most. */
-function tokensAlone(ring: readonly Owned[], numTokens: number, start: () => bigint): readonly bigint[] {
-  if (ring.length === 0 || numTokens > ring.length) return splitWidest(ring, numTokens, start)
-  const units = new Map<string, LoneUnit>()
+function allocateUnreplicatedTokens(
+  ring: readonly OwnedToken[],
+  numTokens: number,
+  nextStart: () => bigint,
+): readonly bigint[] {
+  if (ring.length === 0 || numTokens > ring.length) return splitWidestRanges(ring, numTokens, nextStart)
+  const units = new Map<string, UnreplicatedUnit>()
   ring.forEach(({ token, node: owner }, i) => {
-    const unit = units.get(owner.name) ?? { ownership: 0, tokens: heaviestFirst<LoneVnode>() }
+    const unit = units.get(owner.name) ?? { ownership: 0, tokens: createJavaMaxHeap<UnreplicatedVnode>() }
     units.set(owner.name, unit)
     const previous = ring[i === 0 ? ring.length - 1 : i - 1]!.token
-    const size = rangeSize(previous, token)
+    const size = computeRangeSize(previous, token)
     unit.ownership += size
     unit.tokens.add(size, { token, previous })
   })
-  const byOwnership = heaviestFirst<LoneUnit>()
+  const byOwnership = createJavaMaxHeap<UnreplicatedUnit>()
   for (const unit of units.values()) byOwnership.add(unit.ownership, unit)
   let targetAverage = 0
   let sum = 0
-  const change: { readonly weight: number; readonly value: LoneUnit }[] = []
+  const donors: { readonly weight: number; readonly value: UnreplicatedUnit }[] = []
   for (let i = 0; i < numTokens; i++) {
     const unit = byOwnership.peek()
     if (!unit) break
     sum += unit.weight
-    const average = sum / (change.length + 2)
+    const average = sum / (donors.length + 2)
     if (unit.weight <= average) break
-    byOwnership.take()
-    change.push(unit)
+    byOwnership.poll()
+    donors.push(unit)
     targetAverage = average
   }
   const correction = Math.min(1.0, (numTokens + 1.0) / (units.size + 1.0))
   const spread = (targetAverage * correction * 2.0) / (2 * numTokens + 1)
   let target = targetAverage + spread / 2
-  const step = spread / change.length
+  const step = spread / donors.length
   const tokens: bigint[] = []
-  change.forEach(({ weight, value: unit }, nr) => {
-    const count = Math.trunc(numTokens / change.length) + (nr < numTokens % change.length ? 1 : 0)
-    const widest: { readonly weight: number; readonly value: LoneVnode }[] = []
-    let work = 0
+  donors.forEach(({ weight, value: unit }, index) => {
+    const count = Math.trunc(numTokens / donors.length) + (index < numTokens % donors.length ? 1 : 0)
+    const widest: { readonly weight: number; readonly value: UnreplicatedVnode }[] = []
+    let widestTotal = 0
     for (let i = 0; i < count; i++) {
-      const vnode = unit.tokens.take()
+      const vnode = unit.tokens.poll()
       if (!vnode) break
       widest.push(vnode)
-      work += vnode.weight
+      widestTotal += vnode.weight
       unit.ownership -= vnode.weight
     }
     const takeOver = weight - target
     for (const { value: vnode } of widest) {
-      const slice = takeOver < work ? Math.min(mostTakeover, Math.max(leastTakeover, takeOver / work)) : mostTakeover
+      const slice =
+        takeOver < widestTotal
+          ? Math.min(maxTakeoverRatio, Math.max(minTakeoverRatio, takeOver / widestTotal))
+          : maxTakeoverRatio
       const token = splitRange(vnode.previous, vnode.token, slice)
       vnode.previous = token
       tokens.push(token)
@@ -236,34 +253,36 @@ function tokensAlone(ring: readonly Owned[], numTokens: number, start: () => big
 }
 
 /** How even a ring is: each node's replicated share over the mean share of its datacenter, and the most of them. */
-export interface Evenness {
+export interface RingBalance {
   readonly shares: readonly { readonly name: string; readonly share: number }[]
   /** Share of the busiest node / mean share. */
-  readonly busiest: number
-  readonly idlest: number
+  readonly maxRatio: number
+  readonly minRatio: number
 }
 
 /**
  * Replicated shares of a datacenter's nodes with NetworkTopologyStrategy {datacenter: factor}; nodes with tokens in the
  * order given.
  */
-export function evenness(nodes: readonly RingNode[], datacenter: string, factor: number): Evenness {
-  const shape = clusterShape(nodes)
-  const factors = new Map([[datacenter, { all: factor, transient: 0 }]])
-  const owned = replicatedOwnership(placeReplicas(ringOf(shape), { kind: 'networkTopology', factors }))!
+export function measureRingBalance(nodes: readonly RingNode[], datacenter: string, rf: number): RingBalance {
+  const topology = createTopology(nodes)
+  const rfByDatacenter = new Map([[datacenter, { total: rf, transient: 0 }]])
+  const ownership = computeEffectiveOwnership(
+    placeReplicas(buildTokenRing(topology), { kind: 'networkTopology', rfByDatacenter }),
+  )!
   const shares = nodes.flatMap((node, i) =>
-    node.datacenter === datacenter && (node.tokens?.length ?? 0) > 0 ? [{ name: node.name, share: owned[i]! }] : [],
+    node.datacenter === datacenter && (node.tokens?.length ?? 0) > 0 ? [{ name: node.name, share: ownership[i]! }] : [],
   )
-  const mean = shares.reduce((sum, each) => sum + each.share, 0) / Math.max(1, shares.length)
+  const mean = shares.reduce((sum, entry) => sum + entry.share, 0) / Math.max(1, shares.length)
   return {
     shares,
-    busiest: mean === 0 ? 0 : Math.max(...shares.map(each => each.share)) / mean,
-    idlest: mean === 0 ? 0 : Math.min(...shares.map(each => each.share)) / mean,
+    maxRatio: mean === 0 ? 0 : Math.max(...shares.map(entry => entry.share)) / mean,
+    minRatio: mean === 0 ? 0 : Math.min(...shares.map(entry => entry.share)) / mean,
   }
 }
 
 /** The nodes of a plan that have tokens, as ring nodes. */
-export function plannedNodes(plan: AllocationPlan): readonly RingNode[] {
+export function listAllocatedNodes(plan: AllocationPlan): readonly RingNode[] {
   return plan.nodes.flatMap(node =>
     node.kind === 'allocated'
       ? [

@@ -3,22 +3,22 @@
  * a ratio in decimal.
  */
 
-const minimum = -(1n << 63n)
-const maximum = (1n << 63n) - 1n
+const minToken = -(1n << 63n)
+const maxToken = (1n << 63n) - 1n
 
 /**
  * Share of the ring of the range from one token to another, as the server computes it; a token to itself is the whole
  * ring.
  */
-export function rangeSize(from: bigint, to: bigint): number {
+export function computeRangeSize(from: bigint, to: bigint): number {
   const share = Number(BigInt.asIntN(64, to - from)) / 2 ** 64
   return share > 0 ? share : share + 1
 }
 
-export function midpoint(left: bigint, right: bigint): bigint {
+export function computeMidpoint(left: bigint, right: bigint): bigint {
   if (left < right) return (left + right) >> 1n
-  const middle = (maximum - minimum + left + right) >> 1n
-  return middle > maximum ? minimum + (middle - maximum) : middle
+  const middle = (maxToken - minToken + left + right) >> 1n
+  return middle > maxToken ? minToken + (middle - maxToken) : middle
 }
 
 /**
@@ -26,14 +26,14 @@ export function midpoint(left: bigint, right: bigint): bigint {
  * BigDecimal.valueOf(double) takes it.
  */
 export function splitRange(left: bigint, right: bigint, ratio: number): bigint {
-  const { digits, scale } = decimalOf(ratio)
-  const width = left < right ? right - left : maximum - minimum + right - left
+  const { digits, scale } = toDecimal(ratio)
+  const width = left < right ? right - left : maxToken - minToken + right - left
   const token = (width * digits + left * scale) / scale
-  if (left < right || token <= maximum) return BigInt.asIntN(64, token)
-  return BigInt.asIntN(64, minimum + (token - maximum))
+  if (left < right || token <= maxToken) return BigInt.asIntN(64, token)
+  return BigInt.asIntN(64, minToken + (token - maxToken))
 }
 
-function decimalOf(value: number): { readonly digits: bigint; readonly scale: bigint } {
+function toDecimal(value: number): { readonly digits: bigint; readonly scale: bigint } {
   const [mantissa = '0', exponent = '0'] = String(value).split('e')
   const [whole = '0', fraction = ''] = mantissa.split('.')
   const places = fraction.length - Number(exponent)

@@ -2,11 +2,11 @@
  * A ring of tokens: who owns which position, and how wide each range is. Ranges are (previous token, token], the first
  * one wraps.
  */
-import { type ClusterShape, clusterShape, type Partitioner, type RingNode } from './cluster-shape.ts'
+import { type ClusterTopology, createTopology, type Partitioner, type RingNode } from './cluster-shape.ts'
 import { compareTokens } from './token-arithmetic.ts'
 
 export interface TokenRing {
-  readonly shape: ClusterShape
+  readonly topology: ClusterTopology
   readonly partitioner: Partitioner
   /** Ascending, without duplicates. */
   readonly tokens: BigInt64Array | readonly bigint[]
@@ -18,24 +18,24 @@ export interface TokenRing {
    */
   readonly shares: Float64Array | undefined
   /** Tokens that more than one node claims: the first in node order keeps it here, the server refuses the second. */
-  readonly clashes: readonly { readonly token: bigint; readonly nodes: readonly [number, number] }[]
+  readonly collisions: readonly { readonly token: bigint; readonly nodes: readonly [number, number] }[]
 }
 
-const littleEndian = new Uint8Array(new Uint32Array([1]).buffer)[0] === 1
+const isLittleEndian = new Uint8Array(new Uint32Array([1]).buffer)[0] === 1
 
 export const ringWidth = { murmur3: 1n << 64n, random: 1n << 127n } as const
 
 /** The ring, or the names of the token owners whose tokens are not known. */
-export function tokenRing(
-  nodes: readonly RingNode[] | ClusterShape,
+export function resolveTokenRing(
+  nodes: readonly RingNode[] | ClusterTopology,
   partitioner: Partitioner = 'murmur3',
 ):
   | { readonly kind: 'ring'; readonly ring: TokenRing }
   | { readonly kind: 'unknown'; readonly nodes: readonly string[] } {
-  const shape = 'nodes' in nodes ? nodes : clusterShape(nodes)
-  const missing = shape.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)
+  const topology = 'nodes' in nodes ? nodes : createTopology(nodes)
+  const missing = topology.nodes.filter(node => !node.tokens && node.tokenCount > 0).map(node => node.name)
   if (missing.length > 0) return { kind: 'unknown', nodes: missing }
-  return { kind: 'ring', ring: ringOf(shape, partitioner) }
+  return { kind: 'ring', ring: buildTokenRing(topology, partitioner) }
 }
 
 /** Tokens node by node, and who claims each. */
@@ -44,114 +44,114 @@ export interface ClaimedTokens {
   readonly claimants: Int32Array
 }
 
-function tokensOfNodes({ nodes }: ClusterShape, partitioner: Partitioner): ClaimedTokens {
+function collectTokens({ nodes }: ClusterTopology, partitioner: Partitioner): ClaimedTokens {
   let size = 0
   for (const node of nodes) size += node.tokens?.length ?? 0
   const claimed: bigint[] | BigInt64Array =
     partitioner === 'murmur3' ? new BigInt64Array(size) : new Array<bigint>(size)
   const claimants = new Int32Array(size)
-  let at = 0
+  let offset = 0
   nodes.forEach((node, index) => {
     for (const token of node.tokens ?? []) {
-      claimed[at] = token
-      claimants[at++] = index
+      claimed[offset] = token
+      claimants[offset++] = index
     }
   })
   return { claimed, claimants }
 }
 
 /** As `tokenRing`, for nodes that are known to have tokens, or whose tokens are given: nodes without own nothing. */
-export function ringOf(
-  shape: ClusterShape,
+export function buildTokenRing(
+  topology: ClusterTopology,
   partitioner: Partitioner = 'murmur3',
-  { claimed, claimants } = tokensOfNodes(shape, partitioner),
+  { claimed, claimants } = collectTokens(topology, partitioner),
 ): TokenRing {
   const size = claimants.length
   const order =
     claimed instanceof BigInt64Array
-      ? ascendingOrder(claimed)
+      ? radixSortIndexes(claimed)
       : Uint32Array.from(claimed.keys()).sort((a, b) => compareTokens(claimed[a]!, claimed[b]!) || a - b)
-  const isSame = equalityIn(claimed)
+  const isSame = createEqualityTest(claimed)
   const owners = new Int32Array(size)
-  const clashes: { token: bigint; nodes: readonly [number, number] }[] = []
+  const collisions: { token: bigint; nodes: readonly [number, number] }[] = []
   let count = 0
   for (let i = 0; i < size; i++) {
     const claim = order[i]!
     const owner = claimants[claim]!
     if (count > 0 && isSame(order[count - 1]!, claim)) {
       const first = owners[count - 1]!
-      if (first !== owner) clashes.push({ token: claimed[claim]!, nodes: [first, owner] })
+      if (first !== owner) collisions.push({ token: claimed[claim]!, nodes: [first, owner] })
       continue
     }
     order[count] = claim
     owners[count++] = owner
   }
-  const distinct = chosenTokens(claimed, order.subarray(0, count))
+  const distinct = selectTokens(claimed, order.subarray(0, count))
   return {
-    shape,
+    topology,
     partitioner,
     tokens: distinct,
     owners: owners.subarray(0, count),
-    shares: sharesOf(distinct, partitioner),
-    clashes,
+    shares: computeRangeShares(distinct, partitioner),
+    collisions,
   }
 }
 
 /** Each number as two of 32 bits: to read it as a bigint makes an object of it. */
-export interface Halves {
+export interface Int64Halves {
   readonly words: Uint32Array
   /** Where the halves stand in a pair of words. */
   readonly low: number
   readonly high: number
 }
 
-export function halvesOf(values: BigInt64Array): Halves {
+export function viewAsHalves(values: BigInt64Array): Int64Halves {
   const words = new Uint32Array(values.buffer, values.byteOffset, values.length * 2)
-  return littleEndian ? { words, low: 0, high: 1 } : { words, low: 1, high: 0 }
+  return isLittleEndian ? { words, low: 0, high: 1 } : { words, low: 1, high: 0 }
 }
 
 /** Whether the tokens at two places are the same. */
-function equalityIn(tokens: ClaimedTokens['claimed']): (a: number, b: number) => boolean {
+function createEqualityTest(tokens: ClaimedTokens['claimed']): (a: number, b: number) => boolean {
   if (!(tokens instanceof BigInt64Array)) return (a, b) => tokens[a] === tokens[b]
-  const { words } = halvesOf(tokens)
+  const { words } = viewAsHalves(tokens)
   return (a, b) => words[2 * a] === words[2 * b] && words[2 * a + 1] === words[2 * b + 1]
 }
 
-function chosenTokens(tokens: ClaimedTokens['claimed'], places: Uint32Array): TokenRing['tokens'] {
-  if (!(tokens instanceof BigInt64Array)) return Array.from(places, place => tokens[place]!)
-  const chosen = new BigInt64Array(places.length)
-  const [from, to] = [halvesOf(tokens).words, halvesOf(chosen).words]
-  for (let i = 0; i < places.length; i++) {
-    to[2 * i] = from[2 * places[i]!]!
-    to[2 * i + 1] = from[2 * places[i]! + 1]!
+function selectTokens(tokens: ClaimedTokens['claimed'], indexes: Uint32Array): TokenRing['tokens'] {
+  if (!(tokens instanceof BigInt64Array)) return Array.from(indexes, index => tokens[index]!)
+  const selected = new BigInt64Array(indexes.length)
+  const [from, to] = [viewAsHalves(tokens).words, viewAsHalves(selected).words]
+  for (let i = 0; i < indexes.length; i++) {
+    to[2 * i] = from[2 * indexes[i]!]!
+    to[2 * i + 1] = from[2 * indexes[i]! + 1]!
   }
-  return chosen
+  return selected
 }
 
 /**
  * Indexes in ascending order of value, equal values by index: a radix sort, because comparing 256,000 bigints is what
  * would take longest.
  */
-function ascendingOrder(values: BigInt64Array): Uint32Array {
+function radixSortIndexes(values: BigInt64Array): Uint32Array {
   const size = values.length
-  const { words, low, high } = halvesOf(values)
+  const { words, low, high } = viewAsHalves(values)
   let order = new Uint32Array(size)
   for (let i = 0; i < size; i++) order[i] = i
   let next = new Uint32Array(size)
-  const digits = size < 4096 ? 8 : 16
-  const buckets = new Uint32Array(1 << digits)
-  const mask = (1 << digits) - 1
-  for (let shift = 0; shift < 64; shift += digits) {
+  const digitBits = size < 4096 ? 8 : 16
+  const buckets = new Uint32Array(1 << digitBits)
+  const mask = (1 << digitBits) - 1
+  for (let shift = 0; shift < 64; shift += digitBits) {
     const word = shift < 32 ? low : high
     const bits = shift & 31
-    const flip = shift + digits === 64 ? 1 << (digits - 1) : 0
+    const flip = shift + digitBits === 64 ? 1 << (digitBits - 1) : 0
     buckets.fill(0)
     for (let i = 0; i < size; i++) buckets[((words[2 * i + word]! >>> bits) & mask) ^ flip]!++
     let sum = 0
     for (let digit = 0; digit <= mask; digit++) {
-      const here = buckets[digit]!
+      const count = buckets[digit]!
       buckets[digit] = sum
-      sum += here
+      sum += count
     }
     for (let i = 0; i < size; i++) {
       const index = order[i]!
@@ -166,19 +166,22 @@ function ascendingOrder(values: BigInt64Array): Uint32Array {
  * width / 2^64 (Murmur3) or / 2^127 (Random) of the range that ends at each token. A ring of one token is one range of
  * the whole width.
  */
-function sharesOf(tokens: BigInt64Array | readonly bigint[], partitioner: Partitioner): Float64Array | undefined {
+function computeRangeShares(
+  tokens: BigInt64Array | readonly bigint[],
+  partitioner: Partitioner,
+): Float64Array | undefined {
   if (partitioner === 'other') return undefined
   const shares = new Float64Array(tokens.length)
   if (tokens.length === 0) return shares
-  const whole = ringWidth[partitioner]
-  const scale = Number(whole)
+  const width = ringWidth[partitioner]
+  const scale = Number(width)
   if (tokens.length === 1) {
     shares[0] = 1
     return shares
   }
-  shares[0] = Number(tokens[0]! - tokens[tokens.length - 1]! + whole) / scale
+  shares[0] = Number(tokens[0]! - tokens[tokens.length - 1]! + width) / scale
   if (tokens instanceof BigInt64Array) {
-    const { words, low, high } = halvesOf(tokens)
+    const { words, low, high } = viewAsHalves(tokens)
     for (let i = 2; i < words.length; i += 2) {
       const upper = (words[i + high]! | 0) - (words[i - 2 + high]! | 0)
       shares[i / 2] = (upper * 2 ** 32 + (words[i + low]! - words[i - 2 + low]!)) / scale
@@ -193,7 +196,7 @@ function sharesOf(tokens: BigInt64Array | readonly bigint[], partitioner: Partit
  * The position whose range holds the token: the first position at or after it, or the first of the ring. -1 for an
  * empty ring.
  */
-export function positionOfToken(ring: TokenRing, token: bigint): number {
+export function findTokenPosition(ring: TokenRing, token: bigint): number {
   const { tokens } = ring
   if (tokens.length === 0) return -1
   let low = 0

@@ -3,22 +3,22 @@
  * seconds and bytes a second throughout.
  */
 import { isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { convictionSeconds } from '../failure/failure-detection.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { computeConvictionSeconds } from '../failure/failure-detection.ts'
 
 /** Around the mutation in a file of hints: size, two checksums, time of creation; gc_grace_seconds as a vint. */
-const hintEnvelope = 4 + 4 + 8 + 4
+const hintOverheadBytes = 4 + 4 + 8 + 4
 
 /** A page of hints is sent, and all of its answers awaited, before the next one. Source: HintsReader.PAGE_SIZE. */
 const pageBytes = 512 * 1024
 
 /** Source: Hint.Serializer, HintsBuffer.ENTRY_OVERHEAD_SIZE; measured: 1042 bytes of mutation, 1065 of hint. */
-export function hintBytes(mutationBytes: number, gcGraceSeconds: number): number {
-  return mutationBytes + hintEnvelope + unsignedVintBytes(gcGraceSeconds)
+export function computeHintBytes(mutationBytes: number, gcGraceSeconds: number): number {
+  return mutationBytes + hintOverheadBytes + countVintBytes(gcGraceSeconds)
 }
 
 /** Seven bits in the first byte, seven more with each further one. Source: VIntCoding.computeUnsignedVIntSize. */
-function unsignedVintBytes(value: number): number {
+function countVintBytes(value: number): number {
   let bytes = 1
   for (let limit = 128; value >= limit && bytes < 9; limit *= 128) bytes++
   return bytes
@@ -41,9 +41,9 @@ export interface HintSettings {
 
 /** One coordinator, and what it cannot write to while the outage lasts. */
 export interface HintedOutage {
-  readonly release: ReleaseLine
+  readonly version: VersionSeries
   /** Bytes of hints that it stores in a second, for each lost node. */
-  readonly targets: readonly number[]
+  readonly targetRates: readonly number[]
   /** All endpoints of the ring, dead ones included. */
   readonly endpoints: number
   readonly outageSeconds: number
@@ -56,7 +56,7 @@ export interface HintedOutage {
 export type DeliveryLimit = 'throttle' | 'round trip' | 'nothing known'
 
 /** Seconds after the loss. `until` at the earliest: deliveries may take longer. */
-export interface HintRefusal {
+export interface HintBlackout {
   readonly from: number
   readonly until: number
 }
@@ -66,7 +66,7 @@ export interface HintBacklog {
   /** Seconds for which hints are stored, from the first timeout on. */
   readonly hintedSeconds: number
   /** Some write of the outage has no hint. */
-  readonly repairOwed: boolean
+  readonly needsRepair: boolean
   /** For all lost nodes together. */
   readonly bytes: number
   /** The most for one of them. */
@@ -79,47 +79,47 @@ export interface HintBacklog {
   /** At least; from the first page on, which is sent up to 20 s after the node is seen again. */
   readonly deliverySeconds: number
   /** When after the loss a second one is not hinted; missing when it always is. */
-  readonly refusal?: HintRefusal
+  readonly blackout?: HintBlackout
 }
 
 /** Whether the release has a cap for each target. Source: max_hints_size_per_host, HintsStore.getTotalFileSize. */
-const capsHints = (line: ReleaseLine): boolean => isSince(line, '4.1')
+const hasHintSizeLimit = (series: VersionSeries): boolean => isSince(series, '4.1')
 
 /**
  * What one outage leaves behind on a coordinator. Every lost replica has a hint of its own.
  *
  * Source: StorageProxy.shouldHint, HintsDispatchExecutor.DispatchHintsTask.
  */
-export function hintBacklog(outage: HintedOutage): HintBacklog {
-  const { release, outageSeconds, settings } = outage
+export function estimateHintBacklog(outage: HintedOutage): HintBacklog {
+  const { version, outageSeconds, settings } = outage
   // Hints begin with the first timeout, the window with the conviction.
-  const longest = settings.window + convictionSeconds(settings.phiConvictThreshold)
-  const hintedSeconds = Math.min(outageSeconds, longest)
-  const cap = capsHints(release) && settings.sizePerHost > 0 ? settings.sizePerHost : Number.POSITIVE_INFINITY
-  const perSecond = settings.enabled ? outage.targets : []
-  const targets = perSecond.map(bytes => Math.min(bytes * hintedSeconds, cap)).sort((a, b) => b - a)
-  const fastest = Math.max(0, ...perSecond)
-  const capReached = fastest * hintedSeconds > cap
-  const { rate, limitedBy } = deliveryRate(outage)
-  const deliverySeconds = rate === undefined ? 0 : busiestThread(targets, settings.threads) / rate
-  const bytesPerTarget = targets[0] ?? 0
-  const lastSeconds = rate === undefined ? 0 : bytesPerTarget / rate
-  const refusal = refusalOf(outage, { hintedSeconds, deliverySeconds, lastSeconds })
+  const maxHintedSeconds = settings.window + computeConvictionSeconds(settings.phiConvictThreshold)
+  const hintedSeconds = Math.min(outageSeconds, maxHintedSeconds)
+  const cap = hasHintSizeLimit(version) && settings.sizePerHost > 0 ? settings.sizePerHost : Number.POSITIVE_INFINITY
+  const rates = settings.enabled ? outage.targetRates : []
+  const targetBytes = rates.map(bytes => Math.min(bytes * hintedSeconds, cap)).sort((a, b) => b - a)
+  const maxRate = Math.max(0, ...rates)
+  const capReached = maxRate * hintedSeconds > cap
+  const { rate, limitedBy } = computeHintDeliveryRate(outage)
+  const deliverySeconds = rate === undefined ? 0 : boundBusiestThread(targetBytes, settings.threads) / rate
+  const bytesPerTarget = targetBytes[0] ?? 0
+  const lastNodeSeconds = rate === undefined ? 0 : bytesPerTarget / rate
+  const blackout = findHintBlackout(outage, { hintedSeconds, deliverySeconds, lastNodeSeconds })
   return {
     hintedSeconds,
-    repairOwed: !settings.enabled || outageSeconds > longest || capReached,
-    bytes: targets.reduce((sum, bytes) => sum + bytes, 0),
+    needsRepair: !settings.enabled || outageSeconds > maxHintedSeconds || capReached,
+    bytes: targetBytes.reduce((sum, bytes) => sum + bytes, 0),
     bytesPerTarget,
-    ...(capReached ? { capReachedSeconds: cap / fastest } : {}),
+    ...(capReached ? { capReachedSeconds: cap / maxRate } : {}),
     rate,
     limitedBy,
     deliverySeconds,
-    ...(refusal ? { refusal } : {}),
+    ...(blackout ? { blackout } : {}),
   }
 }
 
 /** Bytes a second of one coordinator to one node. The throttle is divided by all other endpoints, dead ones too. */
-export function deliveryRate({
+export function computeHintDeliveryRate({
   endpoints,
   roundTripMillis,
   settings,
@@ -137,19 +137,19 @@ export function deliveryRate({
  * One thread serves one target until its end: of the first k × threads + 1 targets some thread has k + 1, each no
  * smaller than the last of them. `targets`: descending.
  */
-function busiestThread(targets: readonly number[], threads: number): number {
-  let most = 0
-  for (let at = 0, served = 1; at < targets.length; at += Math.max(1, threads), served++)
-    most = Math.max(most, served * targets[at]!)
-  return most
+function boundBusiestThread(targets: readonly number[], threads: number): number {
+  let maxBytes = 0
+  for (let index = 0, targetCount = 1; index < targets.length; index += Math.max(1, threads), targetCount++)
+    maxBytes = Math.max(maxBytes, targetCount * targets[index]!)
+  return maxBytes
 }
 
 /** When the files that wait for delivery grow older than the window. */
-interface WaitingHints {
+interface DeliveryTimes {
   readonly hintedSeconds: number
   readonly deliverySeconds: number
   /** Of the last node that is served. */
-  readonly lastSeconds: number
+  readonly lastNodeSeconds: number
 }
 
 /**
@@ -159,19 +159,20 @@ interface WaitingHints {
  *
  * Source: StorageProxy.shouldHint, HintsStore.findOldestHintTimestamp.
  */
-function refusalOf(
+function findHintBlackout(
   { outageSeconds, settings }: HintedOutage,
-  { hintedSeconds, deliverySeconds, lastSeconds }: WaitingHints,
-): HintRefusal | undefined {
+  { hintedSeconds, deliverySeconds, lastNodeSeconds }: DeliveryTimes,
+): HintBlackout | undefined {
   const { window, windowIsPersistent } = settings
-  if (!windowIsPersistent || lastSeconds === 0) return undefined
+  if (!windowIsPersistent || lastNodeSeconds === 0) return undefined
   const end = outageSeconds + deliverySeconds
-  const itsTurn = end - lastSeconds
+  const lastNodeStart = end - lastNodeSeconds
   // In a second of its delivery the oldest hint that is left gets younger by so much, and older by one.
-  const catchUp = hintedSeconds / lastSeconds
-  const isOld = itsTurn > window
-  const crossing = catchUp === 1 ? end : (itsTurn * catchUp - window) / (catchUp - 1)
-  if (isOld) return { from: Math.max(window, outageSeconds), until: catchUp > 1 ? Math.min(end, crossing) : end }
+  const catchUp = hintedSeconds / lastNodeSeconds
+  const startsExpired = lastNodeStart > window
+  const crossing = catchUp === 1 ? end : (lastNodeStart * catchUp - window) / (catchUp - 1)
+  if (startsExpired)
+    return { from: Math.max(window, outageSeconds), until: catchUp > 1 ? Math.min(end, crossing) : end }
   return catchUp < 1 && crossing < end ? { from: crossing, until: end } : undefined
 }
 
@@ -181,15 +182,15 @@ function refusalOf(
  *
  * Source: BatchlogManager.setRate.
  */
-export function batchReplayRate(throttleKibibytes: number, endpoints: number): number | undefined {
-  const each = Math.trunc(throttleKibibytes / Math.max(1, endpoints))
-  return each > 0 ? each * 1024 : undefined
+export function computeBatchReplayRate(throttleKibibytes: number, endpoints: number): number | undefined {
+  const kibibytes = Math.trunc(throttleKibibytes / Math.max(1, endpoints))
+  return kibibytes > 0 ? kibibytes * 1024 : undefined
 }
 
 /** Seconds between two looks at the batchlog. Source: BatchlogManager.REPLAY_INTERVAL. */
-export const batchReplayInterval = 10
+export const batchReplayIntervalSeconds = 10
 
 /** Seconds until a batch counts as left behind. Source: BatchlogManager.getBatchlogTimeout. */
-export function batchReplayAge(writeTimeoutMillis: number): number {
+export function computeBatchReplayAge(writeTimeoutMillis: number): number {
   return (2 * writeTimeoutMillis) / 1000
 }

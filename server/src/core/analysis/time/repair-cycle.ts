@@ -3,25 +3,25 @@
  * the next repair of that range only. Bytes, seconds and bytes a second throughout.
  */
 import { isBefore } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 
 export interface RepairCycle {
   readonly nodes: number
-  readonly factor: number
+  readonly rf: number
   readonly bytesPerNode: number
   /** Of one node, bytes a second; undefined: not known. */
   readonly validationRate: number | undefined
-  readonly sequential: boolean
+  readonly isSequential: boolean
   /** `nodetool repair -pr`: each range once, not once for each of its replicas. */
   readonly primaryRange: boolean
 }
 
 /** At least, node after node; undefined when nobody says how fast a node validates. */
-export function cycleSeconds(cycle: RepairCycle): number | undefined {
-  const { nodes, factor, bytesPerNode, validationRate, sequential, primaryRange } = cycle
+export function estimateRepairCycleSeconds(cycle: RepairCycle): number | undefined {
+  const { nodes, rf, bytesPerNode, validationRate, isSequential, primaryRange } = cycle
   if (!validationRate) return undefined
-  const once = (nodes * bytesPerNode) / factor / validationRate
-  return once * (primaryRange ? 1 : factor) * (sequential ? factor : 1)
+  const singlePassSeconds = (nodes * bytesPerNode) / rf / validationRate
+  return singlePassSeconds * (primaryRange ? 1 : rf) * (isSequential ? rf : 1)
 }
 
 /**
@@ -30,19 +30,19 @@ export function cycleSeconds(cycle: RepairCycle): number | undefined {
  *
  * Source: 3.11 CompactionManager.doValidationCompaction; 4.0 CassandraValidationIterator has no limiter.
  */
-export function validationRate(
-  line: ReleaseLine,
-  declared: number | undefined,
+export function computeValidationRate(
+  series: VersionSeries,
+  configuredRate: number | undefined,
   compactionThroughput: number | undefined,
 ): number | undefined {
-  const throttled = isBefore(line, '4.0') && compactionThroughput ? compactionThroughput : undefined
-  if (declared === undefined || throttled === undefined) return declared ?? throttled
-  return Math.min(declared, throttled)
+  const throttled = isBefore(series, '4.0') && compactionThroughput ? compactionThroughput : undefined
+  if (configuredRate === undefined || throttled === undefined) return configuredRate ?? throttled
+  return Math.min(configuredRate, throttled)
 }
 
 export interface RepairMargin {
   /** The longest that a deletion waits for its repair. */
-  readonly longestSeconds: number
+  readonly maxWaitSeconds: number
   /** What is left of gc_grace_seconds, or is missing. */
   readonly marginSeconds: number
   /** `within margin`: the length of a cycle is not known; it holds if that is no longer than the margin. */
@@ -50,10 +50,14 @@ export interface RepairMargin {
 }
 
 /** Safe if the interval, start to start, and the duration of a cycle are together not above gc_grace_seconds. */
-export function repairMargin(intervalSeconds: number, gcGraceSeconds: number, cycle: number | undefined): RepairMargin {
-  const longestSeconds = intervalSeconds + (cycle ?? 0)
-  const marginSeconds = gcGraceSeconds - longestSeconds
-  if (cycle === undefined)
-    return { longestSeconds, marginSeconds, verdict: marginSeconds > 0 ? 'within margin' : 'fails' }
-  return { longestSeconds, marginSeconds, verdict: marginSeconds >= 0 ? 'holds' : 'fails' }
+export function computeRepairMargin(
+  intervalSeconds: number,
+  gcGraceSeconds: number,
+  cycleSeconds: number | undefined,
+): RepairMargin {
+  const maxWaitSeconds = intervalSeconds + (cycleSeconds ?? 0)
+  const marginSeconds = gcGraceSeconds - maxWaitSeconds
+  if (cycleSeconds === undefined)
+    return { maxWaitSeconds, marginSeconds, verdict: marginSeconds > 0 ? 'within margin' : 'fails' }
+  return { maxWaitSeconds, marginSeconds, verdict: marginSeconds >= 0 ? 'holds' : 'fails' }
 }

@@ -4,28 +4,28 @@
  * are milliseconds.
  */
 import {
-  blockFor,
-  type Clause,
   type ConsistencyLevel,
-  clausesOf,
-  quorumOf,
-  readLevelOf,
+  computeBlockFor,
+  computeQuorum,
+  getLevelClauses,
+  getSerialReadLevel,
+  type ReplicaClause,
   type SerialLevel,
 } from '../requests/consistency-level.ts'
-import { factorIn, type PlacedReplication, totalFactor } from '../ring/cluster-shape.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../ring/cluster-shape.ts'
 
 export const timedOperations = ['read', 'write', 'batch', 'counter', 'lwt', 'lwtNotApplied', 'serialRead'] as const
 export type TimedOperation = (typeof timedOperations)[number]
 
 /** Where the replicas of a keyspace are, and how far apart. */
-export interface Distances {
-  readonly replication: Extract<PlacedReplication, { kind: 'networkTopology' }>
+export interface LatencyModel {
+  readonly replication: Extract<RingReplication, { kind: 'networkTopology' }>
   /** Replicas that do not answer, by datacenter. */
-  readonly lost: ReadonlyMap<string, number>
+  readonly failedReplicas: ReadonlyMap<string, number>
   /** Inside a datacenter, ms; 0 when nobody says. */
   readonly localMillis: number
   /** Between two datacenters, ms; undefined: no way, so that replicas there do not answer. */
-  readonly between: (one: string, other: string) => number | undefined
+  readonly getRoundTrip: (from: string, to: string) => number | undefined
   /** The driver asks a replica where there is one in its datacenter. */
   readonly tokenAware: boolean
 }
@@ -39,8 +39,8 @@ export interface TimedRequest {
   readonly clientDatacenter: string
 }
 
-export interface RequestTime {
-  readonly floorMillis: number
+export interface MinLatency {
+  readonly minMillis: number
   /**
    * Round trips one after another, those inside a datacenter included; 0 where the coordinator alone has the answer.
    */
@@ -57,20 +57,20 @@ export interface RequestTime {
  * Source: ReplicaPlans.forWrite, contactForRead; StorageProxy.mutateAtomically, findSuitableReplica, doPaxos;
  * Paxos.cas.
  */
-export function requestTime(distances: Distances, request: TimedRequest): RequestTime | undefined {
+export function computeMinLatency(model: LatencyModel, request: TimedRequest): MinLatency | undefined {
   const { operation, level, clientDatacenter } = request
   switch (operation) {
     case 'read':
     case 'write':
-      return plainTime(waitFor(distances, level, clientDatacenter))
+      return toSingleTripLatency(computeLevelWait(model, level, clientDatacenter))
     case 'batch':
-      return batchTime(distances, request)
+      return computeBatchLatency(model, request)
     case 'counter':
-      return counterTime(distances, request)
+      return computeCounterLatency(model, request)
     case 'lwt':
     case 'lwtNotApplied':
     case 'serialRead':
-      return paxosTime(distances, request)
+      return computePaxosLatency(model, request)
   }
 }
 
@@ -79,62 +79,62 @@ export function requestTime(distances: Distances, request: TimedRequest): Reques
  *
  * Source: DigestResolver, BlockingReadRepair, ReadRepairStrategy.
  */
-export function mismatchMillis(readMillis: number, readRepair: 'blocking' | 'none'): number {
+export function computeDigestMismatchMillis(readMillis: number, readRepair: 'blocking' | 'none'): number {
   return readMillis * (readRepair === 'blocking' ? 3 : 2)
 }
 
-const plainTime = (millis: number | undefined): RequestTime | undefined =>
-  millis === undefined ? undefined : { floorMillis: millis, roundTrips: millis > 0 ? 1 : 0 }
+const toSingleTripLatency = (millis: number | undefined): MinLatency | undefined =>
+  millis === undefined ? undefined : { minMillis: millis, roundTrips: millis > 0 ? 1 : 0 }
 
 /** The batchlog is written in the coordinator's datacenter first; its cleanup is not waited for. */
-function batchTime(distances: Distances, { level, clientDatacenter }: TimedRequest): RequestTime | undefined {
-  const wait = waitFor(distances, level, clientDatacenter)
-  return wait === undefined ? undefined : { floorMillis: distances.localMillis + wait, roundTrips: 2 }
+function computeBatchLatency(model: LatencyModel, { level, clientDatacenter }: TimedRequest): MinLatency | undefined {
+  const wait = computeLevelWait(model, level, clientDatacenter)
+  return wait === undefined ? undefined : { minMillis: model.localMillis + wait, roundTrips: 2 }
 }
 
 /**
  * A counter is led by a replica drawn among the live ones of the coordinator's datacenter, even if the coordinator is
  * one; where there is none by the nearest, which a local level does not allow.
  */
-function counterTime(distances: Distances, { level, clientDatacenter }: TimedRequest): RequestTime | undefined {
-  const here = liveIn(distances, clientDatacenter)
-  const leadsItself = { ...distances, tokenAware: true }
-  if (here > 0) {
-    const wait = waitFor(leadsItself, level, clientDatacenter)
+function computeCounterLatency(model: LatencyModel, { level, clientDatacenter }: TimedRequest): MinLatency | undefined {
+  const localReplicas = countLiveReplicas(model, clientDatacenter)
+  const leaderModel = { ...model, tokenAware: true }
+  if (localReplicas > 0) {
+    const wait = computeLevelWait(leaderModel, level, clientDatacenter)
     if (wait === undefined) return undefined
-    const best = distances.tokenAware ? 0 : distances.localMillis
-    const worst = distances.tokenAware && here === 1 ? 0 : distances.localMillis
+    const best = model.tokenAware ? 0 : model.localMillis
+    const worst = model.tokenAware && localReplicas === 1 ? 0 : model.localMillis
     return {
-      floorMillis: best + wait,
+      minMillis: best + wait,
       roundTrips: (best > 0 ? 1 : 0) + (wait > 0 ? 1 : 0),
       worstLeaderMillis: worst + wait,
     }
   }
   if (level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM') return undefined
-  const [nearest] = answersFrom(distances, clientDatacenter)
-  const wait = nearest && waitFor(leadsItself, level, nearest.datacenter)
+  const [nearest] = listResponses(model, clientDatacenter)
+  const wait = nearest && computeLevelWait(leaderModel, level, nearest.datacenter)
   if (wait === undefined) return undefined
-  const floorMillis = nearest!.millis + wait
-  return { floorMillis, roundTrips: wait > 0 ? 2 : 1, worstLeaderMillis: floorMillis }
+  const minMillis = nearest!.millis + wait
+  return { minMillis, roundTrips: wait > 0 ? 2 : 1, worstLeaderMillis: minMillis }
 }
 
 /**
  * Paxos v1: prepare, an ordinary read, propose (also of an empty proposal), commit. v2 reads while it prepares, and
  * needs no proposal where nothing is written.
  */
-function paxosTime(distances: Distances, request: TimedRequest): RequestTime | undefined {
+function computePaxosLatency(model: LatencyModel, request: TimedRequest): MinLatency | undefined {
   const { operation, serial, paxos, clientDatacenter } = request
-  const vote = waitFor(distances, serial, clientDatacenter)
-  const read = waitFor(distances, readLevelOf(serial), clientDatacenter)
-  if (vote === undefined || read === undefined) return undefined
+  const voteMillis = computeLevelWait(model, serial, clientDatacenter)
+  const readMillis = computeLevelWait(model, getSerialReadLevel(serial), clientDatacenter)
+  if (voteMillis === undefined || readMillis === undefined) return undefined
   const applies = operation === 'lwt'
-  const votes = paxos === 'v2' && !applies ? 1 : 2
-  const consensusMillis = votes * vote + (paxos === 'v1' ? read : 0)
-  const rounds = votes + (paxos === 'v1' ? 1 : 0)
-  if (!applies) return { floorMillis: consensusMillis, roundTrips: rounds }
-  const commit = commitWait(distances, request)
-  if (commit === undefined) return undefined
-  return { floorMillis: consensusMillis + commit, roundTrips: rounds + 1, consensusMillis }
+  const voteRounds = paxos === 'v2' && !applies ? 1 : 2
+  const consensusMillis = voteRounds * voteMillis + (paxos === 'v1' ? readMillis : 0)
+  const rounds = voteRounds + (paxos === 'v1' ? 1 : 0)
+  if (!applies) return { minMillis: consensusMillis, roundTrips: rounds }
+  const commitMillis = computeCommitWait(model, request)
+  if (commitMillis === undefined) return undefined
+  return { minMillis: consensusMillis + commitMillis, roundTrips: rounds + 1, consensusMillis }
 }
 
 /**
@@ -143,54 +143,60 @@ function paxosTime(distances: Distances, request: TimedRequest): RequestTime | u
  *
  * Source: StorageProxy.commitPaxos, PaxosCommit, ConsistencyLevel.blockFor.
  */
-function commitWait(distances: Distances, { level, paxos, clientDatacenter }: TimedRequest): number | undefined {
-  if (paxos === 'v1') return level === 'ANY' ? 0 : waitFor(distances, level, clientDatacenter)
-  if (level !== 'ANY' && level !== 'EACH_QUORUM') return waitFor(distances, level, clientDatacenter)
-  const needed = blockFor(level, distances.replication, clientDatacenter)
-  return waitForClause(distances, { datacenter: null, needed }, clientDatacenter)
+function computeCommitWait(model: LatencyModel, { level, paxos, clientDatacenter }: TimedRequest): number | undefined {
+  if (paxos === 'v1') return level === 'ANY' ? 0 : computeLevelWait(model, level, clientDatacenter)
+  if (level !== 'ANY' && level !== 'EACH_QUORUM') return computeLevelWait(model, level, clientDatacenter)
+  const needed = computeBlockFor(level, model.replication, clientDatacenter)
+  return computeClauseWait(model, { datacenter: null, needed }, clientDatacenter)
 }
 
 /** Until the last answer that a level needs; undefined when too few can answer. */
-export function waitFor(distances: Distances, level: ConsistencyLevel, from: string): number | undefined {
+export function computeLevelWait(model: LatencyModel, level: ConsistencyLevel, from: string): number | undefined {
   // The nearest replica answers; the coordinator's own hint counts only where none is left.
-  if (level === 'ANY') return answersFrom(distances, from)[0]?.millis ?? 0
+  if (level === 'ANY') return listResponses(model, from)[0]?.millis ?? 0
   let wait = 0
-  for (const clause of clausesOf(level, distances.replication, from)) {
-    const own = waitForClause(distances, clause, from)
-    if (own === undefined) return undefined
-    wait = Math.max(wait, own)
+  for (const clause of getLevelClauses(level, model.replication, from)) {
+    const clauseWait = computeClauseWait(model, clause, from)
+    if (clauseWait === undefined) return undefined
+    wait = Math.max(wait, clauseWait)
   }
   return wait
 }
 
-function waitForClause(distances: Distances, { datacenter, needed }: Clause, from: string): number | undefined {
-  const { replication } = distances
-  const placed = datacenter === null ? totalFactor(replication) : factorIn(replication, datacenter)
-  const count = needed === 'majority of placed' ? quorumOf(placed) : needed
-  const answers = answersFrom(distances, from).filter(each => datacenter === null || each.datacenter === datacenter)
-  return count === 0 ? 0 : answers[count - 1]?.millis
+function computeClauseWait(
+  model: LatencyModel,
+  { datacenter, needed }: ReplicaClause,
+  from: string,
+): number | undefined {
+  const { replication } = model
+  const placed = datacenter === null ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
+  const count = needed === 'majority of placed' ? computeQuorum(placed) : needed
+  const responses = listResponses(model, from).filter(
+    response => datacenter === null || response.datacenter === datacenter,
+  )
+  return count === 0 ? 0 : responses[count - 1]?.millis
 }
 
-interface Answer {
+interface ReplicaResponse {
   readonly datacenter: string
   readonly millis: number
 }
 
 /** When each replica that is left can have answered a coordinator of a datacenter, the first ones first. */
-function answersFrom(distances: Distances, from: string): readonly Answer[] {
-  const answers: Answer[] = []
-  for (const datacenter of distances.replication.factors.keys()) {
-    const millis = datacenter === from ? distances.localMillis : distances.between(from, datacenter)
+function listResponses(model: LatencyModel, from: string): readonly ReplicaResponse[] {
+  const responses: ReplicaResponse[] = []
+  for (const datacenter of model.replication.rfByDatacenter.keys()) {
+    const millis = datacenter === from ? model.localMillis : model.getRoundTrip(from, datacenter)
     if (millis === undefined) continue
-    const isCoordinator = datacenter === from && distances.tokenAware
-    for (let at = 0; at < liveIn(distances, datacenter); at++)
-      answers.push({ datacenter, millis: isCoordinator && at === 0 ? 0 : millis })
+    const isCoordinator = datacenter === from && model.tokenAware
+    for (let replica = 0; replica < countLiveReplicas(model, datacenter); replica++)
+      responses.push({ datacenter, millis: isCoordinator && replica === 0 ? 0 : millis })
   }
-  return answers.sort((a, b) => a.millis - b.millis)
+  return responses.sort((a, b) => a.millis - b.millis)
 }
 
-function liveIn({ replication, lost }: Distances, datacenter: string): number {
-  return Math.max(0, factorIn(replication, datacenter) - (lost.get(datacenter) ?? 0))
+function countLiveReplicas({ replication, failedReplicas }: LatencyModel, datacenter: string): number {
+  return Math.max(0, getDatacenterRf(replication, datacenter) - (failedReplicas.get(datacenter) ?? 0))
 }
 
 /**
@@ -199,11 +205,11 @@ function liveIn({ replication, lost }: Distances, datacenter: string): number {
  *
  * Source: AbstractPaxosCallback.await, Paxos.cas (proposeDeadline, commitDeadline).
  */
-export function millisWithinTimeout(time: RequestTime, { operation, paxos }: TimedRequest): number {
-  return operation === 'lwt' && paxos === 'v2' ? time.consensusMillis! : time.floorMillis
+export function getMillisWithinTimeout(latency: MinLatency, { operation, paxos }: TimedRequest): number {
+  return operation === 'lwt' && paxos === 'v2' ? latency.consensusMillis! : latency.minMillis
 }
 
 /** A packet that goes over several links, there and back. */
-export function detourMillis(legs: readonly number[]): number {
+export function sumRoundTrips(legs: readonly number[]): number {
   return legs.reduce((sum, leg) => sum + leg, 0)
 }

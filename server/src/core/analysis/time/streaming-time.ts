@@ -3,18 +3,18 @@
  * how much more the others hold afterwards. Bytes, seconds and bytes a second throughout.
  */
 import { isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 
 /** Bytes a second that one sending node may emit; 0: no limit. */
 export interface StreamLimits {
   readonly outbound: number
   readonly betweenDatacenters: number
-  readonly entire: number
-  readonly entireBetweenDatacenters: number
+  readonly entireSSTable: number
+  readonly entireSSTableBetweenDatacenters: number
 }
 
-export interface Streaming {
-  readonly release: ReleaseLine
+export interface StreamingJob {
+  readonly version: VersionSeries
   /** Of all receivers together, compressed, as on disk. */
   readonly bytes: number
   readonly senders: number
@@ -30,50 +30,58 @@ export interface Streaming {
 }
 
 export interface StreamingTime {
-  readonly atLeastSeconds: number
+  readonly minSeconds: number
   readonly limitedBy: 'throttle' | 'link' | 'interface' | 'nothing known'
 }
 
 /** Source: StreamManager.StreamRateLimiter: one limiter a sending node, from 4.1 on another one for whole sstables. */
-export function streamingTime(streaming: Streaming): StreamingTime {
-  const { bytes, receivers, linkRate, interfaceRate } = streaming
+export function estimateStreamingTime(job: StreamingJob): StreamingTime {
+  const { bytes, receivers, linkRate, interfaceRate } = job
   const bounds = [
-    { limitedBy: 'throttle', seconds: throttledSeconds(streaming) },
+    { limitedBy: 'throttle', seconds: computeThrottledSeconds(job) },
     { limitedBy: 'link', seconds: linkRate ? bytes / linkRate : 0 },
     { limitedBy: 'interface', seconds: interfaceRate ? bytes / Math.max(1, receivers) / interfaceRate : 0 },
   ] as const
-  const longest = bounds.reduce((most, bound) => (bound.seconds > most.seconds ? bound : most))
+  const longest = bounds.reduce((slowest, bound) => (bound.seconds > slowest.seconds ? bound : slowest))
   return {
-    atLeastSeconds: longest.seconds,
+    minSeconds: longest.seconds,
     limitedBy: longest.seconds > 0 ? longest.limitedBy : 'nothing known',
   }
 }
 
-function throttledSeconds({ release, bytes, senders, betweenDatacenters, entireFraction, limits }: Streaming): number {
-  const seconds = (here: number, there: number) => {
-    const limit = lowerLimit(here, betweenDatacenters ? there : 0)
+function computeThrottledSeconds({
+  version,
+  bytes,
+  senders,
+  betweenDatacenters,
+  entireFraction,
+  limits,
+}: StreamingJob): number {
+  const computeSeconds = (outboundLimit: number, interDcLimit: number) => {
+    const limit = pickLowerLimit(outboundLimit, betweenDatacenters ? interDcLimit : 0)
     return limit > 0 ? bytes / Math.max(1, senders) / limit : 0
   }
-  const inParts = seconds(limits.outbound, limits.betweenDatacenters)
-  if (!limitsWholeTables(release)) return inParts
-  const whole = seconds(limits.entire, limits.entireBetweenDatacenters)
+  const partialSeconds = computeSeconds(limits.outbound, limits.betweenDatacenters)
+  if (!hasEntireSSTableThrottle(version)) return partialSeconds
+  const entireSeconds = computeSeconds(limits.entireSSTable, limits.entireSSTableBetweenDatacenters)
   // Both limiters work at once: quickest is the share with which they end together.
-  if (entireFraction === undefined) return whole === 0 ? 0 : (whole * inParts) / (whole + inParts)
-  return Math.max((1 - entireFraction) * inParts, entireFraction * whole)
+  if (entireFraction === undefined)
+    return entireSeconds === 0 ? 0 : (entireSeconds * partialSeconds) / (entireSeconds + partialSeconds)
+  return Math.max((1 - entireFraction) * partialSeconds, entireFraction * entireSeconds)
 }
 
 /** Whether whole sstables have limits of their own. Source: StreamManager.getEntireSSTableRateLimiter. */
-export const limitsWholeTables = (line: ReleaseLine): boolean => isSince(line, '4.1')
+export const hasEntireSSTableThrottle = (series: VersionSeries): boolean => isSince(series, '4.1')
 
 /** The lower of two limits, of which 0 is none. */
-export function lowerLimit(one: number, other: number): number {
-  return one === 0 || other === 0 ? Math.max(one, other) : Math.min(one, other)
+export function pickLowerLimit(a: number, b: number): number {
+  return a === 0 || b === 0 ? Math.max(a, b) : Math.min(a, b)
 }
 
-export interface DatacenterForm {
+export interface DatacenterLayout {
   readonly racks: number
   readonly nodesPerRack: number
-  readonly factor: number
+  readonly rf: number
 }
 
 export type StreamingOperation = 'bootstrap' | 'replace' | 'rebuild' | 'decommission'
@@ -84,23 +92,23 @@ export type StreamingOperation = 'bootstrap' | 'replace' | 'rebuild' | 'decommis
  *
  * Source: RangeStreamer, with strict consistency.
  */
-export function mostSenders(
+export function countMaxSenders(
   operation: StreamingOperation,
-  { racks, nodesPerRack, factor }: DatacenterForm,
+  { racks, nodesPerRack, rf }: DatacenterLayout,
   { tokensPerNode, sourceNodes }: { readonly tokensPerNode: number; readonly sourceNodes: number },
 ): number {
   const nodes = racks * nodesPerRack
-  const oneCopyARack = racks === factor
+  const hasOneReplicaPerRack = racks === rf
   switch (operation) {
     case 'decommission':
       return 1
     case 'rebuild':
       return sourceNodes
     case 'replace':
-      return oneCopyARack ? nodes - nodesPerRack : nodes - 1
+      return hasOneReplicaPerRack ? nodes - nodesPerRack : nodes - 1
     case 'bootstrap': {
-      const senders = oneCopyARack ? nodesPerRack : nodes
-      return tokensPerNode === 1 ? Math.min(senders, factor) : senders
+      const senders = hasOneReplicaPerRack ? nodesPerRack : nodes
+      return tokensPerNode === 1 ? Math.min(senders, rf) : senders
     }
   }
 }
@@ -109,18 +117,18 @@ export function mostSenders(
  * Bytes on each node that takes over from `removed` nodes of one rack; undefined when nobody is left who could. With as
  * many racks as copies only the rack's other nodes take over.
  */
-export function bytesAfterRemoval(
-  { racks, nodesPerRack, factor }: DatacenterForm,
+export function computeBytesAfterRemoval(
+  { racks, nodesPerRack, rf }: DatacenterLayout,
   bytesPerNode: number,
   removed: number,
 ): number | undefined {
-  const sharing = racks === factor ? nodesPerRack : racks * nodesPerRack
-  const needed = racks === factor ? 1 : factor
+  const sharing = racks === rf ? nodesPerRack : racks * nodesPerRack
+  const needed = racks === rf ? 1 : rf
   return sharing - removed < needed ? undefined : (bytesPerNode * sharing) / (sharing - removed)
 }
 
 /** Share of payload in the full segments of a tunnel: TCP with or without timestamps over IPv4, around it WireGuard. */
-export function tunnelEfficiency(mtu: number, overhead: number, timestamps = true): number {
+export function computeTunnelEfficiency(mtu: number, overhead: number, timestamps = true): number {
   return (mtu - (timestamps ? 52 : 40)) / (mtu + overhead)
 }
 
@@ -129,6 +137,6 @@ export function tunnelEfficiency(mtu: number, overhead: number, timestamps = tru
  *
  * Source: StorageProxy.sendMessagesToNonlocalDC.
  */
-export function writeTraffic(writesPerSecond: number, mutationBytes: number, efficiency: number): number {
+export function computeWriteTraffic(writesPerSecond: number, mutationBytes: number, efficiency: number): number {
   return (writesPerSecond * mutationBytes) / efficiency
 }

@@ -7,9 +7,9 @@ import line40 from './4.0.json'
 import line41 from './4.1.json'
 import line50 from './5.0.json'
 import line60 from './6.0.json'
-import type { ReleaseLine } from './release-lines.ts'
+import type { VersionSeries } from './release-lines.ts'
 
-export const catalogueData: { readonly [L in ReleaseLine]: unknown } = {
+export const catalogueData: { readonly [L in VersionSeries]: unknown } = {
   '3.11': line311,
   '4.0': line40,
   '4.1': line41,

@@ -3,20 +3,20 @@
  * Made by `npm run generate` from tasks/catalogue/releases.tsv. Do not edit.
  */
 
-export const releaseLines = ['3.11', '4.0', '4.1', '5.0', '6.0'] as const
-export type ReleaseLine = (typeof releaseLines)[number]
+export const allVersionSeries = ['3.11', '4.0', '4.1', '5.0', '6.0'] as const
+export type VersionSeries = (typeof allVersionSeries)[number]
 
 /** The newest stable line: shown when nothing says more. */
-export const newestStableLine: ReleaseLine = '5.0'
+export const latestStableSeries: VersionSeries = '5.0'
 
 /** The newest of all: what a grammar that only grows knows most of. */
-export const newestLine: ReleaseLine = '6.0'
+export const latestSeries: VersionSeries = '6.0'
 
 /** Not released yet: never taken without a word. */
-export const previewLines: readonly ReleaseLine[] = ['6.0']
+export const previewSeries: readonly VersionSeries[] = ['6.0']
 
 /** The newest patch level that was asked, of each line. */
-export const newestVersions: { readonly [L in ReleaseLine]: string } = {
+export const latestVersionBySeries: { readonly [L in VersionSeries]: string } = {
   '3.11': '3.11.19',
   '4.0': '4.0.19',
   '4.1': '4.1.10',

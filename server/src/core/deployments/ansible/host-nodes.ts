@@ -1,161 +1,168 @@
 /** Hosts of an inventory as nodes: the files that plays write for each, and how others reach it. */
-import { readAddress } from '../../ip/ip-network.ts'
-import { isSameRendered, type RenderedFile } from '../../source/rendered-file.ts'
+import { parseIpAddress } from '../../ip/ip-network.ts'
+import { isSameRenderedFile, type RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { located } from '../../source/span.ts'
 import type { DeployedNode } from '../deployment.ts'
-import { evaluationOf, type HostView, isUnchanged, type Reads } from './inventory/host-variables.ts'
+import { areReadsUnchanged, createHostContext, type HostScope, type VariableReads } from './inventory/host-variables.ts'
 import type { InventoryHost } from './inventory/inventory.ts'
-import type { Site } from './inventory/site.ts'
-import { filesOfTask, type HostFile, releaseOf } from './plays/host-file.ts'
-import type { Repository } from './plays/roles.ts'
-import type { WrittenFile } from './plays/written-files.ts'
+import type { VariableStore } from './inventory/site.ts'
+import { findCassandraVersion, type HostFile, renderTaskFiles } from './plays/host-file.ts'
+import type { AnsibleRepository } from './plays/roles.ts'
+import type { FileTask } from './plays/written-files.ts'
 
 /** Steps for the templates of one host, which may speak of every other, and of all hosts of an inventory together. */
-const stepsOfHost = (hosts: number) => 30_000 + 3000 * hosts
-const stepsOfAll = 12_000_000
+const computeHostStepLimit = (hostCount: number) => 30_000 + 3000 * hostCount
+const maxInventorySteps = 12_000_000
 
-interface Made<T> {
+interface CacheEntry<T> {
   readonly value: T
-  readonly reads: Reads
-  readonly looked: ReadonlyMap<string, SourceFile | undefined>
-  readonly written: WrittenFile
+  readonly reads: VariableReads
+  readonly fileReads: ReadonlyMap<string, SourceFile | undefined>
+  readonly task: FileTask
 }
 
-export interface HostQuestion {
-  readonly site: Site
+export interface HostContext {
+  readonly store: VariableStore
   readonly host: InventoryHost
   readonly playHosts: readonly InventoryHost[]
-  readonly repository: Repository
+  readonly repository: AnsibleRepository
 }
 
 /**
  * The node that a host becomes, from what each playbook writes; undefined where nobody writes a cassandra.yaml for it.
  * Playbooks that do are alternatives: the last one counts.
  */
-export function nodeOfHost(
-  question: HostQuestion,
-  playbooks: readonly (readonly WrittenFile[])[],
+export function buildHostNode(
+  context: HostContext,
+  tasksByPlaybook: readonly (readonly FileTask[])[],
 ): DeployedNode | undefined {
-  const { site, host, repository } = question
-  const key = `${host.name} of ${site.path}`
-  let files: readonly WrittenHostFile[] = []
-  for (const [i, written] of playbooks.entries()) {
-    const own = filesOfPlaybook(question, written, i)
-    const isWhole = own.some(({ target }) => target.kind === 'yaml')
-    files = [...(isWhole ? files.filter(({ target }) => target.kind === 'wireguard') : files), ...own]
+  const { store, host, repository } = context
+  const key = `${host.name} of ${store.path}`
+  let files: readonly TaskOutput[] = []
+  for (const [i, tasks] of tasksByPlaybook.entries()) {
+    const playbookFiles = renderPlaybookFiles(context, tasks, i)
+    const writesCassandraYaml = playbookFiles.some(({ target }) => target.kind === 'yaml')
+    files = [
+      ...(writesCassandraYaml ? files.filter(({ target }) => target.kind === 'wireguard') : files),
+      ...playbookFiles,
+    ]
   }
-  const ofYaml = files.find(({ target }) => target.kind === 'yaml')?.written
-  if (!ofYaml) return undefined
-  const facts = computeForHost<HostFacts>(question, { key: 'facts', written: ofYaml }, (view, _, before) =>
-    settledFacts(factsOf(view), before),
+  const yamlTask = files.find(({ target }) => target.kind === 'yaml')?.task
+  if (!yamlTask) return undefined
+  const facts = computeForHost<HostFacts>(context, { key: 'facts', task: yamlTask }, (scope, _, previous) =>
+    reuseUnchangedFacts(readHostFacts(scope), previous),
   )
-  const all = files.flatMap(({ target, file }) => (file ? [{ kind: target.kind, file }] : []))
-  const inputs = [host.span, facts, ...all.map(({ file }) => file), ...host.groups.map(({ span }) => span)]
-  return repository.cache.getOrCompute(`node ${key}`, inputs, () => nodeOf(host, facts, all))
+  const renderedFiles = files.flatMap(({ target, file }) => (file ? [{ kind: target.kind, file }] : []))
+  const inputs = [host.span, facts, ...renderedFiles.map(({ file }) => file), ...host.groups.map(({ span }) => span)]
+  return repository.cache.getOrCompute(`node ${key}`, inputs, () => createNode(host, facts, renderedFiles))
 }
 
-type WrittenHostFile = HostFile & { readonly written: WrittenFile }
+type TaskOutput = HostFile & { readonly task: FileTask }
 
 /** The last of each name. */
-function filesOfPlaybook(
-  question: HostQuestion,
-  written: readonly WrittenFile[],
-  at: number,
-): readonly WrittenHostFile[] {
-  const { byPath, templates } = question.repository
-  const files = new Map<string, WrittenHostFile>()
-  for (const [i, one] of written.entries()) {
-    const source = { key: `file ${i} of playbook ${at}`, written: one }
-    const made = computeForHost<readonly HostFile[]>(question, source, (view, looked, before) =>
-      settledFiles(filesOfTask(one, view, { byPath, templates, looked }), before),
+function renderPlaybookFiles(
+  context: HostContext,
+  tasks: readonly FileTask[],
+  playbookIndex: number,
+): readonly TaskOutput[] {
+  const { byPath, templates } = context.repository
+  const files = new Map<string, TaskOutput>()
+  for (const [i, task] of tasks.entries()) {
+    const slot = { key: `file ${i} of playbook ${playbookIndex}`, task }
+    const taskFiles = computeForHost<readonly HostFile[]>(context, slot, (scope, fileReads, previous) =>
+      reuseUnchangedFiles(renderTaskFiles(task, scope, { byPath, templates, fileReads }), previous),
     )
-    for (const file of made) files.set(file.target.name, { ...file, written: one })
+    for (const file of taskFiles) files.set(file.target.name, { ...file, task })
   }
   return [...files.values()]
 }
 
-type FileOfKind = { readonly kind: HostFile['target']['kind']; readonly file: RenderedFile }
+type NodeFile = { readonly kind: HostFile['target']['kind']; readonly file: RenderedFile }
 
-function nodeOf(host: InventoryHost, facts: HostFacts, all: readonly FileOfKind[]): DeployedNode {
-  const of = (kind: FileOfKind['kind']) => all.filter(one => one.kind === kind).map(({ file }) => file)
-  const template = of('yaml')[0]?.pieces[0]?.from[0].file.path
-  const one = <K extends string>(name: K, [file]: readonly RenderedFile[]) =>
+function createNode(host: InventoryHost, facts: HostFacts, renderedFiles: readonly NodeFile[]): DeployedNode {
+  const getFiles = (kind: NodeFile['kind']) =>
+    renderedFiles.filter(nodeFile => nodeFile.kind === kind).map(({ file }) => file)
+  const template = getFiles('yaml')[0]?.segments[0]?.origins[0].file.path
+  const optionalField = <K extends string>(name: K, [file]: readonly RenderedFile[]) =>
     (file ? { [name]: file } : {}) as { readonly [N in K]?: RenderedFile }
   return {
     name: host.name,
     span: host.span,
     ...facts,
-    ...(template === undefined ? {} : { settingsHome: { kind: 'file', path: template } }),
+    ...(template === undefined ? {} : { settingsLocation: { kind: 'file', path: template } }),
     groups: host.groups.flatMap(({ name, span }) => (span ? [located(name, span)] : [])),
-    ...one('cassandraYaml', of('yaml')),
-    ...one('rackdc', of('rackdc')),
-    ...one('topology', of('topology')),
-    ...one('environmentScript', of('environment')),
-    jvmOptions: of('jvm-options'),
-    wireguard: of('wireguard'),
+    ...optionalField('cassandraYaml', getFiles('yaml')),
+    ...optionalField('rackdc', getFiles('rackdc')),
+    ...optionalField('topology', getFiles('topology')),
+    ...optionalField('environmentScript', getFiles('environment')),
+    jvmOptions: getFiles('jvm-options'),
+    wireguard: getFiles('wireguard'),
   }
 }
 
-type HostFacts = Pick<DeployedNode, 'release' | 'addresses' | 'hostNames'>
+type HostFacts = Pick<DeployedNode, 'version' | 'addresses' | 'hostNames'>
 
-function factsOf(view: HostView): HostFacts {
-  const evaluation = evaluationOf(view)
-  const { name, span } = view.host
-  const reached = evaluation.lookup('ansible_host')
-  const release = releaseOf(evaluation)
-  const names = [name, name.split('.')[0]!, reached.kind === 'text' ? reached.text : name]
-  const isAddress = (one: string) => readAddress(one) !== undefined
+function readHostFacts(scope: HostScope): HostFacts {
+  const context = createHostContext(scope)
+  const { name, span } = scope.host
+  const ansibleHost = context.lookup('ansible_host')
+  const version = findCassandraVersion(context)
+  const names = [name, name.split('.')[0]!, ansibleHost.kind === 'text' ? ansibleHost.text : name]
+  const isAddress = (candidate: string) => parseIpAddress(candidate) !== undefined
   return {
-    ...(release ? { release: located(release.text, release.at ?? span) } : {}),
+    ...(version ? { version: located(version.text, version.span ?? span) } : {}),
     addresses: [...new Set(names.filter(isAddress))],
-    hostNames: [...new Set(names.filter(one => !isAddress(one)).map(one => one.toLowerCase()))],
+    hostNames: [...new Set(names.filter(candidate => !isAddress(candidate)).map(candidate => candidate.toLowerCase()))],
   }
 }
 
 /** Reuses the cached value while the task, and every variable and file that it read, are unchanged. */
 function computeForHost<T>(
-  { site, host, playHosts, repository }: HostQuestion,
-  { key, written }: { readonly key: string; readonly written: WrittenFile },
-  make: (view: HostView, looked: Map<string, SourceFile | undefined>, before: T | undefined) => T,
+  { store, host, playHosts, repository }: HostContext,
+  { key, task }: { readonly key: string; readonly task: FileTask },
+  make: (scope: HostScope, fileReads: Map<string, SourceFile | undefined>, previous: T | undefined) => T,
 ): T {
-  const { play } = written
-  const isValid = (cached: Made<T>) =>
-    isSameTask(cached.written, written) &&
-    isUnchanged(cached.reads, { site, host, play }) &&
-    [...cached.looked].every(([path, file]) => repository.byPath.get(path) === file)
-  const compute = (outdated: Made<T> | undefined): Made<T> => {
-    const reads: Reads = { own: new Map(), ofAll: new Map() }
-    const looked = new Map<string, SourceFile | undefined>()
-    const steps = Math.min(stepsOfHost(site.inventory.hosts.size), Math.ceil(stepsOfAll / site.inventory.hosts.size))
-    const value = make({ site, host, play, playHosts, reads, budget: { steps, depth: 0 } }, looked, outdated?.value)
-    return { value, reads, looked, written }
+  const { play } = task
+  const isValid = (cached: CacheEntry<T>) =>
+    isSameTask(cached.task, task) &&
+    areReadsUnchanged(cached.reads, { store, host, play }) &&
+    [...cached.fileReads].every(([path, file]) => repository.byPath.get(path) === file)
+  const compute = (outdated: CacheEntry<T> | undefined): CacheEntry<T> => {
+    const reads: VariableReads = { local: new Map(), crossHost: new Map() }
+    const fileReads = new Map<string, SourceFile | undefined>()
+    const steps = Math.min(
+      computeHostStepLimit(store.inventory.hosts.size),
+      Math.ceil(maxInventorySteps / store.inventory.hosts.size),
+    )
+    const value = make({ store, host, play, playHosts, reads, budget: { steps, depth: 0 } }, fileReads, outdated?.value)
+    return { value, reads, fileReads, task }
   }
-  return repository.cache.getOrCompute(`${key} for ${host.name} of ${site.path}`, [], compute, isValid).value
+  return repository.cache.getOrCompute(`${key} for ${host.name} of ${store.path}`, [], compute, isValid).value
 }
 
-const isSameTask = (a: WrittenFile, b: WrittenFile): boolean =>
+const isSameTask = (a: FileTask, b: FileTask): boolean =>
   a === b ||
-  (a.from === b.from &&
-    a.to === b.to &&
+  (a.src === b.src &&
+    a.dest === b.dest &&
     a.items === b.items &&
     a.when.length === b.when.length &&
     a.when.every((condition, i) => condition === b.when[i]) &&
     a.folders.join() === b.folders.join())
 
 /** What came out the same stays the same object, so that nothing is parsed or judged again. */
-function settledFiles(now: readonly HostFile[], before: readonly HostFile[] = []): readonly HostFile[] {
-  return now.map((one, i) => {
-    const old = before[i]
-    return one.file && old?.file && isSameRendered(one.file, old.file) ? old : one
+function reuseUnchangedFiles(current: readonly HostFile[], previous: readonly HostFile[] = []): readonly HostFile[] {
+  return current.map((hostFile, i) => {
+    const old = previous[i]
+    return hostFile.file && old?.file && isSameRenderedFile(hostFile.file, old.file) ? old : hostFile
   })
 }
 
-function settledFacts(now: HostFacts, before: HostFacts | undefined): HostFacts {
+function reuseUnchangedFacts(current: HostFacts, previous: HostFacts | undefined): HostFacts {
   const isSame =
-    before?.release?.value === now.release?.value &&
-    before?.release?.span === now.release?.span &&
-    before?.addresses?.join() === now.addresses?.join() &&
-    before?.hostNames?.join() === now.hostNames?.join()
-  return isSame && before ? before : now
+    previous?.version?.value === current.version?.value &&
+    previous?.version?.span === current.version?.span &&
+    previous?.addresses?.join() === current.addresses?.join() &&
+    previous?.hostNames?.join() === current.hostNames?.join()
+  return isSame && previous ? previous : current
 }

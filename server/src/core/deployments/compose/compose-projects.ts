@@ -3,22 +3,22 @@
  * that nobody extends or includes and that hold whole services.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../source/source-file.ts'
-import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
+import { memoize } from '../../cache/memo.ts'
+import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../deployment.ts'
 import {
-  blockAt,
   type ComposeFile,
-  composeFile,
-  composeRoot,
-  itemsOf,
-  noVariables,
-  variablesOfFile,
+  emptyEnvironment,
+  findChildMapping,
+  getSequenceItems,
+  loadComposeFile,
+  loadDotEnv,
+  parseComposeRoot,
 } from './compose-files.ts'
-import { readInclude, withIncluded } from './compose-includes.ts'
-import { textOf } from './compose-value.ts'
-import type { FilesAround } from './files-around.ts'
+import { parseInclude, resolveIncludes } from './compose-includes.ts'
+import { readComposeScalar } from './compose-value.ts'
+import type { WorkspaceFiles } from './files-around.ts'
 
 export interface ComposeProject {
   readonly folder: string
@@ -27,8 +27,8 @@ export interface ComposeProject {
   readonly files: readonly SourceFile[]
 }
 
-const defaults = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml']
-const overrides = [
+const defaultFileNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml']
+const overrideFileNames = [
   'compose.override.yml',
   'compose.override.yaml',
   'docker-compose.override.yml',
@@ -36,63 +36,68 @@ const overrides = [
 ]
 
 /** By its name and its first key: hosts read every YAML file of a folder, and few are Compose's. */
-export const isCompose: (file: SourceFile) => boolean = memo(({ path, text }) => {
+export const isComposeFile: (file: SourceFile) => boolean = memoize(({ path, text }) => {
   if (!/^(?:services|["']services["']):/m.test(text)) return false
   return (
     /compose|stack|swarm|docker/i.test(baseName(path)) || /^version:[ \t]*["']?[23](?:\.\d)?["']?[ \t]*$/m.test(text)
   )
 })
 
-export function composeProjects({ byPath }: DeploymentSources): readonly ComposeProject[] {
-  const files = [...byPath.values()].filter(file => /\.ya?ml$/i.test(file.path) && isCompose(file))
+export function findComposeProjects({ byPath }: DeploymentSources): readonly ComposeProject[] {
+  const files = [...byPath.values()].filter(file => /\.ya?ml$/i.test(file.path) && isComposeFile(file))
   const folders = new Map<string, SourceFile[]>()
   for (const file of files) {
-    const folder = folderOf(file.path)
+    const folder = dirName(file.path)
     if (!folders.get(folder)?.push(file)) folders.set(folder, [file])
   }
-  const served = new Set(files.flatMap(namedByIt))
-  return [...folders].flatMap(([folder, inFolder]) => {
-    const named = (names: readonly string[]) =>
-      names.flatMap(name => inFolder.find(file => baseName(file.path) === name) ?? [])[0]
-    const main = named(defaults)
-    const override = main && named(overrides)
-    const whole = main ? [{ folder, main, files: override ? [main, override] : [main] }] : []
-    const others = inFolder.filter(file => {
+  const referenced = new Set(files.flatMap(listReferencedPaths))
+  return [...folders].flatMap(([folder, folderFiles]) => {
+    const findByName = (names: readonly string[]) =>
+      names.flatMap(name => folderFiles.find(file => baseName(file.path) === name) ?? [])[0]
+    const main = findByName(defaultFileNames)
+    const override = main && findByName(overrideFileNames)
+    const defaultProjects = main ? [{ folder, main, files: override ? [main, override] : [main] }] : []
+    const standaloneFiles = folderFiles.filter(file => {
       const name = baseName(file.path)
-      return !defaults.includes(name) && !overrides.includes(name) && !served.has(file.path) && !isPartial(file)
+      return (
+        !defaultFileNames.includes(name) &&
+        !overrideFileNames.includes(name) &&
+        !referenced.has(file.path) &&
+        !isPartial(file)
+      )
     })
-    const projects = [...whole, ...others.map(file => ({ folder, main: file, files: [file] }))]
-    return projects.filter(project => !served.has(project.main.path))
+    const projects = [...defaultProjects, ...standaloneFiles.map(file => ({ folder, main: file, files: [file] }))]
+    return projects.filter(project => !referenced.has(project.main.path))
   })
 }
 
 /** Paths of compose files that a file extends or includes. */
-const namedByIt: (file: SourceFile) => readonly string[] = memo(file => {
-  const root = composeRoot(file)
-  const folder = folderOf(file.path)
+const listReferencedPaths: (file: SourceFile) => readonly string[] = memoize(file => {
+  const root = parseComposeRoot(file)
+  const folder = dirName(file.path)
   const environment = new Map()
-  const extended = (blockAt(root, 'services')?.entries ?? []).flatMap(({ value }) => {
-    const base = value?.kind === 'mapping' ? blockAt(value, 'extends') : undefined
-    const path = textOf(base && entryOf(base, 'file')?.value, environment)?.text
+  const extended = (findChildMapping(root, 'services')?.entries ?? []).flatMap(({ value }) => {
+    const base = value?.kind === 'mapping' ? findChildMapping(value, 'extends') : undefined
+    const path = readComposeScalar(base && findYamlEntry(base, 'file')?.value, environment)?.text
     return path === undefined ? [] : [joinPath(folder, path)]
   })
-  const included = itemsOf(entryOf(root, 'include')?.value)
-  return [...extended, ...included.flatMap(item => readInclude({ folder, environment }, item).paths)].filter(
+  const included = getSequenceItems(findYamlEntry(root, 'include')?.value)
+  return [...extended, ...included.flatMap(item => parseInclude({ folder, environment }, item).paths)].filter(
     path => path !== file.path,
   )
 })
 
 /** Some service has neither an image nor anything to build or extend: the file lies over another one. */
-const isPartial: (file: SourceFile) => boolean = memo(file =>
-  (blockAt(composeRoot(file), 'services')?.entries ?? []).some(
+const isPartial: (file: SourceFile) => boolean = memoize(file =>
+  (findChildMapping(parseComposeRoot(file), 'services')?.entries ?? []).some(
     ({ value }) =>
-      value?.kind !== 'mapping' || !['image', 'build', 'extends'].some(key => entryOf(value, key) !== undefined),
+      value?.kind !== 'mapping' || !['image', 'build', 'extends'].some(key => findYamlEntry(value, key) !== undefined),
   ),
 )
 
-export function filesOfProject(sources: FilesAround, project: ComposeProject): readonly ComposeFile[] {
+export function loadProjectFiles(sources: WorkspaceFiles, project: ComposeProject): readonly ComposeFile[] {
   const { folder } = project
-  const environment = variablesOfFile(sources.byPath.get(joinPath(folder, '.env')), noVariables)
-  const files = project.files.flatMap(({ path }) => composeFile(sources, path, { folder, environment }) ?? [])
-  return withIncluded(sources, files)
+  const environment = loadDotEnv(sources.byPath.get(joinPath(folder, '.env')), emptyEnvironment)
+  const files = project.files.flatMap(({ path }) => loadComposeFile(sources, path, { folder, environment }) ?? [])
+  return resolveIncludes(sources, files)
 }

@@ -2,33 +2,35 @@
  * Scalars of compose files as text: Compose reads YAML 1.2's numbers and booleans, and writes them back its own way.
  */
 
-import { made, type PlacedText } from '../../source/placed-text.ts'
-import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
+import { computedText, type MappedText } from '../../source/placed-text.ts'
+import { toMappedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { type Environment, interpolated } from './interpolation.ts'
+import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
 
 /** Undefined where nothing is written, or no scalar. */
-export function textOf(node: YamlNode | undefined, environment: Environment): PlacedText | undefined {
+export function readComposeScalar(node: YamlNode | undefined, environment: ComposeEnvironment): MappedText | undefined {
   if (node?.kind !== 'scalar') return undefined
-  if (node.style !== 'plain' || node.tag === '!!str') return interpolated(placedScalar(node), environment)
+  if (node.style !== 'plain' || node.tag === '!!str') return interpolateCompose(toMappedScalar(node), environment)
   if (/^(?:~|null|Null|NULL)?$/.test(node.text)) return undefined
-  const number = writtenBack(node.text)
-  return number === node.text ? interpolated(placedScalar(node), environment) : made(number, node.span)
+  const normalized = normalizeScalar(node.text)
+  return normalized === node.text
+    ? interpolateCompose(toMappedScalar(node), environment)
+    : computedText(normalized, node.span)
 }
 
 /** `1.10` → `1.1`, `0x10` → `16`, `True` → `true`. */
-function writtenBack(text: string): string {
+function normalizeScalar(text: string): string {
   if (/^(?:true|True|TRUE|false|False|FALSE)$/.test(text)) return text.toLowerCase()
   if (!/^[-+]?\.?\d/.test(text)) return text
   const plain = text.replaceAll('_', '')
   if (/^[-+]?(?:0|[1-9]\d*)$/.test(plain)) return String(BigInt(plain.replace('+', '')))
-  const whole = /^([-+]?)(0x[\da-f]+|0b[01]+|0o?[0-7]+)$/i.exec(plain)
-  if (whole) return `${whole[1] === '-' ? '-' : ''}${BigInt(whole[2]!.replace(/^0o?(?=[0-7])/i, '0o'))}`
-  if (/^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?$/i.test(text)) return asGoWrites(Number(text))
+  const radixMatch = /^([-+]?)(0x[\da-f]+|0b[01]+|0o?[0-7]+)$/i.exec(plain)
+  if (radixMatch) return `${radixMatch[1] === '-' ? '-' : ''}${BigInt(radixMatch[2]!.replace(/^0o?(?=[0-7])/i, '0o'))}`
+  if (/^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?$/i.test(text)) return formatGoFloat(Number(text))
   return text
 }
 
-function asGoWrites(value: number): string {
-  const written = Math.abs(value) < 1e-4 && value !== 0 ? value.toExponential() : String(value)
-  return written.replace(/e([-+])(\d)$/, 'e$10$2')
+function formatGoFloat(value: number): string {
+  const text = Math.abs(value) < 1e-4 && value !== 0 ? value.toExponential() : String(value)
+  return text.replace(/e([-+])(\d)$/, 'e$10$2')
 }

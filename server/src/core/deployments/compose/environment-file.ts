@@ -2,81 +2,91 @@
  * `.env` and `env_file`: variables by lines, with quotes, comments and earlier variables in them, as Compose reads
  * them.
  */
-import { cut, joined, made, type PlacedText, placeOf, wholeFile } from '../../source/placed-text.ts'
+import {
+  computedText,
+  concatMapped,
+  findMappedSpan,
+  type MappedText,
+  sliceMapped,
+  wholeFileText,
+} from '../../source/placed-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Environment, interpolated } from './interpolation.ts'
+import { type ComposeEnvironment, interpolateCompose } from './interpolation.ts'
 
-export interface FileVariable {
-  readonly name: PlacedText
+export interface EnvFileEntry {
+  readonly name: MappedText
   /** Undefined for a name alone: the caller's value. */
-  readonly value: PlacedText | undefined
+  readonly value: MappedText | undefined
 }
 
-const key = /(?:^|(?<=\n))[ \t]*(?:export[ \t]+)?(?<name>[A-Za-z_][\w.-]*)[ \t]*(?:(?<sign>[=:])[ \t]*|(?=\r?\n|$))/g
+const entryPattern =
+  /(?:^|(?<=\n))[ \t]*(?:export[ \t]+)?(?<name>[A-Za-z_][\w.-]*)[ \t]*(?:(?<sign>[=:])[ \t]*|(?=\r?\n|$))/g
 
 /** In their order; a later one of the same name counts. */
-export function environmentFile(file: SourceFile, outside: Environment): readonly FileVariable[] {
-  const text = wholeFile(file)
-  const variables: FileVariable[] = []
-  const known = new Map(outside)
-  key.lastIndex = 0
-  let from = 0
-  for (const match of file.text.matchAll(key)) {
-    if (match.index < from) continue
-    const { name = '', sign } = match.groups!
+export function parseEnvFile(file: SourceFile, outer: ComposeEnvironment): readonly EnvFileEntry[] {
+  const text = wholeFileText(file)
+  const variables: EnvFileEntry[] = []
+  const scope = new Map(outer)
+  entryPattern.lastIndex = 0
+  let offset = 0
+  for (const match of file.text.matchAll(entryPattern)) {
+    if (match.index < offset) continue
+    const { name = '', sign: separator } = match.groups!
     const start = match.index + match[0].length
-    const nameAt = match.index + match[0].lastIndexOf(name)
-    const read = sign === undefined ? undefined : readValue(text, start)
-    const value = read?.isLiteral ? read.value : read && interpolated(read.value, known)
-    variables.push({ name: cut(text, nameAt, nameAt + name.length), value })
-    if (value && !outside.has(name)) known.set(name, value)
-    from = read?.end ?? start
+    const nameStart = match.index + match[0].lastIndexOf(name)
+    const parsed = separator === undefined ? undefined : parseValue(text, start)
+    const value = parsed?.isLiteral ? parsed.value : parsed && interpolateCompose(parsed.value, scope)
+    variables.push({ name: sliceMapped(text, nameStart, nameStart + name.length), value })
+    if (value && !outer.has(name)) scope.set(name, value)
+    offset = parsed?.end ?? start
   }
   return variables
 }
 
-interface ReadValue {
-  readonly value: PlacedText
+interface ParsedValue {
+  readonly value: MappedText
   readonly end: number
   readonly isLiteral: boolean
 }
 
-function readValue(text: PlacedText, start: number): ReadValue {
+function parseValue(text: MappedText, start: number): ParsedValue {
   const quote = text.text[start]
   if (quote === "'" || quote === '"') {
-    const close = closingQuote(text.text, start + 1, quote)
+    const close = findClosingQuote(text.text, start + 1, quote)
     if (close !== undefined) {
-      const inner = cut(text, start + 1, close)
+      const inner = sliceMapped(text, start + 1, close)
       const end = close + 1
-      return quote === "'" ? { value: inner, end, isLiteral: true } : { value: unescaped(inner), end, isLiteral: false }
+      return quote === "'"
+        ? { value: inner, end, isLiteral: true }
+        : { value: unescapeValue(inner), end, isLiteral: false }
     }
   }
   const lineEnd = text.text.indexOf('\n', start)
   const end = lineEnd < 0 ? text.text.length : lineEnd
   const line = text.text.slice(start, end)
-  const comment = line.search(/(?:^|\s)#/)
-  const written = (comment < 0 ? line : line.slice(0, comment)).trimEnd()
-  return { value: cut(text, start, start + written.length), end, isLiteral: false }
+  const commentStart = line.search(/(?:^|\s)#/)
+  const trimmed = (commentStart < 0 ? line : line.slice(0, commentStart)).trimEnd()
+  return { value: sliceMapped(text, start, start + trimmed.length), end, isLiteral: false }
 }
 
-function closingQuote(text: string, from: number, quote: string): number | undefined {
-  for (let at = from; at < text.length; at++) {
-    if (text[at] === '\\' && quote === '"') at++
-    else if (text[at] === quote) return at
+function findClosingQuote(text: string, from: number, quote: string): number | undefined {
+  for (let offset = from; offset < text.length; offset++) {
+    if (text[offset] === '\\' && quote === '"') offset++
+    else if (text[offset] === quote) return offset
   }
   return undefined
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
 
-function unescaped(text: PlacedText): PlacedText {
+function unescapeValue(text: MappedText): MappedText {
   if (!text.text.includes('\\')) return text
-  const parts: PlacedText[] = []
-  let from = 0
-  for (const { 0: whole, 1: sign, index } of text.text.matchAll(/\\([\s\S])/g)) {
-    const written = cut(text, index, index + whole.length)
-    parts.push(cut(text, from, index), made(escapes[sign!] ?? sign!, placeOf(written)!))
-    from = index + whole.length
+  const parts: MappedText[] = []
+  let offset = 0
+  for (const { 0: match, 1: char, index } of text.text.matchAll(/\\([\s\S])/g)) {
+    const sequence = sliceMapped(text, index, index + match.length)
+    parts.push(sliceMapped(text, offset, index), computedText(escapes[char!] ?? char!, findMappedSpan(sequence)!))
+    offset = index + match.length
   }
-  return joined([...parts, cut(text, from)])
+  return concatMapped([...parts, sliceMapped(text, offset)])
 }

@@ -2,9 +2,9 @@
 import type { SourceFile } from '../../source/source-file.ts'
 import type { DeploymentSources } from '../deployment.ts'
 
-export interface FilesAround {
+export interface WorkspaceFiles {
   readonly byPath: Pick<DeploymentSources['byPath'], 'get'>
-  readonly below: DeploymentSources['below']
+  readonly listPaths: DeploymentSources['listPaths']
   readonly cache: DeploymentSources['cache']
 }
 
@@ -14,7 +14,7 @@ interface Reads {
   readonly folders: Map<string, string>
 }
 
-export interface Question {
+export interface CacheKey {
   readonly key: string
   /** What it is made from beside files. */
   readonly inputs?: readonly unknown[]
@@ -22,21 +22,21 @@ export interface Question {
 
 /** Calls `read` again only when an input has changed, or a file or folder that it read. */
 export function cacheWithFileReads<T>(
-  sources: FilesAround,
-  { key, inputs = [] }: Question,
-  read: (files: FilesAround) => T,
+  sources: WorkspaceFiles,
+  { key, inputs = [] }: CacheKey,
+  read: (files: WorkspaceFiles) => T,
 ): T {
   const compute = () => {
     const reads: Reads = { files: new Map(), folders: new Map() }
-    return { ...reads, value: read(watched(sources, reads)) }
+    return { ...reads, value: read(trackReads(sources, reads)) }
   }
   const isValid = ({ files, folders }: Reads) =>
     [...files].every(([path, file]) => sources.byPath.get(path) === file) &&
-    [...folders].every(([folder, paths]) => sources.below(folder).join('\n') === paths)
+    [...folders].every(([folder, paths]) => sources.listPaths(folder).join('\n') === paths)
   return sources.cache.getOrCompute(key, inputs, compute, isValid).value
 }
 
-function watched({ byPath, below, cache }: FilesAround, { files, folders }: Reads): FilesAround {
+function trackReads({ byPath, listPaths, cache }: WorkspaceFiles, { files, folders }: Reads): WorkspaceFiles {
   return {
     cache,
     byPath: {
@@ -46,8 +46,8 @@ function watched({ byPath, below, cache }: FilesAround, { files, folders }: Read
         return file
       },
     },
-    below(folder) {
-      const paths = below(folder)
+    listPaths(folder) {
+      const paths = listPaths(folder)
       folders.set(folder, paths.join('\n'))
       return paths
     },

@@ -1,163 +1,176 @@
 /** An image as a Dockerfile builds it: whose it is made from, the files and variables in it, and what it starts. */
 
-import { cut, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
+import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
-import { settingsWrittenBy } from '../../syntax/image-script.ts'
+import { findWrittenSettings } from '../../syntax/image-script.ts'
 import type { Container, ContainerMount, ContainerVariable } from '../image/container.ts'
-import { cassandraImage } from '../image/image-name.ts'
-import { type DockerInstruction, dockerInstructions, plainWords, wordsInBrackets } from './dockerfile.ts'
-import type { FilesAround } from './files-around.ts'
-import { interpolated } from './interpolation.ts'
+import { identifyCassandraImage } from '../image/image-name.ts'
+import { type DockerInstruction, parseDockerfile, parseExecForm, splitShellForm } from './dockerfile.ts'
+import type { WorkspaceFiles } from './files-around.ts'
+import { interpolateCompose } from './interpolation.ts'
 
-export interface BuildOrder {
+export interface BuildOptions {
   readonly dockerfile: SourceFile
   /** Folder that COPY takes its files from. */
   readonly context: string
   readonly target?: string
-  readonly arguments: ReadonlyMap<string, PlacedText>
+  readonly buildArgs: ReadonlyMap<string, MappedText>
 }
 
-export type BuiltImage = Pick<Container, 'image' | 'variables' | 'entryPoint' | 'command' | 'mounts' | 'rewritten'>
+export type BuiltImage = Pick<
+  Container,
+  'image' | 'variables' | 'entryPoint' | 'command' | 'mounts' | 'rewrittenSettings'
+>
 
 /** A stage while it is read. */
 interface Stage {
   readonly image: Located<string>
   readonly variables: Map<string, ContainerVariable>
   readonly mounts: ContainerMount[]
-  readonly rewritten: Map<string, Span>
-  folder: string
-  entryPoint?: readonly PlacedText[]
-  command?: readonly PlacedText[]
+  readonly rewrittenSettings: Map<string, Span>
+  workdir: string
+  entryPoint?: readonly MappedText[]
+  command?: readonly MappedText[]
 }
 
-export function builtImage(sources: FilesAround, order: BuildOrder): BuiltImage | undefined {
+export function simulateImageBuild(sources: WorkspaceFiles, options: BuildOptions): BuiltImage | undefined {
   const stages = new Map<string, Stage>()
-  const known = new Map(order.arguments)
+  const scope = new Map(options.buildArgs)
   let stage: Stage | undefined
-  for (const instruction of dockerInstructions(order.dockerfile)) {
+  for (const instruction of parseDockerfile(options.dockerfile)) {
     if (instruction.name !== 'FROM') {
-      if (instruction.name === 'ARG') takeArgument(instruction.rest, known)
-      else if (stage) takeInstruction(sources, order, { stage, known }, instruction)
+      if (instruction.name === 'ARG') applyArg(instruction.args, scope)
+      else if (stage) applyInstruction(sources, options, { stage, scope }, instruction)
       continue
     }
-    if (stage && order.target !== undefined && stages.get(order.target) === stage) break
-    const words = plainWords(interpolated(instruction.rest, known)).filter(word => !word.text.startsWith('--'))
+    if (stage && options.target !== undefined && stages.get(options.target) === stage) break
+    const words = splitShellForm(interpolateCompose(instruction.args, scope)).filter(
+      word => !word.text.startsWith('--'),
+    )
     if (!words[0]) return undefined
-    stage = stageFrom(words[0], stages)
+    stage = startStage(words[0], stages)
     if (words[1]?.text.toLowerCase() === 'as' && words[2]) stages.set(words[2].text.toLowerCase(), stage)
   }
-  return stage && { ...stage, image: named(stage, order.dockerfile) }
+  return stage && { ...stage, image: resolveImageName(stage, options.dockerfile) }
 }
 
-function stageFrom(image: PlacedText, stages: ReadonlyMap<string, Stage>): Stage {
+function startStage(image: MappedText, stages: ReadonlyMap<string, Stage>): Stage {
   const base = stages.get(image.text.toLowerCase())
   if (base)
     return {
       ...base,
       variables: new Map(base.variables),
       mounts: [...base.mounts],
-      rewritten: new Map(base.rewritten),
+      rewrittenSettings: new Map(base.rewrittenSettings),
     }
-  const located = { value: image.text, span: placeOf(image)! }
-  return { image: located, variables: new Map(), mounts: [], rewritten: new Map(), folder: '/' }
+  const located = { value: image.text, span: findMappedSpan(image)! }
+  return { image: located, variables: new Map(), mounts: [], rewrittenSettings: new Map(), workdir: '/' }
 }
 
 /** An image that is not made from one of Cassandra's, and holds its configuration, is one of Cassandra's own kind. */
-function named({ image, mounts }: Stage, dockerfile: SourceFile): Located<string> {
-  const holdsYaml = mounts.some(({ target, holds }) =>
-    holds instanceof Map ? holds.has('cassandra.yaml') : baseName(target) === 'cassandra.yaml',
+function resolveImageName({ image, mounts }: Stage, dockerfile: SourceFile): Located<string> {
+  const hasCassandraYaml = mounts.some(({ target, content }) =>
+    content instanceof Map ? content.has('cassandra.yaml') : baseName(target) === 'cassandra.yaml',
   )
-  if (cassandraImage(image) || !holdsYaml) return image
-  return { value: `${baseName(folderOf(dockerfile.path)) || 'local'}/cassandra`, span: image.span }
+  if (identifyCassandraImage(image) || !hasCassandraYaml) return image
+  return { value: `${baseName(dirName(dockerfile.path)) || 'local'}/cassandra`, span: image.span }
 }
 
-function takeArgument(rest: PlacedText, known: Map<string, PlacedText>): void {
-  const equals = rest.text.indexOf('=')
-  const name = (equals < 0 ? rest.text : rest.text.slice(0, equals)).trim()
-  const value = equals < 0 ? undefined : plainWords(cut(rest, equals + 1))[0]
-  if (value && !known.has(name)) known.set(name, interpolated(value, known))
+function applyArg(args: MappedText, scope: Map<string, MappedText>): void {
+  const equals = args.text.indexOf('=')
+  const name = (equals < 0 ? args.text : args.text.slice(0, equals)).trim()
+  const value = equals < 0 ? undefined : splitShellForm(sliceMapped(args, equals + 1))[0]
+  if (value && !scope.has(name)) scope.set(name, interpolateCompose(value, scope))
 }
 
-interface StageInWork {
+interface BuildState {
   readonly stage: Stage
-  readonly known: Map<string, PlacedText>
+  readonly scope: Map<string, MappedText>
 }
 
-function takeInstruction(
-  sources: FilesAround,
-  order: BuildOrder,
-  { stage, known }: StageInWork,
-  { name, rest }: DockerInstruction,
+function applyInstruction(
+  sources: WorkspaceFiles,
+  options: BuildOptions,
+  { stage, scope }: BuildState,
+  { name, args }: DockerInstruction,
 ): void {
   switch (name) {
     case 'ENV':
-      for (const variable of variablesIn(rest)) {
-        const value = interpolated(variable.value, known)
-        known.set(variable.name.text, value)
-        stage.variables.set(variable.name.text, { value, name: placeOf(variable.name)! })
+      for (const variable of parseEnvArgs(args)) {
+        const value = interpolateCompose(variable.value, scope)
+        scope.set(variable.name.text, value)
+        stage.variables.set(variable.name.text, { value, name: findMappedSpan(variable.name)! })
       }
       break
     case 'WORKDIR':
-      stage.folder = joinPath(stage.folder, interpolated(rest, known).text.trim())
+      stage.workdir = joinPath(stage.workdir, interpolateCompose(args, scope).text.trim())
       break
     case 'COPY':
     case 'ADD':
-      stage.mounts.push(...copiedFiles(sources, order, stage.folder, interpolated(rest, known)))
+      stage.mounts.push(...resolveCopy(sources, options, stage.workdir, interpolateCompose(args, scope)))
       break
     case 'RUN':
-      for (const setting of settingsWrittenBy(rest.text)) stage.rewritten.set(setting, placeOf(rest)!)
+      for (const setting of findWrittenSettings(args.text)) stage.rewrittenSettings.set(setting, findMappedSpan(args)!)
       break
     case 'ENTRYPOINT':
-      stage.entryPoint = wordsOf(rest)
+      stage.entryPoint = parseCommand(args)
       delete stage.command
       break
     case 'CMD':
-      stage.command = wordsOf(rest)
+      stage.command = parseCommand(args)
   }
 }
 
 /** `NAME=value …`, and the old form `NAME value`. */
-function variablesIn(rest: PlacedText): readonly { readonly name: PlacedText; readonly value: PlacedText }[] {
-  const old = /^([A-Za-z_]\w*)[ \t]+(?!=)/.exec(rest.text)
-  if (old) return [{ name: cut(rest, 0, old[1]!.length), value: cut(rest, old[0].length) }]
-  return plainWords(rest).flatMap(word => {
+function parseEnvArgs(args: MappedText): readonly { readonly name: MappedText; readonly value: MappedText }[] {
+  const legacy = /^([A-Za-z_]\w*)[ \t]+(?!=)/.exec(args.text)
+  if (legacy) return [{ name: sliceMapped(args, 0, legacy[1]!.length), value: sliceMapped(args, legacy[0].length) }]
+  return splitShellForm(args).flatMap(word => {
     const equals = word.text.indexOf('=')
-    return equals <= 0 ? [] : [{ name: cut(word, 0, equals), value: cut(word, equals + 1) }]
+    return equals <= 0 ? [] : [{ name: sliceMapped(word, 0, equals), value: sliceMapped(word, equals + 1) }]
   })
 }
 
-function wordsOf(rest: PlacedText): readonly PlacedText[] {
-  const at = placeOf(rest)!
-  return wordsInBrackets(rest) ?? [made('/bin/sh', at), made('-c', at), rest]
+function parseCommand(args: MappedText): readonly MappedText[] {
+  const span = findMappedSpan(args)!
+  return parseExecForm(args) ?? [computedText('/bin/sh', span), computedText('-c', span), args]
 }
 
-function copiedFiles(
-  { byPath, below }: FilesAround,
-  { context }: BuildOrder,
-  folder: string,
-  rest: PlacedText,
+function resolveCopy(
+  { byPath, listPaths }: WorkspaceFiles,
+  { context }: BuildOptions,
+  workdir: string,
+  args: MappedText,
 ): readonly ContainerMount[] {
-  const words = wordsInBrackets(rest) ?? plainWords(rest)
+  const words = parseExecForm(args) ?? splitShellForm(args)
   const paths = words.filter(({ text }) => !text.startsWith('--'))
   const last = paths.at(-1)
   if (!last || paths.length < 2) return []
-  const target = joinPath(folder, last.text)
+  const target = joinPath(workdir, last.text)
   const isFromStage = words.some(({ text }) => text.startsWith('--from='))
-  const mount = (to: string, holds: ContainerMount['holds'], at: PlacedText): ContainerMount => ({
-    target: to,
-    holds,
+  const createMount = (
+    destination: string,
+    content: ContainerMount['content'],
+    origin: MappedText,
+  ): ContainerMount => ({
+    target: destination,
+    content,
     isLayer: true,
     isReadOnly: false,
-    span: placeOf(at)!,
+    span: findMappedSpan(origin)!,
   })
   return paths.slice(0, -1).map(source => {
-    if (isFromStage || source.text.includes('*')) return mount(target, 'unknown', source)
+    if (isFromStage || source.text.includes('*')) return createMount(target, 'unknown', source)
     const path = joinPath(context, source.text.replace(/^\/+/, ''))
     const file = byPath.get(path)
-    const isInto = paths.length > 2 || /(?:\/|^\.)$/.test(last.text)
-    if (file) return mount(isInto ? joinPath(target, baseName(path)) : target, file, source)
+    const isFolderTarget = paths.length > 2 || /(?:\/|^\.)$/.test(last.text)
+    if (file) return createMount(isFolderTarget ? joinPath(target, baseName(path)) : target, file, source)
     const start = path === '' ? 0 : path.length + 1
-    return mount(target, new Map(below(path).map(one => [one.slice(start), byPath.get(one)!])), source)
+    return createMount(
+      target,
+      new Map(listPaths(path).map(filePath => [filePath.slice(start), byPath.get(filePath)!])),
+      source,
+    )
   })
 }

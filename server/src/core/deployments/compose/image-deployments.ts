@@ -2,41 +2,43 @@
  * Images that are built beside their configuration. Nobody here says how many nodes they make, or what the scripts put
  * into the files at their start: the files are an image's, and none of them is a node.
  */
-import { baseName, folderOf, type SourceFile } from '../../source/source-file.ts'
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
-import { startCommandOf } from '../image/start-command.ts'
-import { cacheWithFileReads, type FilesAround } from './files-around.ts'
-import { type BuiltImage, builtImage } from './image-build.ts'
+import { analyzeStartCommand } from '../image/start-command.ts'
+import { cacheWithFileReads, type WorkspaceFiles } from './files-around.ts'
+import { type BuiltImage, simulateImageBuild } from './image-build.ts'
 
 const isDockerfile = (path: string): boolean =>
   /^(?:dockerfile|containerfile)(?:[.-][\w.-]+)?$|\.dockerfile$/i.test(baseName(path))
 
-const ofCassandra =
+const configFilePattern =
   /(?:^|\/)(?:cassandra[\w.-]*\.ya?ml|cassandra-(?:rackdc|topology)\.properties|cassandra-env\.sh|jvm[\w-]*\.options)$/
 
-export function imageDeployments(sources: DeploymentSources): readonly Deployment[] {
+export function readImageDeployments(sources: DeploymentSources): readonly Deployment[] {
   return [...sources.byPath.values()].flatMap(file => {
     if (!isDockerfile(file.path) || !/cassandra/i.test(file.text)) return []
     return cacheWithFileReads(sources, { key: `image ${file.path}` }, files => readImage(files, file.path)) ?? []
   })
 }
 
-function readImage(sources: FilesAround, path: string): Deployment | undefined {
+function readImage(sources: WorkspaceFiles, path: string): Deployment | undefined {
   const dockerfile = sources.byPath.get(path)!
-  const built = builtImage(sources, { dockerfile, context: folderOf(path), arguments: new Map() })
-  if (!built || startsAsItIs(built, path)) return undefined
-  const files = built.mounts.flatMap(({ holds }) => {
-    if (typeof holds === 'string') return []
-    return holds instanceof Map ? [...holds.values()] : [holds as SourceFile]
+  const built = simulateImageBuild(sources, { dockerfile, context: dirName(path), buildArgs: new Map() })
+  if (!built || startsUnmodified(built, path)) return undefined
+  const files = built.mounts.flatMap(({ content }) => {
+    if (typeof content === 'string') return []
+    return content instanceof Map ? [...content.values()] : [content as SourceFile]
   })
-  const uses = new Set(files.map(file => file.path).filter(one => ofCassandra.test(one)))
-  return uses.size === 0 ? undefined : { form: 'image', scope: path, nodes: [], noNodes: [], schemas: [], uses }
+  const usedPaths = new Set(files.map(file => file.path).filter(filePath => configFilePattern.test(filePath)))
+  return usedPaths.size === 0
+    ? undefined
+    : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths }
 }
 
 /** Cassandra itself is started, and nothing writes into its files before: then they are a node's like any others. */
-function startsAsItIs(built: BuiltImage, path: string): boolean {
+function startsUnmodified(built: BuiltImage, path: string): boolean {
   const { span: declaration } = built.image
-  const container = { ...built, path, declaration, ownName: '', variablesMayBeElsewhere: false }
-  const command = startCommandOf(container, undefined, /^docker-entrypoint(?:\.sh)?$/)
-  return command.kind === 'bypassed' && command.scripts.length === 0 && !built.rewritten?.size
+  const container = { ...built, path, declaration, uniqueName: '', mayHaveMoreVariables: false }
+  const command = analyzeStartCommand(container, undefined, /^docker-entrypoint(?:\.sh)?$/)
+  return command.kind === 'bypassed' && command.scripts.length === 0 && !built.rewrittenSettings?.size
 }

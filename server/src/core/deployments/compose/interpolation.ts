@@ -2,96 +2,112 @@
  * Variables in compose files, as Compose fills them in: `$NAME`, `${NAME:-default}` and their kin. A name that
  * neither a `.env` file nor a default gives stays as `${NAME}`: the caller's environment may have it.
  */
-import { cut, joined, made, noText, type PlacedText, placeOf, roomIn } from '../../source/placed-text.ts'
+import {
+  computedText,
+  concatMapped,
+  createExpansionBudget,
+  emptyMappedText,
+  findMappedSpan,
+  type MappedText,
+  sliceMapped,
+} from '../../source/placed-text.ts'
 import type { Span } from '../../source/span.ts'
 
 /** Known variables by their names. */
-export type Environment = ReadonlyMap<string, PlacedText>
+export type ComposeEnvironment = ReadonlyMap<string, MappedText>
 
-const start = /\$(?:\$|(?<name>[A-Za-z_]\w*)|\{(?<braced>[A-Za-z_]\w*)(?<sign>:?[-?+])?)/g
-const deepest = 10
+const referencePattern = /\$(?:\$|(?<name>[A-Za-z_]\w*)|\{(?<braced>[A-Za-z_]\w*)(?<sign>:?[-?+])?)/g
+const maxDepth = 10
 
-export function interpolated(text: PlacedText, environment: Environment): PlacedText {
-  return filledIn(text, { environment, hasRoom: roomIn(text) }, 0)
+export function interpolateCompose(text: MappedText, environment: ComposeEnvironment): MappedText {
+  return interpolate(text, { environment, hasRoom: createExpansionBudget(text) }, 0)
 }
 
-interface Filling {
-  readonly environment: Environment
-  readonly hasRoom: (value: PlacedText) => boolean
+interface InterpolationContext {
+  readonly environment: ComposeEnvironment
+  readonly hasRoom: (value: MappedText) => boolean
 }
 
-function filledIn(text: PlacedText, filling: Filling, depth: number): PlacedText {
-  if (!text.text.includes('$') || depth > deepest) return text
-  const parts: PlacedText[] = []
-  let from = 0
-  start.lastIndex = 0
-  for (const match of text.text.matchAll(start)) {
+function interpolate(text: MappedText, context: InterpolationContext, depth: number): MappedText {
+  if (!text.text.includes('$') || depth > maxDepth) return text
+  const parts: MappedText[] = []
+  let offset = 0
+  referencePattern.lastIndex = 0
+  for (const match of text.text.matchAll(referencePattern)) {
     const { index, groups = {} } = match
-    if (index < from) continue
-    const found = variableAt(text, match[0], index, groups)
+    if (index < offset) continue
+    const reference = parseReference(text, match[0], index, groups)
     // A default that is never closed takes the rest of the text.
-    if (!found && groups.sign) break
-    if (!found) continue
-    parts.push(cut(text, from, index), valueOfVariable(text, found, filling, depth))
-    from = found.end
+    if (!reference && groups.sign) break
+    if (!reference) continue
+    parts.push(sliceMapped(text, offset, index), resolveReference(text, reference, context, depth))
+    offset = reference.end
   }
-  return joined([...parts, cut(text, from)])
+  return concatMapped([...parts, sliceMapped(text, offset)])
 }
 
-interface Variable {
+interface VariableReference {
   /** Undefined for `$$`. */
   readonly name: string | undefined
-  readonly sign: string
+  readonly operator: string
   /** What stands behind the sign. */
-  readonly word: PlacedText
+  readonly word: MappedText
   readonly start: number
   readonly end: number
 }
 
-function variableAt(
-  text: PlacedText,
-  whole: string,
+function parseReference(
+  text: MappedText,
+  matched: string,
   index: number,
-  { name, braced, sign = '' }: { readonly [group: string]: string | undefined },
-): Variable | undefined {
-  const end = index + whole.length
-  if (braced === undefined) return { name, sign: '', word: noText, start: index, end }
-  if (sign === '' && text.text[end] !== '}') return undefined
-  const close = closingBrace(text.text, end)
+  { name, braced, sign: operator = '' }: { readonly [group: string]: string | undefined },
+): VariableReference | undefined {
+  const end = index + matched.length
+  if (braced === undefined) return { name, operator: '', word: emptyMappedText, start: index, end }
+  if (operator === '' && text.text[end] !== '}') return undefined
+  const close = findClosingBrace(text.text, end)
   if (close === undefined) return undefined
-  return { name: braced, sign, word: cut(text, end, close), start: index, end: close + 1 }
+  return { name: braced, operator, word: sliceMapped(text, end, close), start: index, end: close + 1 }
 }
 
-function closingBrace(text: string, from: number): number | undefined {
+function findClosingBrace(text: string, from: number): number | undefined {
   let depth = 1
-  for (let at = from; at < text.length; at++) {
-    if (text.startsWith('${', at)) depth++
-    else if (text[at] === '}' && --depth === 0) return at
+  for (let offset = from; offset < text.length; offset++) {
+    if (text.startsWith('${', offset)) depth++
+    else if (text[offset] === '}' && --depth === 0) return offset
   }
   return undefined
 }
 
-function valueOfVariable(text: PlacedText, variable: Variable, filling: Filling, depth: number): PlacedText {
-  const { name, sign, word, start: from, end } = variable
-  const written = cut(text, from, end)
-  const at = placeOf(written)!
-  if (name === undefined) return made('$', at)
-  const value = filling.environment.get(name)
-  const counts = value !== undefined && !(sign.startsWith(':') && value.text === '')
-  const instead = () => filledIn(word, filling, depth + 1)
-  if (sign.endsWith('+') && value !== undefined) return counts ? instead() : noText
-  if (sign.endsWith('+')) return unknown(name, written, at)
-  if (counts) return filling.hasRoom(value) ? through(value, at) : unknown(name, written, at)
-  if (sign.endsWith('-')) return instead()
-  return value ?? unknown(name, written, at)
+function resolveReference(
+  text: MappedText,
+  reference: VariableReference,
+  context: InterpolationContext,
+  depth: number,
+): MappedText {
+  const { name, operator, word, start: from, end } = reference
+  const source = sliceMapped(text, from, end)
+  const span = findMappedSpan(source)!
+  if (name === undefined) return computedText('$', span)
+  const value = context.environment.get(name)
+  const isSet = value !== undefined && !(operator.startsWith(':') && value.text === '')
+  const expandWord = () => interpolate(word, context, depth + 1)
+  if (operator.endsWith('+') && value !== undefined) return isSet ? expandWord() : emptyMappedText
+  if (operator.endsWith('+')) return keepPlaceholder(name, source, span)
+  if (isSet) return context.hasRoom(value) ? prependOrigin(value, span) : keepPlaceholder(name, source, span)
+  if (operator.endsWith('-')) return expandWord()
+  return value ?? keepPlaceholder(name, source, span)
 }
 
-function unknown(name: string, written: PlacedText, at: Span): PlacedText {
+function keepPlaceholder(name: string, source: MappedText, span: Span): MappedText {
   const placeholder = `\${${name}}`
-  return written.text === placeholder ? written : made(placeholder, at)
+  return source.text === placeholder ? source : computedText(placeholder, span)
 }
 
 /** A value that another place leads to. */
-export function through(value: PlacedText, at: Span): PlacedText {
-  return { text: value.text, pieces: value.pieces.map(piece => ({ ...piece, from: [at, ...piece.from] })) }
+export function prependOrigin(value: MappedText, span: Span): MappedText {
+  return {
+    text: value.text,
+    segments: value.segments.map(segment => ({ ...segment, origins: [span, ...segment.origins] })),
+  }
 }

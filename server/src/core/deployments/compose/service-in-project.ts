@@ -7,7 +7,7 @@ export interface ServiceInProject {
   readonly service: ComposeService
   readonly files: readonly ComposeFile[]
   /** Names by which `links` of other services call it. */
-  readonly linkedAs: readonly string[]
+  readonly linkAliases: readonly string[]
   /** A seed list in the project names it. */
   readonly isSeed?: boolean
 }

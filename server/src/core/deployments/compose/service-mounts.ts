@@ -1,100 +1,118 @@
 /** What Compose lays over the files of an image: `volumes`, `configs` and `secrets`, in their short and long forms. */
 
-import { placeOf, renderedFrom } from '../../source/placed-text.ts'
-import { writtenAt } from '../../source/rendered-file.ts'
+import { findMappedSpan, toRenderedFile } from '../../source/placed-text.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
-import { withoutEnding } from '../../strings/text-ends.ts'
-import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { trimEndChars } from '../../strings/text-ends.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerMount } from '../image/container.ts'
-import { blockAt, type ComposeFile, itemsOf } from './compose-files.ts'
-import { type ComposeService, valuesOf } from './compose-service.ts'
-import { textOf } from './compose-value.ts'
-import type { FilesAround } from './files-around.ts'
+import { type ComposeFile, findChildMapping, getSequenceItems } from './compose-files.ts'
+import { type ComposeService, getLayeredValues } from './compose-service.ts'
+import { readComposeScalar } from './compose-value.ts'
+import type { WorkspaceFiles } from './files-around.ts'
 
-export function mountsOf(
-  sources: FilesAround,
+export function readServiceMounts(
+  sources: WorkspaceFiles,
   service: ComposeService,
   files: readonly ComposeFile[],
 ): readonly ContainerMount[] {
-  const volumes = valuesOf(service, 'volumes').flatMap(({ node, of }) =>
-    itemsOf(node).flatMap(item => volumeOf(sources, of, item) ?? []),
+  const volumes = getLayeredValues(service, 'volumes').flatMap(({ node, composeFile }) =>
+    getSequenceItems(node).flatMap(item => readVolume(sources, composeFile, item) ?? []),
   )
-  const others = (['configs', 'secrets'] as const).flatMap(kind =>
-    valuesOf(service, kind).flatMap(({ node, of }) =>
-      itemsOf(node).flatMap(item => givenFile(sources, { kind, of, files }, item) ?? []),
+  const configsAndSecrets = (['configs', 'secrets'] as const).flatMap(kind =>
+    getLayeredValues(service, kind).flatMap(({ node, composeFile }) =>
+      getSequenceItems(node).flatMap(item => readConfigOrSecret(sources, { kind, composeFile, files }, item) ?? []),
     ),
   )
   // The last one for a target counts.
-  const byTarget = new Map([...volumes, ...others].map(mount => [mount.target, mount]))
+  const byTarget = new Map([...volumes, ...configsAndSecrets].map(mount => [mount.target, mount]))
   return [...byTarget.values()]
 }
 
-const withoutSlash = (path: string): string => withoutEnding(path, '/') || path.slice(0, 1)
+const stripTrailingSlash = (path: string): string => trimEndChars(path, '/') || path.slice(0, 1)
 
-function volumeOf(sources: FilesAround, of: ComposeFile, item: YamlNode): ContainerMount | undefined {
-  if (item.kind === 'mapping') return longVolume(sources, of, item)
-  const text = textOf(item, of.environment)
+function readVolume(sources: WorkspaceFiles, composeFile: ComposeFile, item: YamlNode): ContainerMount | undefined {
+  if (item.kind === 'mapping') return readLongVolume(sources, composeFile, item)
+  const text = readComposeScalar(item, composeFile.environment)
   // A drive's letter is no source.
   const parts = text && /^((?:[A-Za-z]:[\\/])?[^:]*)(?::([^:]+))?(?::([^:]+))?$/.exec(text.text)
   if (!text || !parts) return undefined
   const [, source = '', target, options = ''] = parts
-  const span = placeOf(text)!
-  if (target === undefined) return { target: withoutSlash(source), holds: 'as-image', isReadOnly: false, span }
+  const span = findMappedSpan(text)!
+  if (target === undefined) return { target: stripTrailingSlash(source), content: 'as-image', isReadOnly: false, span }
   const isReadOnly = options.split(',').includes('ro')
-  return { target: withoutSlash(target), holds: held(sources, of, source), isReadOnly, span }
+  return { target: stripTrailingSlash(target), content: resolveSource(sources, composeFile, source), isReadOnly, span }
 }
 
-function longVolume(sources: FilesAround, of: ComposeFile, item: YamlMapping): ContainerMount | undefined {
-  const text = (key: string) => textOf(entryOf(item, key)?.value, of.environment)?.text
-  const [type = 'volume', source = '', target] = [text('type'), text('source'), text('target')]
+function readLongVolume(
+  sources: WorkspaceFiles,
+  composeFile: ComposeFile,
+  item: YamlMapping,
+): ContainerMount | undefined {
+  const readField = (key: string) => readComposeScalar(findYamlEntry(item, key)?.value, composeFile.environment)?.text
+  const [type = 'volume', source = '', target] = [readField('type'), readField('source'), readField('target')]
   if (target === undefined) return undefined
-  const holds = type === 'bind' ? held(sources, of, source.replace(/^(?![./~])/, './')) : typeOfVolume(type)
-  const span = entryOf(item, 'target')!.value!.span
-  return { target: withoutSlash(target), holds, isReadOnly: text('read_only') === 'true', span }
+  const content =
+    type === 'bind' ? resolveSource(sources, composeFile, source.replace(/^(?![./~])/, './')) : getVolumeContent(type)
+  const span = findYamlEntry(item, 'target')!.value!.span
+  return { target: stripTrailingSlash(target), content, isReadOnly: readField('read_only') === 'true', span }
 }
 
-const typeOfVolume = (type: string): 'as-image' | 'unknown' => (type === 'volume' ? 'as-image' : 'unknown')
+const getVolumeContent = (type: string): 'as-image' | 'unknown' => (type === 'volume' ? 'as-image' : 'unknown')
 
 /** A file or folder of the workspace; a name alone is a volume, which begins with what the image has there. */
-function held({ byPath, below }: FilesAround, { folder }: ComposeFile, source: string): ContainerMount['holds'] {
+function resolveSource(
+  { byPath, listPaths }: WorkspaceFiles,
+  { folder }: ComposeFile,
+  source: string,
+): ContainerMount['content'] {
   if (!/^[./~]/.test(source)) return source.includes('$') || /^[A-Za-z]:/.test(source) ? 'unknown' : 'as-image'
   if (!/^\.{1,2}(?:\/|$)/.test(source)) return 'unknown'
   const path = joinPath(folder, source)
   const file = byPath.get(path)
   if (file) return file
-  const inside = below(path)
-  if (inside.length === 0) return 'unknown'
+  const paths = listPaths(path)
+  if (paths.length === 0) return 'unknown'
   const start = path === '' ? 0 : path.length + 1
-  return new Map(inside.map(one => [one.slice(start), byPath.get(one)!]))
+  return new Map(paths.map(filePath => [filePath.slice(start), byPath.get(filePath)!]))
 }
 
-interface Given {
+interface ConfigContext {
   readonly kind: 'configs' | 'secrets'
-  readonly of: ComposeFile
+  readonly composeFile: ComposeFile
   readonly files: readonly ComposeFile[]
 }
 
 /** A config or secret, which is declared beside the services with its file or its content. */
-function givenFile(sources: FilesAround, { kind, of, files }: Given, item: YamlNode): ContainerMount | undefined {
-  const long = item.kind === 'mapping' ? item : undefined
-  const name = textOf(long ? entryOf(long, 'source')?.value : item, of.environment)?.text
+function readConfigOrSecret(
+  sources: WorkspaceFiles,
+  { kind, composeFile, files }: ConfigContext,
+  item: YamlNode,
+): ContainerMount | undefined {
+  const longSyntax = item.kind === 'mapping' ? item : undefined
+  const name = readComposeScalar(
+    longSyntax ? findYamlEntry(longSyntax, 'source')?.value : item,
+    composeFile.environment,
+  )?.text
   if (name === undefined) return undefined
-  const usual = kind === 'configs' ? `/${name}` : `/run/secrets/${name}`
-  const target = textOf(long && entryOf(long, 'target')?.value, of.environment)?.text ?? usual
-  const declared = files.flatMap(file => {
-    const block = blockAt(blockAt(file.root, kind), name)
+  const defaultTarget = kind === 'configs' ? `/${name}` : `/run/secrets/${name}`
+  const target =
+    readComposeScalar(longSyntax && findYamlEntry(longSyntax, 'target')?.value, composeFile.environment)?.text ??
+    defaultTarget
+  const definitions = files.flatMap(file => {
+    const block = findChildMapping(findChildMapping(file.root, kind), name)
     return block ? [{ file, block }] : []
   })
-  const holds = declared.map(({ file, block }) => contentOf(sources, file, block)).at(-1) ?? 'unknown'
+  const content = definitions.map(({ file, block }) => readContent(sources, file, block)).at(-1) ?? 'unknown'
   const path = target.startsWith('/') ? target : `/run/secrets/${target}`
-  return { target: withoutSlash(path), holds, isReadOnly: 'always', span: item.span }
+  return { target: stripTrailingSlash(path), content, isReadOnly: 'always', span: item.span }
 }
 
-function contentOf(sources: FilesAround, file: ComposeFile, block: YamlMapping): ContainerMount['holds'] {
-  const path = textOf(entryOf(block, 'file')?.value, file.environment)?.text
-  if (path !== undefined) return held(sources, file, path.replace(/^(?![./~])/, './'))
-  const content = entryOf(block, 'content')?.value
-  const text = textOf(content, file.environment)
+function readContent(sources: WorkspaceFiles, file: ComposeFile, block: YamlMapping): ContainerMount['content'] {
+  const path = readComposeScalar(findYamlEntry(block, 'file')?.value, file.environment)?.text
+  if (path !== undefined) return resolveSource(sources, file, path.replace(/^(?![./~])/, './'))
+  const content = findYamlEntry(block, 'content')?.value
+  const text = readComposeScalar(content, file.environment)
   if (!content || !text) return 'unknown'
-  return renderedFrom(text, `${file.file.path}/configs/${writtenAt(content.span).start}`, content.span)
+  return toRenderedFile(text, `${file.file.path}/configs/${resolveOrigin(content.span).start}`, content.span)
 }

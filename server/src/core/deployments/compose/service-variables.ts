@@ -1,74 +1,85 @@
 /** Variables of a service: `environment` in both of its forms over `env_file`, over those of its image. */
 
-import { cut, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { computedText, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import { entryOf, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
-import { itemsOf } from './compose-files.ts'
-import { type ComposeService, type LayeredValue, valuesOf } from './compose-service.ts'
-import { textOf } from './compose-value.ts'
-import { environmentFile } from './environment-file.ts'
-import type { FilesAround } from './files-around.ts'
-import type { Environment } from './interpolation.ts'
+import { getSequenceItems } from './compose-files.ts'
+import { type ComposeService, getLayeredValues, type LayeredValue } from './compose-service.ts'
+import { readComposeScalar } from './compose-value.ts'
+import { parseEnvFile } from './environment-file.ts'
+import type { WorkspaceFiles } from './files-around.ts'
+import type { ComposeEnvironment } from './interpolation.ts'
 
 export interface ServiceVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>
   /** A file of variables is not here. */
-  readonly mayBeElsewhere: boolean
+  readonly hasMissingEnvFile: boolean
 }
 
-export function variablesOfService(
-  { byPath }: FilesAround,
+export function readServiceVariables(
+  { byPath }: WorkspaceFiles,
   service: ComposeService,
-  ofImage: ReadonlyMap<string, ContainerVariable>,
+  imageVariables: ReadonlyMap<string, ContainerVariable>,
 ): ServiceVariables {
-  const own = new Map<string, ContainerVariable>()
-  for (const { node, of } of valuesOf(service, 'environment'))
-    for (const { name, value } of written(node, of.environment))
-      own.set(name.text, variable(name, value, of.environment))
-  const known = [...own].flatMap(([name, { value }]) => (value.text === `\${${name}}` ? [] : [[name, value] as const]))
-  const variables = new Map(ofImage)
-  let mayBeElsewhere = false
-  for (const { path, environment } of valuesOf(service, 'env_file').flatMap(filesNamed)) {
+  const inline = new Map<string, ContainerVariable>()
+  for (const { node, composeFile } of getLayeredValues(service, 'environment'))
+    for (const { name, value } of parseVariableEntries(node, composeFile.environment))
+      inline.set(name.text, createVariable(name, value, composeFile.environment))
+  const resolved = [...inline].flatMap(([name, { value }]) =>
+    value.text === `\${${name}}` ? [] : [[name, value] as const],
+  )
+  const variables = new Map(imageVariables)
+  let hasMissingEnvFile = false
+  for (const { path, environment } of getLayeredValues(service, 'env_file').flatMap(listEnvFiles)) {
     const file = byPath.get(path)
-    mayBeElsewhere ||= file === undefined
+    hasMissingEnvFile ||= file === undefined
     // Values in such a file may name variables of the service, but those of the project come first.
-    const around = new Map([...known, ...environment])
-    for (const { name, value } of file ? environmentFile(file, around) : [])
-      variables.set(name.text, variable(name, value, environment))
+    const scope = new Map([...resolved, ...environment])
+    for (const { name, value } of file ? parseEnvFile(file, scope) : [])
+      variables.set(name.text, createVariable(name, value, environment))
   }
-  return { variables: new Map([...variables, ...own]), mayBeElsewhere }
+  return { variables: new Map([...variables, ...inline]), hasMissingEnvFile }
 }
 
 /** The caller's value for a name alone. */
-function variable(name: PlacedText, value: PlacedText | undefined, environment: Environment): ContainerVariable {
-  const at: Span = placeOf(name)!
-  return { value: value ?? environment.get(name.text) ?? made(`\${${name.text}}`, at), name: at }
+function createVariable(
+  name: MappedText,
+  value: MappedText | undefined,
+  environment: ComposeEnvironment,
+): ContainerVariable {
+  const span: Span = findMappedSpan(name)!
+  return { value: value ?? environment.get(name.text) ?? computedText(`\${${name.text}}`, span), name: span }
 }
 
-function filesNamed({ node, of }: LayeredValue) {
-  const items = node.kind === 'sequence' ? itemsOf(node) : [node]
+function listEnvFiles({ node, composeFile }: LayeredValue) {
+  const items = node.kind === 'sequence' ? getSequenceItems(node) : [node]
   return items.flatMap(item => {
-    const path = textOf(item.kind === 'mapping' ? entryOf(item, 'path')?.value : item, of.environment)
-    return path ? [{ path: joinPath(of.folder, path.text), environment: of.environment }] : []
+    const path = readComposeScalar(
+      item.kind === 'mapping' ? findYamlEntry(item, 'path')?.value : item,
+      composeFile.environment,
+    )
+    return path ? [{ path: joinPath(composeFile.folder, path.text), environment: composeFile.environment }] : []
   })
 }
 
 /** `NAME: value` and `- NAME=value`. */
-export function written(node: YamlNode, environment: Environment) {
+export function parseVariableEntries(node: YamlNode, environment: ComposeEnvironment) {
   if (node.kind === 'mapping')
     return node.entries.flatMap(({ key, value }) => {
-      const name = textOf(key, new Map())
+      const name = readComposeScalar(key, new Map())
       const isEmpty = value?.kind === 'scalar' && value.text === '' && value.style !== 'plain'
-      return name ? [{ name, value: isEmpty ? made('', key.span) : textOf(value, environment) }] : []
+      return name ? [{ name, value: isEmpty ? computedText('', key.span) : readComposeScalar(value, environment) }] : []
     })
-  return itemsOf(node).flatMap(item => {
-    const text = textOf(item, environment)
+  return getSequenceItems(node).flatMap(item => {
+    const text = readComposeScalar(item, environment)
     if (!text || text.text === '') return []
     const equals = text.text.indexOf('=')
     return [
-      equals < 0 ? { name: text, value: undefined } : { name: cut(text, 0, equals), value: cut(text, equals + 1) },
+      equals < 0
+        ? { name: text, value: undefined }
+        : { name: sliceMapped(text, 0, equals), value: sliceMapped(text, equals + 1) },
     ]
   })
 }

@@ -4,15 +4,15 @@
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
-import { excerptsOf } from '../../source/excerpt.ts'
+import { createExcerptFactory } from '../../source/excerpt.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 
-export interface SettledTree {
+export interface StableComposeTree {
   readonly root: YamlMapping
   /** The same object as long as nothing changes beside the services. */
-  readonly around: object
+  readonly changeToken: object
 }
 
 /** A service, or anything else at the top of the file. */
@@ -23,47 +23,51 @@ interface Part {
   readonly excerpt: SourceFile
 }
 
-export function settledTree(file: SourceFile, root: YamlMapping, cache: GenerationalCache): SettledTree {
-  const excerpt = excerptsOf(file, cache)
-  const partOf = (entry: YamlEntry): Part => {
+export function buildStableComposeTree(
+  file: SourceFile,
+  root: YamlMapping,
+  cache: GenerationalCache,
+): StableComposeTree {
+  const excerpt = createExcerptFactory(file, cache)
+  const toPart = (entry: YamlEntry): Part => {
     const { start, end } = entry.span
     return { entry, start, end, excerpt: excerpt(start, end) }
   }
   const isServices = ({ key, value }: YamlEntry) => key.text === 'services' && value?.kind === 'mapping'
   const services = root.entries.flatMap(({ value, ...entry }) =>
-    isServices({ value, ...entry }) ? (value as YamlMapping).entries.map(partOf) : [],
+    isServices({ value, ...entry }) ? (value as YamlMapping).entries.map(toPart) : [],
   )
-  const others = root.entries.filter(entry => !isServices(entry)).map(partOf)
-  const parts = [...services, ...others].sort((a, b) => a.start - b.start)
-  const placed = placing(parts)
-  const sameWhile = (name: string, same: readonly Part[]) =>
+  const otherParts = root.entries.filter(entry => !isServices(entry)).map(toPart)
+  const parts = [...services, ...otherParts].sort((a, b) => a.start - b.start)
+  const mapSpan = createSpanMapper(parts)
+  const getChangeToken = (name: string, watched: readonly Part[]) =>
     cache.getOrCompute(
       `${name} ${file.path}`,
-      same.map(part => part.excerpt),
+      watched.map(part => part.excerpt),
       () => ({}),
     )
-  const anchors = sameWhile(
+  const anchors = getChangeToken(
     'anchors of',
     parts.filter(part => /&\w/.test(part.excerpt.text)),
   )
-  const settled = (part: Part): YamlEntry => {
+  const stabilize = (part: Part): YamlEntry => {
     const inputs = part.excerpt.text.includes('*') ? [part.excerpt, anchors] : [part.excerpt]
     const key = `part ${part.entry.key.text} of ${file.path}`
-    return cache.getOrCompute(key, inputs, () => movedEntry(part.entry, placed))
+    return cache.getOrCompute(key, inputs, () => remapEntry(part.entry, mapSpan))
   }
-  const byEntry = new Map(others.map(part => [part.entry, part]))
-  const settledServices = services.map(settled)
+  const byEntry = new Map(otherParts.map(part => [part.entry, part]))
+  const stableServices = services.map(stabilize)
   const entries = root.entries.map(entry => {
-    if (!isServices(entry)) return settled(byEntry.get(entry)!)
-    return { ...entry, value: { ...(entry.value as YamlMapping), entries: settledServices } }
+    if (!isServices(entry)) return stabilize(byEntry.get(entry)!)
+    return { ...entry, value: { ...(entry.value as YamlMapping), entries: stableServices } }
   })
-  return { root: { ...root, entries }, around: sameWhile('beside services of', others) }
+  return { root: { ...root, entries }, changeToken: getChangeToken('beside services of', otherParts) }
 }
 
-type Placed = (span: Span) => Span
+type SpanMapper = (span: Span) => Span
 
 /** A place in the part that holds it. */
-function placing(parts: readonly Part[]): Placed {
+function createSpanMapper(parts: readonly Part[]): SpanMapper {
   return span => {
     let [low, high] = [0, parts.length - 1]
     while (low < high) {
@@ -73,30 +77,30 @@ function placing(parts: readonly Part[]): Placed {
     }
     const part = parts[low]
     if (!part || span.start < part.start || span.end > part.end) return span
-    return spanOf(part.excerpt, span.start - part.start, span.end - part.start)
+    return createSpan(part.excerpt, span.start - part.start, span.end - part.start)
   }
 }
 
-function movedEntry(entry: YamlEntry, placed: Placed): YamlEntry {
-  const moved = new Map<YamlNode, YamlNode>()
-  const scalar = (node: YamlScalar): YamlScalar => ({ ...node, span: placed(node.span) })
-  const pair = ({ key, value, span }: YamlEntry): YamlEntry => ({
-    key: scalar(key),
-    value: value && move(value),
-    span: placed(span),
+function remapEntry(entry: YamlEntry, mapSpan: SpanMapper): YamlEntry {
+  const remapped = new Map<YamlNode, YamlNode>()
+  const remapScalar = (node: YamlScalar): YamlScalar => ({ ...node, span: mapSpan(node.span) })
+  const remapPair = ({ key, value, span }: YamlEntry): YamlEntry => ({
+    key: remapScalar(key),
+    value: value && remapNode(value),
+    span: mapSpan(span),
   })
-  const move = (node: YamlNode): YamlNode => {
-    const there = moved.get(node)
-    if (there) return there
-    const made = moveInside(node)
-    moved.set(node, made)
-    return made
+  const remapNode = (node: YamlNode): YamlNode => {
+    const cached = remapped.get(node)
+    if (cached) return cached
+    const copy = copyNode(node)
+    remapped.set(node, copy)
+    return copy
   }
-  const moveInside = (node: YamlNode): YamlNode => {
-    if (node.kind === 'scalar') return scalar(node)
-    const span = placed(node.span)
-    if (node.kind === 'mapping') return { ...node, span, entries: node.entries.map(pair) }
-    return { ...node, span, items: node.items.map(item => item && move(item)) }
+  const copyNode = (node: YamlNode): YamlNode => {
+    if (node.kind === 'scalar') return remapScalar(node)
+    const span = mapSpan(node.span)
+    if (node.kind === 'mapping') return { ...node, span, entries: node.entries.map(remapPair) }
+    return { ...node, span, items: node.items.map(item => item && remapNode(item)) }
   }
-  return pair(entry)
+  return remapPair(entry)
 }

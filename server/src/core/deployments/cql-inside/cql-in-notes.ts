@@ -1,20 +1,20 @@
 /** Keyspace statements in `.sql` and `.txt` files that are not CQL scripts: notes, tutorials and cqlsh transcripts. */
 
-import { cut, noText, type PlacedText, wholeFile } from '../../source/placed-text.ts'
+import { emptyMappedText, type MappedText, sliceMapped, wholeFileText } from '../../source/placed-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { candidatePrefixLength } from '../../syntax/cql/schema-candidates.ts'
-import { cutKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
+import { extractKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
 import { replaceMatches } from './placeholders.ts'
 
 /** cqlsh prints `...` before each further line of a statement. */
-const continuationPrompt = /^[ \t]{0,99}\.\.\. /gm
-const commentStart = /^[ \t]*(?:--|\/\/|#)/
+const continuationPromptPattern = /^[ \t]{0,99}\.\.\. /gm
+const commentStartPattern = /^[ \t]*(?:--|\/\/|#)/
 
-export function findStatementsInNotes(file: SourceFile): readonly PlacedText[] {
-  const prefix = cut(wholeFile(file), 0, Math.min(file.text.length, candidatePrefixLength))
-  const notes = replaceMatches(prefix, continuationPrompt, () => noText)
+export function findStatementsInNotes(file: SourceFile): readonly MappedText[] {
+  const prefix = sliceMapped(wholeFileText(file), 0, Math.min(file.text.length, candidatePrefixLength))
+  const notes = replaceMatches(prefix, continuationPromptPattern, () => emptyMappedText)
   const { text } = notes
-  const statements: PlacedText[] = []
+  const statements: MappedText[] = []
   let isInBlockComment = false
   let attempts = 0
   // `/*` after other text is more likely a path such as `data/*` than a comment.
@@ -23,7 +23,7 @@ export function findStatementsInNotes(file: SourceFile): readonly PlacedText[] {
     if (match.length === 2 || isInBlockComment) continue
     if (++attempts > maxStatementsPerFile) break
     const lineBefore = text.slice(text.lastIndexOf('\n', index) + 1, index)
-    const statement = commentStart.test(lineBefore) ? undefined : cutKeyspaceStatement(notes, index)
+    const statement = commentStartPattern.test(lineBefore) ? undefined : extractKeyspaceStatement(notes, index)
     if (statement) statements.push(statement)
   }
   return statements

@@ -4,84 +4,88 @@
  * unknown to readers.
  */
 
-import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 import { baseName } from '../../source/source-file.ts'
 import { looksLikeCql } from '../../syntax/cql/recognition.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
 
-const deepest = 5
+const maxNestingDepth = 5
 
 /** Statements about keyspaces and tables only. */
-export function cqlInShell(script: PlacedText): readonly PlacedText[] {
-  return textsForCqlsh(script, 0).filter(({ text }) => looksLikeCql(text))
+export function findCqlInShell(script: MappedText): readonly MappedText[] {
+  return scanScript(script, 0).filter(({ text }) => looksLikeCql(text))
 }
 
 /** As `cqlInShell`, of one command whose words are known: `["cqlsh", "-e", "…"]`. */
-export function cqlInWords(words: readonly PlacedText[]): readonly PlacedText[] {
-  return textsOf({ words }, new Map(), 0).filter(({ text }) => looksLikeCql(text))
+export function findCqlInArgv(words: readonly MappedText[]): readonly MappedText[] {
+  return scanCommand({ words }, new Map(), 0).filter(({ text }) => looksLikeCql(text))
 }
 
-function textsForCqlsh(script: PlacedText, depth: number): readonly PlacedText[] {
-  if (depth > deepest || !script.text.includes('cqlsh')) return []
-  const variables = new Map<string, PlacedText>()
+function scanScript(script: MappedText, depth: number): readonly MappedText[] {
+  if (depth > maxNestingDepth || !script.text.includes('cqlsh')) return []
+  const variables = new Map<string, MappedText>()
   return parseShellCommands(script).flatMap(command => {
     for (const word of command.words) {
       const assigned = /^([A-Za-z_]\w*)=/.exec(word.text)
       if (!assigned) break
-      variables.set(assigned[1]!, cut(word, assigned[0].length))
+      variables.set(assigned[1]!, sliceMapped(word, assigned[0].length))
     }
-    return textsOf(command, variables, depth)
+    return scanCommand(command, variables, depth)
   })
 }
 
-type Variables = ReadonlyMap<string, PlacedText>
+type Variables = ReadonlyMap<string, MappedText>
 
-function textsOf(command: ShellCommand, variables: Variables, depth: number): readonly PlacedText[] {
+function scanCommand(command: ShellCommand, variables: Variables, depth: number): readonly MappedText[] {
   const { words } = command
-  const cqlsh = words.findIndex(({ text }) => /^cqlsh(?:\.py|-[\w.]+)?$/.test(baseName(text)))
-  if (cqlsh >= 0) return given(command, words.slice(cqlsh + 1)).map(text => filledIn(text, variables))
+  const cqlshIndex = words.findIndex(({ text }) => /^cqlsh(?:\.py|-[\w.]+)?$/.test(baseName(text)))
+  if (cqlshIndex >= 0)
+    return getCqlshInput(command, words.slice(cqlshIndex + 1)).map(text => substituteVariable(text, variables))
   // `bash -c "…"`, `ssh host '…'`; what is only said is no command.
   if (/^(?:echo|printf|log\w*|info|die|grep|sed|cat)$/.test(words[0]?.text ?? '')) return []
-  return words.filter(({ text }) => /cqlsh\s/.test(text)).flatMap(text => textsForCqlsh(text, depth + 1))
+  return words.filter(({ text }) => /cqlsh\s/.test(text)).flatMap(text => scanScript(text, depth + 1))
 }
 
 /** What cqlsh gets to read: its own words count before its input. */
-function given(command: ShellCommand, options: readonly PlacedText[]): readonly PlacedText[] {
+function getCqlshInput(command: ShellCommand, options: readonly MappedText[]): readonly MappedText[] {
   for (const [index, option] of options.entries()) {
-    const long = /^--execute=/.exec(option.text)?.[0].length
-    if (long !== undefined) return [cut(option, long)]
+    const prefixLength = /^--execute=/.exec(option.text)?.[0].length
+    if (prefixLength !== undefined) return [sliceMapped(option, prefixLength)]
     if (/^(?:-e|--execute)$/.test(option.text)) return options.slice(index + 1, index + 2)
-    if (/^-e./s.test(option.text)) return [cut(option, 2)]
+    if (/^-e./s.test(option.text)) return [sliceMapped(option, 2)]
   }
   if (command.input) return [command.input]
-  return command.pipedFrom ? outputOf(command.pipedFrom) : []
+  return command.pipedFrom ? getCommandOutput(command.pipedFrom) : []
 }
 
-function outputOf(command: ShellCommand): readonly PlacedText[] {
-  const [program, ...others] = command.words
+function getCommandOutput(command: ShellCommand): readonly MappedText[] {
+  const [program, ...args] = command.words
   const name = program?.text
   if (name === 'cat') return command.input ? [command.input] : []
   if (name !== 'echo' && name !== 'printf') return []
-  const options = others.findIndex(({ text }) => !/^-[neE]+$/.test(text))
-  const words = options < 0 ? [] : others.slice(options)
-  const between = (word: PlacedText) => made(' ', placeOf(word) ?? placeOf(program!)!)
-  const said = joined(words.flatMap((word, index) => (index === 0 ? [word] : [between(word), word])))
-  return [withLineBreaks(said)]
+  const firstOperand = args.findIndex(({ text }) => !/^-[neE]+$/.test(text))
+  const words = firstOperand < 0 ? [] : args.slice(firstOperand)
+  const createSeparator = (word: MappedText) => computedText(' ', findMappedSpan(word) ?? findMappedSpan(program!)!)
+  const output = concatMapped(words.flatMap((word, index) => (index === 0 ? [word] : [createSeparator(word), word])))
+  return [expandEscapes(output)]
 }
 
 /** `\n` of `echo -e` and `printf`: between statements it is a break, and in none it is anything else. */
-function withLineBreaks(text: PlacedText): PlacedText {
-  const parts: PlacedText[] = []
-  let from = 0
-  for (const { 0: whole, index } of text.text.matchAll(/\\[nt]/g)) {
-    parts.push(cut(text, from, index), made(whole === '\\n' ? '\n' : '\t', placeOf(cut(text, index, index + 2))!))
-    from = index + 2
+function expandEscapes(text: MappedText): MappedText {
+  const parts: MappedText[] = []
+  let offset = 0
+  for (const { 0: match, index } of text.text.matchAll(/\\[nt]/g)) {
+    parts.push(
+      sliceMapped(text, offset, index),
+      computedText(match === '\\n' ? '\n' : '\t', findMappedSpan(sliceMapped(text, index, index + 2))!),
+    )
+    offset = index + 2
   }
-  return joined([...parts, cut(text, from)])
+  return concatMapped([...parts, sliceMapped(text, offset)])
 }
 
 /** A variable alone, which the script has set to a text. */
-function filledIn(text: PlacedText, variables: Variables): PlacedText {
+function substituteVariable(text: MappedText, variables: Variables): MappedText {
   const name = /^\$\{?([A-Za-z_]\w*)\}?\s*;?$/.exec(text.text.trim())?.[1]
   return (name === undefined ? undefined : variables.get(name)) ?? text
 }

@@ -1,14 +1,21 @@
 /** Keyspace statements in the string literals of source code. Every character keeps its position in the file. */
 
-import { copied, cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import {
+  computedText,
+  concatMapped,
+  findMappedSpan,
+  type MappedText,
+  sliceMapped,
+  verbatimText,
+} from '../../source/placed-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { spanOf, textAt } from '../../source/span.ts'
+import { createSpan, getSpanText } from '../../source/span.ts'
 import { mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
-import { cutStatements } from '../../syntax/cql/statements.ts'
+import { splitCqlStatements } from '../../syntax/cql/statements.ts'
 import type { Language } from '../../syntax/source-code/languages.ts'
 import type { StringPart } from '../../syntax/source-code/source-lexer.ts'
 import { findStringExpressions, type StringExpression } from '../../syntax/source-code/string-expressions.ts'
-import { cutKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
+import { extractKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
 import {
   findReplacedMarkers,
   makePlaceholder,
@@ -26,15 +33,15 @@ const nonExecutingCallees: readonly RegExp[] = [
   /(?:^|\.)(?:assert\w{0,30}|expect|equals|equalsIgnoreCase|contains|includes|startsWith|indexOf|compile)$/i,
 ]
 
-export function findStatementsInSource(file: SourceFile, language: Language): readonly PlacedText[] {
+export function findStatementsInSource(file: SourceFile, language: Language): readonly MappedText[] {
   const markers = findReplacedMarkers(file.text)
-  const statements: PlacedText[] = []
+  const statements: MappedText[] = []
   for (const expression of findStringExpressions(file.text, language)) {
     if (!mayBeExecuted(expression) || !hasKeyspaceText(file, expression)) continue
-    const value = joined(expression.parts.map(part => evaluatePart(file, part)))
+    const value = concatMapped(expression.parts.map(part => evaluatePart(file, part)))
     const cql = normalizeFormatString(replaceMarkers(value, markers))
     for (const start of findStatementStarts(cql.text).slice(0, maxStatementsPerFile)) {
-      const statement = cutKeyspaceStatement(cql, start)
+      const statement = extractKeyspaceStatement(cql, start)
       if (statement) statements.push(nameAfterArgument(replaceBindMarkers(statement), file, expression))
     }
     if (statements.length >= maxStatementsPerFile) break
@@ -50,40 +57,41 @@ function hasKeyspaceText({ text }: SourceFile, { parts }: StringExpression): boo
   return parts.some(({ kind, start, end }) => kind === 'text' && mentionsKeyspaceStatement(text.slice(start, end)))
 }
 
-function evaluatePart(file: SourceFile, part: StringPart): PlacedText {
-  const span = spanOf(file, part.start, part.end)
-  if (part.kind === 'escape') return made(part.value, span)
-  return part.kind === 'text' ? copied(span) : makePlaceholder(textAt(span), span)
+function evaluatePart(file: SourceFile, part: StringPart): MappedText {
+  const span = createSpan(file, part.start, part.end)
+  if (part.kind === 'escape') return computedText(part.value, span)
+  return part.kind === 'text' ? verbatimText(span) : makePlaceholder(getSpanText(span), span)
 }
 
 /** A statement starts the string, follows another statement, or is the argument of `cqlsh -e`. Prose is skipped. */
 function findStatementStarts(cql: string): readonly number[] {
   const option = /\s(?:-e|--execute)[\s=]{1,9}"/.exec(cql)
   const offset = option && cql.includes('cqlsh') ? option.index + option[0].length : 0
-  return cutStatements(cql.slice(offset))
+  return splitCqlStatements(cql.slice(offset))
     .statements.filter(({ kind }) => kind === 'create-keyspace' || kind === 'alter-keyspace')
     .map(({ start }) => offset + start)
 }
 
 /** A bare word or bind marker as a value is invalid CQL, so the program must substitute it: `'dc1': RF`, `'dc1': ?`. */
-const substitutedValue = /(?<=':\s{0,9})(?:\?|[:@]?[A-Z_]{2,40}@?|[:@]\w{1,40}@?)(?=\s{0,200}[,}])/g
+const substitutedValuePattern = /(?<=':\s{0,9})(?:\?|[:@]?[A-Z_]{2,40}@?|[:@]\w{1,40}@?)(?=\s{0,200}[,}])/g
 
-function replaceBindMarkers(statement: PlacedText): PlacedText {
-  return replaceMatches(statement, substitutedValue, toPlaceholder)
+function replaceBindMarkers(statement: MappedText): MappedText {
+  return replaceMatches(statement, substitutedValuePattern, toPlaceholder)
 }
 
-const positionalName = /^\w+\s+keyspace\s+(?:if\s+not\s+exists\s+)?"?(?=\$\{value\})/i
-const firstArgument = /^\s{0,99}(?:%\s{0,9}\(?|,|\(\s{0,99})\s{0,99}["']?([A-Za-z_][\w.]{0,60})["']?\s{0,99}[,)\n]/
+const positionalNamePattern = /^\w+\s+keyspace\s+(?:if\s+not\s+exists\s+)?"?(?=\$\{value\})/i
+const firstArgumentPattern =
+  /^\s{0,99}(?:%\s{0,9}\(?|,|\(\s{0,99})\s{0,99}["']?([A-Za-z_][\w.]{0,60})["']?\s{0,99}[,)\n]/
 
 /** Names a `%s` or `{}` keyspace after its argument, so that the keyspaces of different programs can be told apart. */
-function nameAfterArgument(statement: PlacedText, file: SourceFile, expression: StringExpression): PlacedText {
-  const start = positionalName.exec(statement.text)?.[0].length
+function nameAfterArgument(statement: MappedText, file: SourceFile, expression: StringExpression): MappedText {
+  const start = positionalNamePattern.exec(statement.text)?.[0].length
   if (start === undefined) return statement
   const end = statement.text.indexOf('}', start) + 1
-  const span = placeOf(cut(statement, start, end))!
+  const span = findMappedSpan(sliceMapped(statement, start, end))!
   const literalEnd = expression.parts.at(-1)!.end
   const following = file.text.slice(literalEnd, literalEnd + 300).replace(/^["'`]{1,3}(?:\.format(?:ted)?)?/, '')
-  const isFirstField = !/[%{]/.test(file.text.slice(expression.start, span.start)) && /^[%{]/.test(textAt(span))
-  const name = (isFirstField ? firstArgument.exec(following)?.[1] : undefined) ?? 'keyspace'
-  return joined([cut(statement, 0, start), makePlaceholder(name, span), cut(statement, end)])
+  const isFirstField = !/[%{]/.test(file.text.slice(expression.start, span.start)) && /^[%{]/.test(getSpanText(span))
+  const name = (isFirstField ? firstArgumentPattern.exec(following)?.[1] : undefined) ?? 'keyspace'
+  return concatMapped([sliceMapped(statement, 0, start), makePlaceholder(name, span), sliceMapped(statement, end)])
 }

@@ -3,7 +3,7 @@
  * or without a semicolon, so that nothing that follows it is parsed or shown.
  */
 
-import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 import { isSymbol, isWord } from '../../syntax/cql/cursor.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 
@@ -17,8 +17,8 @@ export const maxStatementsPerFile = 200
  * Returns undefined unless the text at `start` sets the replication of a keyspace. A replication map that is
  * incomplete, as when a loop appends the datacenters, becomes a placeholder.
  */
-export function cutKeyspaceStatement(source: PlacedText, start: number): PlacedText | undefined {
-  const text = cut(source, start, Math.min(source.text.length, start + maxStatementLength))
+export function extractKeyspaceStatement(source: MappedText, start: number): MappedText | undefined {
+  const text = sliceMapped(source, start, Math.min(source.text.length, start + maxStatementLength))
   const tokens = tokenizeCql(text.text, 0, text.text.length)
   const withIndex = tokens.slice(0, maxHeaderTokens).findIndex(token => isWord(token, 'with') || isSymbol(token, ';'))
   if (!isWord(tokens[1], 'keyspace') || !isWord(tokens[withIndex], 'with') || withIndex < 3) return undefined
@@ -27,13 +27,13 @@ export function cutKeyspaceStatement(source: PlacedText, start: number): PlacedT
   for (let i = withIndex; isWord(tokens[i], 'with', 'and') && isSymbol(tokens[i + 2], '='); ) {
     const isReplication = isWord(tokens[i + 1], 'replication')
     const last = findValueEnd(tokens, i + 3, isReplication)
-    if (last === undefined && isReplication) return withUnknownValue(cut(text, 0, tokens[i + 2]!.end))
+    if (last === undefined && isReplication) return appendUnknownValue(sliceMapped(text, 0, tokens[i + 2]!.end))
     if (last === undefined) break
     hasReplication ||= isReplication
     end = tokens[last]!.end
     i = last + 1
   }
-  return hasReplication ? cut(text, 0, end) : undefined
+  return hasReplication ? sliceMapped(text, 0, end) : undefined
 }
 
 /** The index of the last token of a property value, or undefined if the value is incomplete. */
@@ -49,7 +49,7 @@ function findValueEnd(tokens: readonly CqlToken[], first: number, mustBeMap: boo
   return undefined
 }
 
-function withUnknownValue(beginning: PlacedText): PlacedText {
-  const equalsSign = placeOf(cut(beginning, beginning.text.length - 1))!
-  return joined([beginning, made(` \${value}`, equalsSign)])
+function appendUnknownValue(beginning: MappedText): MappedText {
+  const equalsSign = findMappedSpan(sliceMapped(beginning, beginning.text.length - 1))!
+  return concatMapped([beginning, computedText(` \${value}`, equalsSign)])
 }

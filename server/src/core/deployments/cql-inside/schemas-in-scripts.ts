@@ -1,27 +1,29 @@
 /** Shell scripts that make keyspaces: a text of CQL each, which belongs to the cluster that a .cql file there would. */
-import { memo } from '../../cache/memo.ts'
-import { type PlacedText, placeOf, renderedFrom, wholeFile } from '../../source/placed-text.ts'
+import { memoize } from '../../cache/memo.ts'
+import { findMappedSpan, type MappedText, toRenderedFile, wholeFileText } from '../../source/placed-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
-import { folderOf, type SourceFile } from '../../source/source-file.ts'
+import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
-import { cqlInShell } from './cql-in-shell.ts'
+import { findCqlInShell } from './cql-in-shell.ts'
 
 /** Texts of CQL as files; `path` is the file that they stand in, and its declaration the text's own place. */
-export function schemaFiles(texts: readonly PlacedText[], path: string): readonly RenderedFile[] {
+export function toSchemaFiles(texts: readonly MappedText[], path: string): readonly RenderedFile[] {
   return texts.flatMap((text, index) => {
-    const at = placeOf(text)
-    return at ? [renderedFrom(text, `${path}/statements-${index + 1}.cql`, at)] : []
+    const span = findMappedSpan(text)
+    return span ? [toRenderedFile(text, `${path}/statements-${index + 1}.cql`, span)] : []
   })
 }
 
-const schemasOf: (file: SourceFile) => readonly RenderedFile[] = memo(file =>
-  file.text.includes('cqlsh') ? schemaFiles(cqlInShell(wholeFile(file)), file.path) : [],
+const extractSchemas: (file: SourceFile) => readonly RenderedFile[] = memoize(file =>
+  file.text.includes('cqlsh') ? toSchemaFiles(findCqlInShell(wholeFileText(file)), file.path) : [],
 )
 
-export function scriptDeployments({ byPath }: DeploymentSources): readonly Deployment[] {
+export function readScriptDeployments({ byPath }: DeploymentSources): readonly Deployment[] {
   return [...byPath.values()].flatMap(file => {
-    const schemas = /\.(?:sh|bash)$/i.test(file.path) ? schemasOf(file) : []
+    const schemas = /\.(?:sh|bash)$/i.test(file.path) ? extractSchemas(file) : []
     if (schemas.length === 0) return []
-    return [{ form: 'shell', scope: folderOf(file.path), nodes: [], noNodes: [], schemas, uses: new Set<string>() }]
+    return [
+      { kind: 'shell', scope: dirName(file.path), nodes: [], nonNodes: [], schemas, usedPaths: new Set<string>() },
+    ]
   })
 }

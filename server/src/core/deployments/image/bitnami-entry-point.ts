@@ -2,75 +2,81 @@
  * Bitnami's entry point: it has variables and defaults of its own, quotes what it writes, and leaves a cassandra.yaml
  * alone that is mounted where it looks for one.
  */
-import { joined, type PlacedText, shipped } from '../../source/placed-text.ts'
-import { type ChangedLine, changeLines, type FileInWork } from './changed-lines.ts'
+import { concatMapped, defaultText, type MappedText } from '../../source/placed-text.ts'
+import { type EditedFile, type LineSubstitution, substituteLines } from './changed-lines.ts'
 import type { Container } from './container.ts'
-import { addressOf, filledVariable, itselfAsSeed } from './variables.ts'
+import { findNonEmptyVariable, getContainerAddress, getSelfSeed } from './variables.ts'
 
 /** Settings that its cassandra.yaml has as comments, and that the entry point writes. */
-const commented = ['data_file_directories', 'commitlog_directory', 'hints_directory', 'cdc_raw_directory']
-const data = '/bitnami/cassandra/data'
+const commentedSettings = ['data_file_directories', 'commitlog_directory', 'hints_directory', 'cdc_raw_directory']
+const dataFolder = '/bitnami/cassandra/data'
 
 /** Its own cassandra.yaml, of which only the settings are known that are no comments. */
-export function bitnamiYaml(usual: PlacedText, { image }: Container): PlacedText {
-  const lines = [...commented, 'saved_caches_directory'].map(name => `# ${name}:\n`)
-  return joined([usual, shipped(lines.join(''), image.span)])
+export function buildBitnamiYaml(defaultYaml: MappedText, { image }: Container): MappedText {
+  const lines = [...commentedSettings, 'saved_caches_directory'].map(name => `# ${name}:\n`)
+  return concatMapped([defaultYaml, defaultText(lines.join(''), image.span)])
 }
 
 interface Setting {
   readonly name: string
-  readonly value: PlacedText
+  readonly value: MappedText
   readonly variable?: string
-  readonly isPlain?: boolean
+  readonly isUnquoted?: boolean
 }
 
-export function runBitnamiYaml(container: Container, yaml: FileInWork): void {
-  for (const setting of settingsOf(container)) write(yaml, setting)
+export function writeBitnamiYaml(container: Container, yaml: EditedFile): void {
+  for (const setting of listSettings(container)) writeSetting(yaml, setting)
   // Those of the user come last.
   for (const [variable, { value }] of container.variables) {
     const name = /^CASSANDRA_CFG_YAML_(\w+)$/.exec(variable)?.[1]
-    if (name && value.text !== '') write(yaml, { name: name.toLowerCase(), value, variable })
+    if (name && value.text !== '') writeSetting(yaml, { name: name.toLowerCase(), value, variable })
   }
 }
 
-function settingsOf(container: Container): readonly Setting[] {
-  const byImage = (text: string) => shipped(text, container.image.span)
-  const setting = (name: string, variable: string, usual: PlacedText | string): Setting => {
+function listSettings(container: Container): readonly Setting[] {
+  const imageDefault = (text: string) => defaultText(text, container.image.span)
+  const setting = (name: string, variable: string, defaultValue: MappedText | string): Setting => {
     const fromFile = container.variables.has(`${variable}_FILE`)
-    const value = fromFile ? byImage(`\${${variable}_FILE}`) : filledVariable(container, variable)
-    return { name, variable, value: value ?? (typeof usual === 'string' ? byImage(usual) : usual) }
+    const value = fromFile ? imageDefault(`\${${variable}_FILE}`) : findNonEmptyVariable(container, variable)
+    return {
+      name,
+      variable,
+      value: value ?? (typeof defaultValue === 'string' ? imageDefault(defaultValue) : defaultValue),
+    }
   }
-  const number = (name: string, variable: string, usual: string) => ({
-    ...setting(name, variable, usual),
-    isPlain: true,
+  const unquotedSetting = (name: string, variable: string, defaultValue: string) => ({
+    ...setting(name, variable, defaultValue),
+    isUnquoted: true,
   })
-  const isOpen = filledVariable(container, 'CASSANDRA_ENABLE_REMOTE_CONNECTIONS')?.text !== 'false'
-  const host = isOpen ? (filledVariable(container, 'CASSANDRA_HOST') ?? addressOf(container)) : byImage('127.0.0.1')
-  const seed = filledVariable(container, 'CASSANDRA_HOST') ?? itselfAsSeed(container)
-  const isWithoutLogin =
+  const allowsRemote = findNonEmptyVariable(container, 'CASSANDRA_ENABLE_REMOTE_CONNECTIONS')?.text !== 'false'
+  const host = allowsRemote
+    ? (findNonEmptyVariable(container, 'CASSANDRA_HOST') ?? getContainerAddress(container))
+    : imageDefault('127.0.0.1')
+  const seed = findNonEmptyVariable(container, 'CASSANDRA_HOST') ?? getSelfSeed(container)
+  const isAuthDisabled =
     container.variables.get('ALLOW_EMPTY_PASSWORD')?.value.text === 'yes' &&
-    filledVariable(container, 'CASSANDRA_PASSWORD') === undefined
-  const broadcast = filledVariable(container, 'CASSANDRA_BROADCAST_ADDRESS')
+    findNonEmptyVariable(container, 'CASSANDRA_PASSWORD') === undefined
+  const broadcast = findNonEmptyVariable(container, 'CASSANDRA_BROADCAST_ADDRESS')
   return [
-    isWithoutLogin
-      ? { name: 'authenticator', value: byImage('AllowAllAuthenticator') }
+    isAuthDisabled
+      ? { name: 'authenticator', value: imageDefault('AllowAllAuthenticator') }
       : setting('authenticator', 'CASSANDRA_AUTHENTICATOR', 'PasswordAuthenticator'),
-    isWithoutLogin
-      ? { name: 'authorizer', value: byImage('AllowAllAuthorizer') }
+    isAuthDisabled
+      ? { name: 'authorizer', value: imageDefault('AllowAllAuthorizer') }
       : setting('authorizer', 'CASSANDRA_AUTHORIZER', 'CassandraAuthorizer'),
-    number('native_transport_port', 'CASSANDRA_CQL_PORT_NUMBER', '9042'),
-    number('storage_port', 'CASSANDRA_TRANSPORT_PORT_NUMBER', '7000'),
-    { name: 'data_file_directories', value: byImage(`[${data}/data]`), isPlain: true },
-    { name: 'commitlog_directory', value: byImage(`${data}/commitlog`) },
-    { name: 'hints_directory', value: byImage(`${data}/hints`) },
-    { name: 'cdc_raw_directory', value: byImage(`${data}/cdc_raw`) },
-    { name: 'saved_caches_directory', value: byImage(`${data}/saved_caches`) },
-    number('num_tokens', 'CASSANDRA_NUM_TOKENS', '256'),
+    unquotedSetting('native_transport_port', 'CASSANDRA_CQL_PORT_NUMBER', '9042'),
+    unquotedSetting('storage_port', 'CASSANDRA_TRANSPORT_PORT_NUMBER', '7000'),
+    { name: 'data_file_directories', value: imageDefault(`[${dataFolder}/data]`), isUnquoted: true },
+    { name: 'commitlog_directory', value: imageDefault(`${dataFolder}/commitlog`) },
+    { name: 'hints_directory', value: imageDefault(`${dataFolder}/hints`) },
+    { name: 'cdc_raw_directory', value: imageDefault(`${dataFolder}/cdc_raw`) },
+    { name: 'saved_caches_directory', value: imageDefault(`${dataFolder}/saved_caches`) },
+    unquotedSetting('num_tokens', 'CASSANDRA_NUM_TOKENS', '256'),
     setting('cluster_name', 'CASSANDRA_CLUSTER_NAME', 'My Cluster'),
     { name: 'listen_address', value: host },
     setting('seeds', 'CASSANDRA_SEEDS', seed),
-    number('start_rpc', 'CASSANDRA_ENABLE_RPC', 'false'),
-    { name: 'rpc_address', value: byImage(isOpen ? '0.0.0.0' : '127.0.0.1') },
+    unquotedSetting('start_rpc', 'CASSANDRA_ENABLE_RPC', 'false'),
+    { name: 'rpc_address', value: imageDefault(allowsRemote ? '0.0.0.0' : '127.0.0.1') },
     { name: 'broadcast_rpc_address', value: host },
     setting('endpoint_snitch', 'CASSANDRA_ENDPOINT_SNITCH', 'SimpleSnitch'),
     setting('internode_encryption', 'CASSANDRA_INTERNODE_ENCRYPTION', 'none'),
@@ -78,42 +84,46 @@ function settingsOf(container: Container): readonly Setting[] {
   ]
 }
 
-const settingLine = /(?<![^\n])(?<mark>#?)(?<kept>[ \t]*(?:-[ \t]*)?(?<key>\w+):)[^\n]*/g
+const settingLinePattern = /(?<![^\n])(?<mark>#?)(?<kept>[ \t]*(?:-[ \t]*)?(?<key>\w+):)[^\n]*/g
 /** The setting of a class may have it on a line of its own. */
-const classLine = /(?<![^\n])(?<kept>(?<key>auth\w+):)[^\n]*(?:\n[ \t]+class_name[ \t]*:[^\n]*)?/g
-const propertyLine = /(?<![^\n])(?:#[ \t]*)?(?<kept>(?<key>\w+)=)[^\n]*/g
-const script: ChangedLine['script'] = { slashEnds: false, isQuoted: true }
+const classLinePattern = /(?<![^\n])(?<kept>(?<key>auth\w+):)[^\n]*(?:\n[ \t]+class_name[ \t]*:[^\n]*)?/g
+const propertyLinePattern = /(?<![^\n])(?:#[ \t]*)?(?<kept>(?<key>\w+)=)[^\n]*/g
+const script: LineSubstitution['script'] = { isSlashDelimited: false, isQuoted: true }
 
-function write(yaml: FileInWork, { name, value, variable = name, isPlain = false }: Setting): void {
-  changeLines(yaml, {
+function writeSetting(yaml: EditedFile, { name, value, variable = name, isUnquoted = false }: Setting): void {
+  substituteLines(yaml, {
     variable,
     value,
-    pattern: name.startsWith('auth') ? classLine : settingLine,
+    pattern: name.startsWith('auth') ? classLinePattern : settingLinePattern,
     key: name,
-    groups: 4,
-    quote: isPlain ? '' : "'",
+    groupCount: 4,
+    quote: isUnquoted ? '' : "'",
     format: value.text.startsWith('[') ? 'list' : 'yaml',
     script,
   })
 }
 
-export function runBitnamiRackdc(container: Container, rackdc: FileInWork): void {
-  const write = (key: string, variable: string, value: PlacedText) =>
-    changeLines(rackdc, {
+export function writeBitnamiRackdc(container: Container, rackdc: EditedFile): void {
+  const writeProperty = (key: string, variable: string, value: MappedText) =>
+    substituteLines(rackdc, {
       variable,
       value,
-      pattern: propertyLine,
+      pattern: propertyLinePattern,
       key,
-      groups: 0,
+      groupCount: 0,
       quote: '',
       format: 'properties',
       script,
     })
-  const usual = (text: string) => shipped(text, container.image.span)
-  write('dc', 'CASSANDRA_DATACENTER', filledVariable(container, 'CASSANDRA_DATACENTER') ?? usual('dc1'))
-  write('rack', 'CASSANDRA_RACK', filledVariable(container, 'CASSANDRA_RACK') ?? usual('rack1'))
+  const imageDefault = (text: string) => defaultText(text, container.image.span)
+  writeProperty(
+    'dc',
+    'CASSANDRA_DATACENTER',
+    findNonEmptyVariable(container, 'CASSANDRA_DATACENTER') ?? imageDefault('dc1'),
+  )
+  writeProperty('rack', 'CASSANDRA_RACK', findNonEmptyVariable(container, 'CASSANDRA_RACK') ?? imageDefault('rack1'))
   for (const [variable, { value }] of container.variables) {
     const key = /^CASSANDRA_CFG_RACKDC_(\w+)$/.exec(variable)?.[1]
-    if (key) write(key.toLowerCase(), variable, value)
+    if (key) writeProperty(key.toLowerCase(), variable, value)
   }
 }

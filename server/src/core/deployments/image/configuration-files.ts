@@ -2,15 +2,22 @@
  * Cassandra's configuration files in a container before its entry point runs: the image's, or what lies over them.
  */
 
-import { parseRelease } from '../../catalog/release.ts'
-import { newestStableLine, type ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { shippedYaml } from '../../catalog/shipped-files.ts'
-import { joined, made, noText, type PlacedText, shipped, wholeFile } from '../../source/placed-text.ts'
+import { parseVersion } from '../../catalog/release.ts'
+import { latestStableSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { getDefaultYamlFiles } from '../../catalog/shipped-files.ts'
+import {
+  computedText,
+  concatMapped,
+  defaultText,
+  emptyMappedText,
+  type MappedText,
+  wholeFileText,
+} from '../../source/placed-text.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Container, ContainerMount } from './container.ts'
 
-export interface FileInContainer {
+export interface ContainerFile {
   /** Missing where only the machine has it. */
   readonly file?: SourceFile
   /** In the container. */
@@ -19,63 +26,70 @@ export interface FileInContainer {
 }
 
 /** What lies over a file of the image; `image` where nothing does, undefined where a folder without it does. */
-export function fileInContainer(
+export function findContainerFile(
   { mounts }: Container,
   folders: readonly string[],
   name: string,
-): FileInContainer | 'image' | undefined {
+): ContainerFile | 'image' | undefined {
   const paths = folders.map(folder => `${folder}/${name}`)
-  const covers = ({ target }: ContainerMount) => paths.find(path => path === target || path.startsWith(`${target}/`))
-  const volumes = mounts.filter(mount => !mount.isLayer && covers(mount))
-  const nearest = volumes.reduce<ContainerMount | undefined>(
+  const findCoveredPath = ({ target }: ContainerMount) =>
+    paths.find(path => path === target || path.startsWith(`${target}/`))
+  const volumes = mounts.filter(mount => !mount.isLayer && findCoveredPath(mount))
+  const innermost = volumes.reduce<ContainerMount | undefined>(
     (best, mount) => (best && best.target.length > mount.target.length ? best : mount),
     undefined,
   )
-  if (nearest && nearest.holds !== 'as-image') return found(nearest, covers(nearest)!)
-  for (const layer of mounts.filter(mount => mount.isLayer && covers(mount)).reverse()) {
-    const inLayer = found(layer, covers(layer)!)
+  if (innermost && innermost.content !== 'as-image') return findInMount(innermost, findCoveredPath(innermost)!)
+  for (const layer of mounts.filter(mount => mount.isLayer && findCoveredPath(mount)).reverse()) {
+    const inLayer = findInMount(layer, findCoveredPath(layer)!)
     if (inLayer) return inLayer
   }
   return 'image'
 }
 
-function found(mount: ContainerMount, path: string): FileInContainer | undefined {
-  const { holds, target } = mount
-  if (holds === 'unknown' || holds === 'as-image') return { path, mount }
-  if (!(holds instanceof Map)) return path === target ? { file: holds as SourceFile, path, mount } : undefined
-  const file = holds.get(path.slice(target.length + 1))
+function findInMount(mount: ContainerMount, path: string): ContainerFile | undefined {
+  const { content, target } = mount
+  if (content === 'unknown' || content === 'as-image') return { path, mount }
+  if (!(content instanceof Map)) return path === target ? { file: content as SourceFile, path, mount } : undefined
+  const file = content.get(path.slice(target.length + 1))
   return file && { file, path, mount }
 }
 
 /** The text of a configuration file before the entry point changes it. */
-export function textBefore(found: FileInContainer | 'image' | undefined, ofImage: PlacedText): PlacedText {
-  if (found === 'image') return ofImage
-  if (!found) return noText
-  return found.file ? wholeFile(found.file) : unknownFile(baseName(found.path), found.mount.span)
+export function getInitialText(containerFile: ContainerFile | 'image' | undefined, imageText: MappedText): MappedText {
+  if (containerFile === 'image') return imageText
+  if (!containerFile) return emptyMappedText
+  return containerFile.file
+    ? wholeFileText(containerFile.file)
+    : createUnknownFile(baseName(containerFile.path), containerFile.mount.span)
 }
 
 /** Each value that an entry point may write is unknown, and so is whatever else stands there. */
-export function unknownFile(name: string, at: Span): PlacedText {
+export function createUnknownFile(name: string, span: Span): MappedText {
   return name.endsWith('.yaml')
-    ? unknownYaml('a cassandra.yaml that is not here', at)
-    : made('dc=${datacenter}\nrack=${rack}\n', at)
+    ? createUnknownYaml('a cassandra.yaml that is not here', span)
+    : computedText('dc=${datacenter}\nrack=${rack}\n', span)
 }
 
 /** The cassandra.yaml of an image; where its release is not known, only what all releases have in common is. */
-export function yamlOfImage({ image }: Container, release: string | undefined): PlacedText {
-  const line = release === undefined ? undefined : parseRelease(release)?.line
-  if (line) return shipped(shippedYaml(line).usual, image.span)
-  const common = commonSettings(newestStableLine)
-  return joined([shipped(common, image.span), unknownYaml('the cassandra.yaml of the image', image.span, common)])
+export function getImageYaml({ image }: Container, version: string | undefined): MappedText {
+  const series = version === undefined ? undefined : parseVersion(version)?.series
+  if (series) return defaultText(getDefaultYamlFiles(series).usual, image.span)
+  const common = getCommonSettings(latestStableSeries)
+  return concatMapped([
+    defaultText(common, image.span),
+    createUnknownYaml('the cassandra.yaml of the image', image.span, common),
+  ])
 }
 
-const isCommon = /^(?:cluster_name|listen_address|rpc_address|endpoint_snitch|seed_provider|# broadcast\w*):/
+const commonSettingPattern =
+  /^(?:cluster_name|listen_address|rpc_address|endpoint_snitch|seed_provider|# broadcast\w*):/
 
 /** Settings that entry points write, and that every stable release ships alike. */
-function commonSettings(line: ReleaseLine): string {
-  return shippedYaml(line)
+function getCommonSettings(series: VersionSeries): string {
+  return getDefaultYamlFiles(series)
     .usual.split(/^(?=\S)/m)
-    .filter(entry => isCommon.test(entry))
+    .filter(entry => commonSettingPattern.test(entry))
     .join('')
 }
 
@@ -83,13 +97,15 @@ function commonSettings(line: ReleaseLine): string {
  * A file that is not here: each line that an entry point may write is there with an unknown value, and any other
  * setting may be.
  */
-function unknownYaml(whose: string, at: Span, known = ''): PlacedText {
-  const written = ['cluster_name', 'num_tokens', 'listen_address', 'rpc_address', 'endpoint_snitch']
-  const lines = written.filter(name => !known.includes(`${name}:`)).map(name => `${name}: \${${name} of ${whose}}\n`)
-  const seeds = known.includes('- seeds:')
+function createUnknownYaml(description: string, span: Span, knownText = ''): MappedText {
+  const writableSettings = ['cluster_name', 'num_tokens', 'listen_address', 'rpc_address', 'endpoint_snitch']
+  const lines = writableSettings
+    .filter(name => !knownText.includes(`${name}:`))
+    .map(name => `${name}: \${${name} of ${description}}\n`)
+  const seeds = knownText.includes('- seeds:')
     ? ''
     : 'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n' +
-      `    parameters:\n      - seeds: "\${seeds of ${whose}}"\n`
-  const others = known.includes('# broadcast') ? '' : '# broadcast_address:\n# broadcast_rpc_address:\n'
-  return shipped(`${lines.join('')}${seeds}${others}{% include "${whose}" %}\n`, at)
+      `    parameters:\n      - seeds: "\${seeds of ${description}}"\n`
+  const broadcastLines = knownText.includes('# broadcast') ? '' : '# broadcast_address:\n# broadcast_rpc_address:\n'
+  return defaultText(`${lines.join('')}${seeds}${broadcastLines}{% include "${description}" %}\n`, span)
 }

@@ -2,15 +2,15 @@
  * What a container is started with, whatever declares it: compose files and Kubernetes manifests are read into this,
  * and images' entry points answer with the files that Cassandra then starts with.
  */
-import type { PlacedText } from '../../source/placed-text.ts'
+import type { MappedText } from '../../source/placed-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
-import type { DeploymentFault, SettingsHome } from '../deployment.ts'
+import type { DeploymentFault, SettingsLocation } from '../deployment.ts'
 
 export interface ContainerVariable {
   /** What is not known in it stands there as a placeholder: `${NAME}`. */
-  readonly value: PlacedText
+  readonly value: MappedText
   /** Where the variable is named; findings about the variable itself belong there. */
   readonly name: Span
 }
@@ -23,7 +23,7 @@ export interface ContainerMount {
    * A file, or those of a folder by their paths below it. `unknown`: only the machine has it. `as-image`: a fresh
    * volume, into which the image's own files are copied.
    */
-  readonly holds: SourceFile | ReadonlyMap<string, SourceFile> | 'unknown' | 'as-image'
+  readonly content: SourceFile | ReadonlyMap<string, SourceFile> | 'unknown' | 'as-image'
   /** Copied into a layer of the image: what else lies in that folder stays. */
   readonly isLayer?: boolean
   /** `always`: a ConfigMap or config, which nobody can mount otherwise. */
@@ -40,33 +40,33 @@ export interface Container {
    * A name that means this container alone among the `hostNames` of its node: an entry point that makes a node its own
    * seed writes it there.
    */
-  readonly ownName: string
+  readonly uniqueName: string
   /** `cassandra:4.1`. */
   readonly image: Located<string>
   readonly variables: ReadonlyMap<string, ContainerVariable>
   /** A variable that is not here may still be set: from a secret, the caller's environment, a file that is not here. */
-  readonly variablesMayBeElsewhere: boolean
+  readonly mayHaveMoreVariables: boolean
   /** Words; undefined: those of the image. */
-  readonly entryPoint?: readonly PlacedText[]
-  readonly command?: readonly PlacedText[]
+  readonly entryPoint?: readonly MappedText[]
+  readonly command?: readonly MappedText[]
   readonly mounts: readonly ContainerMount[]
   /** The container ports that its declaration opens. */
   readonly ports?: readonly number[]
   /** Another container names it as a seed. */
   readonly isSeed?: boolean
   /** Settings that the building of the image writes in ways that cannot be followed. */
-  readonly rewritten?: ReadonlyMap<string, Span>
+  readonly rewrittenSettings?: ReadonlyMap<string, Span>
   /** The address that it surely has as its first one. */
-  readonly address?: PlacedText
+  readonly address?: MappedText
 }
 
 /** Files that Cassandra starts with in a container, ready for a `DeployedNode`. */
-export interface StartedCassandra {
+export interface CassandraContainer {
   readonly kind: 'node'
-  readonly release?: Located<string>
+  readonly version?: Located<string>
   /** What the image makes of its variables is not known: they are taken to mean what their names say. */
   readonly isAssumed: boolean
-  readonly settingsHome: SettingsHome
+  readonly settingsLocation: SettingsLocation
   readonly cassandraYaml?: RenderedFile
   readonly rackdc?: RenderedFile
   readonly topology?: SourceFile
@@ -74,14 +74,14 @@ export interface StartedCassandra {
   readonly environmentScript?: RenderedFile
   readonly faults: readonly DeploymentFault[]
   /** Paths of files of the workspace that it is made from. */
-  readonly uses: readonly string[]
+  readonly usedPaths: readonly string[]
 }
 
-export interface NotCassandra {
+export interface NonNodeContainer {
   readonly kind: 'no-node'
   /** In a few words: `runs only cqlsh`. */
-  readonly why: string
+  readonly reason: string
 }
 
 /** Undefined for a container that has nothing to do with Cassandra. */
-export type StartedContainer = StartedCassandra | NotCassandra | undefined
+export type ContainerStartResult = CassandraContainer | NonNodeContainer | undefined

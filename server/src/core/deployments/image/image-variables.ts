@@ -4,10 +4,10 @@ import type { CassandraImage } from './image-name.ts'
 export interface ImageVariable {
   readonly name: string
   /** A setting of cassandra.yaml, `dc` or `rack` of cassandra-rackdc.properties, or a variable of the start script. */
-  readonly becomes: string
+  readonly target: string
 }
 
-const shared = {
+const sharedVariables = {
   CASSANDRA_BROADCAST_ADDRESS: 'broadcast_address',
   CASSANDRA_CLUSTER_NAME: 'cluster_name',
   CASSANDRA_ENDPOINT_SNITCH: 'endpoint_snitch',
@@ -19,16 +19,16 @@ const shared = {
   MAX_HEAP_SIZE: 'MAX_HEAP_SIZE',
 }
 
-const official = {
-  ...shared,
+const officialVariables = {
+  ...sharedVariables,
   CASSANDRA_BROADCAST_RPC_ADDRESS: 'broadcast_rpc_address',
   CASSANDRA_DC: 'dc',
   CASSANDRA_LISTEN_ADDRESS: 'listen_address',
   CASSANDRA_RPC_ADDRESS: 'rpc_address',
 }
 
-const bitnami = {
-  ...shared,
+const bitnamiVariables = {
+  ...sharedVariables,
   CASSANDRA_AUTHENTICATOR: 'authenticator',
   CASSANDRA_AUTHORIZER: 'authorizer',
   CASSANDRA_CQL_PORT_NUMBER: 'native_transport_port',
@@ -39,11 +39,11 @@ const bitnami = {
 }
 
 /** By name. Other images are taken to read those of the official one. */
-export function variablesReadBy(entryPoint: CassandraImage['entryPoint']): readonly ImageVariable[] {
-  return Object.entries(entryPoint === 'bitnami' ? bitnami : official)
-    .map(([name, becomes]) => ({ name, becomes }))
+export function listImageVariables(entryPoint: CassandraImage['entryPoint']): readonly ImageVariable[] {
+  return Object.entries(entryPoint === 'bitnami' ? bitnamiVariables : officialVariables)
+    .map(([name, target]) => ({ name, target }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-export const settingsWithVariables = (entryPoint: CassandraImage['entryPoint']): ReadonlySet<string> =>
-  new Set(variablesReadBy(entryPoint).map(({ becomes }) => (becomes === 'seeds' ? 'seed_provider' : becomes)))
+export const getSettingsWithVariables = (entryPoint: CassandraImage['entryPoint']): ReadonlySet<string> =>
+  new Set(listImageVariables(entryPoint).map(({ target }) => (target === 'seeds' ? 'seed_provider' : target)))

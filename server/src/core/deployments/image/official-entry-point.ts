@@ -2,16 +2,16 @@
  * docker-entrypoint.sh of the official image: it writes variables into cassandra.yaml and cassandra-rackdc.properties
  * with sed, without quotes, wherever a line begins with the setting's name.
  */
-import { noText, type PlacedText, shipped } from '../../source/placed-text.ts'
-import { type ChangedLine, changeLines, type FileInWork } from './changed-lines.ts'
+import { defaultText, emptyMappedText, type MappedText } from '../../source/placed-text.ts'
+import { type EditedFile, type LineSubstitution, substituteLines } from './changed-lines.ts'
 import type { Container } from './container.ts'
-import { addressOf, filledVariable, itselfAsSeed, variableOf } from './variables.ts'
+import { findContainerVariable, findNonEmptyVariable, getContainerAddress, getSelfSeed } from './variables.ts'
 
-const seedsLine = /(?<kept>- seeds:)[^\n]*/g
-const settingLine = /(?<![^\n])(# )?(?<kept>(?<key>\w+):)[^\n]*/g
-const propertyLine = /(?<![^\n])(?<kept>(?<key>\w+)=)[^\n]*/g
+const seedsLinePattern = /(?<kept>- seeds:)[^\n]*/g
+const settingLinePattern = /(?<![^\n])(# )?(?<kept>(?<key>\w+):)[^\n]*/g
+const propertyLinePattern = /(?<![^\n])(?<kept>(?<key>\w+)=)[^\n]*/g
 
-const settings = [
+const writtenSettings = [
   'broadcast_address',
   'broadcast_rpc_address',
   'cluster_name',
@@ -22,45 +22,59 @@ const settings = [
   'start_rpc',
 ]
 
-export function runOfficialEntryPoint(container: Container, yaml: FileInWork, rackdc: FileInWork): void {
-  writeValues(container, valuesOf(container), yaml, rackdc)
+export function runOfficialEntryPoint(container: Container, yaml: EditedFile, rackdc: EditedFile): void {
+  writeValues(container, resolveVariables(container), yaml, rackdc)
 }
 
 /** Writes what is set, and none of the official defaults. */
-export function writeWhatIsSet(container: Container, yaml: FileInWork, rackdc: FileInWork): void {
-  const set = [...container.variables].map(
-    ([name, { value }]) => [name, value.text === 'auto' ? noText : value] as const,
+export function writeExplicitVariables(container: Container, yaml: EditedFile, rackdc: EditedFile): void {
+  const explicit = [...container.variables].map(
+    ([name, { value }]) => [name, value.text === 'auto' ? emptyMappedText : value] as const,
   )
-  writeValues(container, new Map(set), yaml, rackdc)
+  writeValues(container, new Map(explicit), yaml, rackdc)
 }
 
 function writeValues(
   container: Container,
-  values: ReadonlyMap<string, PlacedText>,
-  yaml: FileInWork,
-  rackdc: FileInWork,
+  values: ReadonlyMap<string, MappedText>,
+  yaml: EditedFile,
+  rackdc: EditedFile,
 ): void {
-  const line = (variable: string, rest: Omit<ChangedLine, 'variable' | 'value' | 'script'>): ChangedLine => ({
+  const createSubstitution = (
+    variable: string,
+    rest: Omit<LineSubstitution, 'variable' | 'value' | 'script'>,
+  ): LineSubstitution => ({
     variable,
-    value: values.get(variable) ?? noText,
+    value: values.get(variable) ?? emptyMappedText,
     ...rest,
-    script: { slashEnds: true, isQuoted: rest.quote !== '' },
+    script: { isSlashDelimited: true, isQuoted: rest.quote !== '' },
   })
-  const seeds = line('CASSANDRA_SEEDS', { pattern: seedsLine, groups: 1, quote: '"', format: 'yaml' })
+  const seeds = createSubstitution('CASSANDRA_SEEDS', {
+    pattern: seedsLinePattern,
+    groupCount: 1,
+    quote: '"',
+    format: 'yaml',
+  })
   // Those that come to nothing are written, too.
-  changeLines(yaml, values.has('CASSANDRA_SEEDS') ? { ...seeds, emptyAt: container.declaration } : seeds)
-  for (const key of settings)
-    changeLines(
+  substituteLines(yaml, values.has('CASSANDRA_SEEDS') ? { ...seeds, emptyValueSpan: container.declaration } : seeds)
+  for (const key of writtenSettings)
+    substituteLines(
       yaml,
-      line(`CASSANDRA_${key.toUpperCase()}`, { pattern: settingLine, key, groups: 2, quote: '', format: 'yaml' }),
+      createSubstitution(`CASSANDRA_${key.toUpperCase()}`, {
+        pattern: settingLinePattern,
+        key,
+        groupCount: 2,
+        quote: '',
+        format: 'yaml',
+      }),
     )
   for (const key of ['dc', 'rack'])
-    changeLines(
+    substituteLines(
       rackdc,
-      line(`CASSANDRA_${key.toUpperCase()}`, {
-        pattern: propertyLine,
+      createSubstitution(`CASSANDRA_${key.toUpperCase()}`, {
+        pattern: propertyLinePattern,
         key,
-        groups: 1,
+        groupCount: 1,
         quote: '',
         format: 'properties',
       }),
@@ -68,26 +82,26 @@ function writeValues(
 }
 
 /** Variables as the script has them after its defaults; an empty one is written nowhere. */
-function valuesOf(container: Container): ReadonlyMap<string, PlacedText> {
-  const read = (name: string) => variableOf(container, name)
-  const filled = (name: string) => filledVariable(container, name)
-  const own = addressOf(container)
-  const addressed = (value: PlacedText) => (value.text === 'auto' ? own : value)
-  const listen = addressed(read('CASSANDRA_LISTEN_ADDRESS') ?? own)
-  const broadcast = addressed(read('CASSANDRA_BROADCAST_ADDRESS') ?? listen)
-  const isNamed = (container.variables.get('CASSANDRA_NAME')?.value.text ?? '') !== ''
-  const seeds = () => {
-    if (isNamed) return shipped('cassandra', container.image.span)
-    return broadcast === own ? itselfAsSeed(container) : broadcast
+function resolveVariables(container: Container): ReadonlyMap<string, MappedText> {
+  const read = (name: string) => findContainerVariable(container, name)
+  const readNonEmpty = (name: string) => findNonEmptyVariable(container, name)
+  const containerAddress = getContainerAddress(container)
+  const resolveAuto = (value: MappedText) => (value.text === 'auto' ? containerAddress : value)
+  const listen = resolveAuto(read('CASSANDRA_LISTEN_ADDRESS') ?? containerAddress)
+  const broadcast = resolveAuto(read('CASSANDRA_BROADCAST_ADDRESS') ?? listen)
+  const hasLinkName = (container.variables.get('CASSANDRA_NAME')?.value.text ?? '') !== ''
+  const getDefaultSeeds = () => {
+    if (hasLinkName) return defaultText('cassandra', container.image.span)
+    return broadcast === containerAddress ? getSelfSeed(container) : broadcast
   }
-  const values = new Map<string, PlacedText>([
-    ['CASSANDRA_RPC_ADDRESS', read('CASSANDRA_RPC_ADDRESS') ?? shipped('0.0.0.0', container.image.span)],
+  const values = new Map<string, MappedText>([
+    ['CASSANDRA_RPC_ADDRESS', read('CASSANDRA_RPC_ADDRESS') ?? defaultText('0.0.0.0', container.image.span)],
     ['CASSANDRA_LISTEN_ADDRESS', listen],
     ['CASSANDRA_BROADCAST_ADDRESS', broadcast],
-    ['CASSANDRA_BROADCAST_RPC_ADDRESS', filled('CASSANDRA_BROADCAST_RPC_ADDRESS') ?? broadcast],
-    ['CASSANDRA_SEEDS', filled('CASSANDRA_SEEDS') ?? seeds()],
+    ['CASSANDRA_BROADCAST_RPC_ADDRESS', readNonEmpty('CASSANDRA_BROADCAST_RPC_ADDRESS') ?? broadcast],
+    ['CASSANDRA_SEEDS', readNonEmpty('CASSANDRA_SEEDS') ?? getDefaultSeeds()],
   ])
   for (const name of ['CLUSTER_NAME', 'ENDPOINT_SNITCH', 'NUM_TOKENS', 'START_RPC', 'DC', 'RACK'])
-    values.set(`CASSANDRA_${name}`, read(`CASSANDRA_${name}`) ?? noText)
+    values.set(`CASSANDRA_${name}`, read(`CASSANDRA_${name}`) ?? emptyMappedText)
   return values
 }

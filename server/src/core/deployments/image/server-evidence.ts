@@ -20,28 +20,29 @@ const nodeWords = toWordSet('cass cassandra database db dc node rack ring seed')
 
 /** Thrift, CQL, CQL over TLS, gossip, gossip over TLS and JMX. */
 const serverPorts: ReadonlySet<number> = new Set([9160, 9042, 9142, 7000, 7001, 7199])
-const serverOnlyVariable = /^CASSANDRA_(?:ENDPOINT_SNITCH|NUM_TOKENS|(?:LISTEN|BROADCAST|BROADCAST_RPC)_ADDRESS)$/
+const serverOnlyVariablePattern =
+  /^CASSANDRA_(?:ENDPOINT_SNITCH|NUM_TOKENS|(?:LISTEN|BROADCAST|BROADCAST_RPC)_ADDRESS)$/
 /** Clients use these too, for their contact points and local datacenter. */
-const clusterVariable = /^(?:CASSANDRA_(?:SEEDS?|CLUSTER_NAME|DC|RACK)|SEEDS?|MAX_HEAP_SIZE)$/
-const clientVariable = /^CASSANDRA_(?:HOSTS?|CONTACT_?POINTS?|URL|URI|KEYSPACE)$/
-const serverFolder = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)|^\/cassandra[_-]data$/
+const clusterVariablePattern = /^(?:CASSANDRA_(?:SEEDS?|CLUSTER_NAME|DC|RACK)|SEEDS?|MAX_HEAP_SIZE)$/
+const clientVariablePattern = /^CASSANDRA_(?:HOSTS?|CONTACT_?POINTS?|URL|URI|KEYSPACE)$/
+const serverFolderPattern = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)|^\/cassandra[_-]data$/
 
 export function runsApplication(container: Container): boolean {
-  const { image, ownName, ports = [], mounts, isSeed } = container
+  const { image, uniqueName, ports = [], mounts, isSeed } = container
   const words = listExtraWords(image.value)
   const hasVariable = (pattern: RegExp) => [...container.variables.keys()].some(name => pattern.test(name))
   const startsServer = [...(container.entryPoint ?? []), ...(container.command ?? [])].some(({ text }) =>
     /(?:^|[ /])cassandra -f/.test(text),
   )
-  if (words.length === 0 || isSeed || startsServer || hasVariable(serverOnlyVariable)) return false
-  if (mounts.some(({ target }) => serverFolder.test(target))) return false
+  if (words.length === 0 || isSeed || startsServer || hasVariable(serverOnlyVariablePattern)) return false
+  if (mounts.some(({ target }) => serverFolderPattern.test(target))) return false
   // A load balancer in front of Cassandra opens 9042, and an application may set CASSANDRA_SEEDS, but none does both.
   const opensServerPort = ports.some(port => serverPorts.has(port))
-  if (words.some(word => applicationWords.has(word))) return !(opensServerPort && hasVariable(clusterVariable))
+  if (words.some(word => applicationWords.has(word))) return !(opensServerPort && hasVariable(clusterVariablePattern))
   if (opensServerPort) return false
   const isNamedAsServer = words.every(word => serverWords.has(word))
-  if (isNamedAsServer && hasVariable(clusterVariable)) return false
-  if (hasVariable(clientVariable) || ports.some(port => port !== 22)) return true
-  const hasNodeName = (ownName.match(/[a-z]+/g) ?? []).some(word => nodeWords.has(word))
-  return !isNamedAsServer && !hasVariable(clusterVariable) && !hasNodeName
+  if (isNamedAsServer && hasVariable(clusterVariablePattern)) return false
+  if (hasVariable(clientVariablePattern) || ports.some(port => port !== 22)) return true
+  const hasNodeName = (uniqueName.match(/[a-z]+/g) ?? []).some(word => nodeWords.has(word))
+  return !isNamedAsServer && !hasVariable(clusterVariablePattern) && !hasNodeName
 }

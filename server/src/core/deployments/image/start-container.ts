@@ -2,181 +2,209 @@
  * What Cassandra starts with in a container: the image's files, what lies over them, and what the entry point writes
  * into both.
  */
-import { shippedRackdc } from '../../catalog/shipped-files.ts'
-import { joined, type PlacedText, renderedFrom, shipped, wholeFile } from '../../source/placed-text.ts'
-import { filesBehind } from '../../source/rendered-file.ts'
+import { defaultRackdcText } from '../../catalog/shipped-files.ts'
+import { concatMapped, defaultText, type MappedText, toRenderedFile, wholeFileText } from '../../source/placed-text.ts'
+import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { withoutEnding } from '../../strings/text-ends.ts'
-import { settingsWrittenBy } from '../../syntax/image-script.ts'
-import type { DeploymentFault, SettingsHome } from '../deployment.ts'
-import { bitnamiYaml, runBitnamiRackdc, runBitnamiYaml } from './bitnami-entry-point.ts'
-import type { FileInWork } from './changed-lines.ts'
-import { type FileInContainer, fileInContainer, textBefore, unknownFile, yamlOfImage } from './configuration-files.ts'
-import type { Container, StartedCassandra, StartedContainer } from './container.ts'
-import { type CassandraImage, cassandraImage, isScylla } from './image-name.ts'
-import { settingsWithVariables } from './image-variables.ts'
-import { runOfficialEntryPoint, writeWhatIsSet } from './official-entry-point.ts'
-import { asGoogleSample, asMeant, jvmVariables, withoutLocalAddresses } from './other-entry-points.ts'
-import { withUnknownSettings } from './rewritten-settings.ts'
+import { trimEndChars } from '../../strings/text-ends.ts'
+import { findWrittenSettings } from '../../syntax/image-script.ts'
+import type { DeploymentFault, SettingsLocation } from '../deployment.ts'
+import { buildBitnamiYaml, writeBitnamiRackdc, writeBitnamiYaml } from './bitnami-entry-point.ts'
+import type { EditedFile } from './changed-lines.ts'
+import {
+  type ContainerFile,
+  createUnknownFile,
+  findContainerFile,
+  getImageYaml,
+  getInitialText,
+} from './configuration-files.ts'
+import type { CassandraContainer, Container, ContainerStartResult } from './container.ts'
+import { type CassandraImage, identifyCassandraImage, isScyllaImage } from './image-name.ts'
+import { getSettingsWithVariables } from './image-variables.ts'
+import { runOfficialEntryPoint, writeExplicitVariables } from './official-entry-point.ts'
+import {
+  maskLoopbackAddresses,
+  renderJvmVariables,
+  translateGoogleSample,
+  translateUnknownImage,
+} from './other-entry-points.ts'
+import { markSettingsUnknown } from './rewritten-settings.ts'
 import { runsApplication } from './server-evidence.ts'
-import { type StartCommand, startCommandOf } from './start-command.ts'
-import { variablesWithoutEffect } from './variables-without-effect.ts'
+import { analyzeStartCommand, type StartCommand } from './start-command.ts'
+import { findIgnoredVariables } from './variables-without-effect.ts'
 
-type Found = FileInContainer | 'image' | undefined
+type FileLookup = ContainerFile | 'image' | undefined
 
 /** A container on its way to the files that Cassandra starts with. */
-interface Start {
+interface Startup {
   readonly container: Container
   readonly image: CassandraImage
   readonly command: Exclude<StartCommand, { kind: 'helper' }>
-  readonly yaml: Found
-  readonly rackdc: Found
+  readonly yaml: FileLookup
+  readonly rackdc: FileLookup
 }
 
-export function startContainer(container: Container): StartedContainer {
-  const image = cassandraImage(container.image)
-  if (!image) return isScylla(container.image.value) ? { kind: 'no-node', why: 'runs ScyllaDB' } : undefined
+export function simulateContainerStart(container: Container): ContainerStartResult {
+  const image = identifyCassandraImage(container.image)
+  if (!image) return isScyllaImage(container.image.value) ? { kind: 'no-node', reason: 'runs ScyllaDB' } : undefined
   const isBitnami = image.entryPoint === 'bitnami'
-  const scripts = isBitnami ? /^(?:entrypoint|run|setup)\.sh$/ : /^docker-entrypoint(?:\.sh)?$/
-  const command = startCommandOf(container, image.release?.value, scripts)
-  if (command.kind === 'helper') return { kind: 'no-node', why: `runs only ${command.program}` }
+  const entryPointPattern = isBitnami ? /^(?:entrypoint|run|setup)\.sh$/ : /^docker-entrypoint(?:\.sh)?$/
+  const command = analyzeStartCommand(container, image.version?.value, entryPointPattern)
+  if (command.kind === 'helper') return { kind: 'no-node', reason: `runs only ${command.program}` }
   if (image.entryPoint === 'other' && command.kind !== 'bypassed' && runsApplication(container))
-    return { kind: 'no-node', why: 'runs an application, although its image has "cassandra" in its name' }
+    return { kind: 'no-node', reason: 'runs an application, although its image has "cassandra" in its name' }
   if (command.kind === 'unknown' && !looksLikeServer(container))
-    return { kind: 'no-node', why: 'starts a program that is not here' }
-  const folders = foldersOf(container, isBitnami)
-  const file = (name: string) => fileInContainer(container, folders, name)
-  return started(
-    { container, image, command, yaml: file('cassandra.yaml'), rackdc: file('cassandra-rackdc.properties') },
-    file,
+    return { kind: 'no-node', reason: 'starts a program that is not here' }
+  const folders = listConfigFolders(container, isBitnami)
+  const findFile = (name: string) => findContainerFile(container, folders, name)
+  return renderNodeFiles(
+    { container, image, command, yaml: findFile('cassandra.yaml'), rackdc: findFile('cassandra-rackdc.properties') },
+    findFile,
   )
 }
 
 /** It has data or configuration of a server, or is told of its cluster. */
 function looksLikeServer({ mounts, variables }: Container): boolean {
-  const ofServer = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)/
+  const serverFolderPattern = /^\/(?:etc|var\/lib|opt|bitnami|opt\/bitnami)\/cassandra(?:\/|$)/
   return (
-    mounts.some(({ target, isLayer }) => !isLayer && ofServer.test(target)) ||
-    [...variables.keys()].some(name => readByOfficial.test(name))
+    mounts.some(({ target, isLayer }) => !isLayer && serverFolderPattern.test(target)) ||
+    [...variables.keys()].some(name => officialVariablePattern.test(name))
   )
 }
 
-function foldersOf({ variables }: Container, isBitnami: boolean): readonly string[] {
-  const own = variables.get('CASSANDRA_CONF')?.value.text
+function listConfigFolders({ variables }: Container, isBitnami: boolean): readonly string[] {
+  const customFolder = variables.get('CASSANDRA_CONF')?.value.text
   if (isBitnami) return ['/bitnami/cassandra/conf', '/opt/bitnami/cassandra/conf']
-  return own ? [withoutEnding(own, '/')] : ['/etc/cassandra', '/opt/cassandra/conf']
+  return customFolder ? [trimEndChars(customFolder, '/')] : ['/etc/cassandra', '/opt/cassandra/conf']
 }
 
-function started(start: Start, file: (name: string) => Found): StartedCassandra {
-  const { container, image, command } = start
+function renderNodeFiles(startup: Startup, findFile: (name: string) => FileLookup): CassandraContainer {
+  const { container, image, command } = startup
   const { path, declaration } = container
   const faults: DeploymentFault[] = []
-  const yaml: FileInWork = { text: yamlBefore(start), faults }
-  const rackdc: FileInWork = { text: rackdcBefore(start), faults }
-  if (command.kind !== 'bypassed') runEntryPoint(start, yaml, rackdc)
-  faults.push(...faultsOfStart(start))
+  const yaml: EditedFile = { text: getInitialYaml(startup), faults }
+  const rackdc: EditedFile = { text: getInitialRackdc(startup), faults }
+  if (command.kind !== 'bypassed') runEntryPoint(startup, yaml, rackdc)
+  faults.push(...findStartupFaults(startup))
   const scripts = command.kind === 'unknown' ? [] : command.scripts
-  const script = environmentScript(container, file('cassandra-env.sh'))
-  const named = [
+  const script = renderEnvironmentScript(container, findFile('cassandra-env.sh'))
+  const optionFileNames = [
     'jvm.options',
     'jvm-server.options',
     'jvm8-server.options',
     'jvm11-server.options',
     'jvm17-server.options',
   ]
-  const topology = fileOf(file('cassandra-topology.properties'))
-  const options = named.flatMap(name => fileOf(file(name)) ?? [])
-  const made = [start.yaml, start.rackdc, file('cassandra-env.sh')].flatMap(found => fileOf(found) ?? [])
+  const topology = getMountedFile(findFile('cassandra-topology.properties'))
+  const options = optionFileNames.flatMap(name => getMountedFile(findFile(name)) ?? [])
+  const mountedFiles = [startup.yaml, startup.rackdc, findFile('cassandra-env.sh')].flatMap(
+    lookup => getMountedFile(lookup) ?? [],
+  )
   return {
     kind: 'node',
-    ...(image.release ? { release: image.release } : {}),
-    isAssumed: isUnknown(start),
-    settingsHome: settingsHome(start),
-    cassandraYaml: renderedFrom(yaml.text, `${path}/cassandra.yaml`, declaration),
-    rackdc: renderedFrom(rackdc.text, `${path}/cassandra-rackdc.properties`, declaration),
+    ...(image.version ? { version: image.version } : {}),
+    isAssumed: hasUnknownEntryPoint(startup),
+    settingsLocation: getSettingsLocation(startup),
+    cassandraYaml: toRenderedFile(yaml.text, `${path}/cassandra.yaml`, declaration),
+    rackdc: toRenderedFile(rackdc.text, `${path}/cassandra-rackdc.properties`, declaration),
     ...(topology ? { topology } : {}),
-    ...(script ? { environmentScript: renderedFrom(script, `${path}/cassandra-env.sh`, declaration) } : {}),
+    ...(script ? { environmentScript: toRenderedFile(script, `${path}/cassandra-env.sh`, declaration) } : {}),
     jvmOptions: options,
     faults,
-    uses: [...made, ...scripts, ...options, ...(topology ? [topology] : [])].map(one => one.path),
+    usedPaths: [...mountedFiles, ...scripts, ...options, ...(topology ? [topology] : [])].map(file => file.path),
   }
 }
 
-function settingsHome({ image, yaml }: Start): SettingsHome {
-  const file = fileOf(yaml)
-  if (file) return { kind: 'file', path: filesBehind(file)[0]!.path }
-  const variables = settingsWithVariables(image.entryPoint)
+function getSettingsLocation({ image, yaml }: Startup): SettingsLocation {
+  const file = getMountedFile(yaml)
+  if (file) return { kind: 'file', path: listOriginFiles(file)[0]!.path }
+  const variables = getSettingsWithVariables(image.entryPoint)
   return image.entryPoint === 'bitnami'
     ? { kind: 'variable', prefix: 'CASSANDRA_CFG_YAML_', variables }
     : { kind: 'mount', variables }
 }
 
-function fileOf(found: Found): SourceFile | undefined {
-  return typeof found === 'object' ? found.file : undefined
+function getMountedFile(lookup: FileLookup): SourceFile | undefined {
+  return typeof lookup === 'object' ? lookup.file : undefined
 }
 
 /** What scripts write that run before the entry point is unknown. */
-function yamlBefore(start: Start): PlacedText {
-  const { container, image, command, yaml } = start
-  const ofImage = isUnknown(start)
-    ? unknownFile('cassandra.yaml', container.image.span)
-    : yamlOfImage(container, image.release?.value)
-  const before = textBefore(yaml, image.entryPoint === 'bitnami' ? bitnamiYaml(ofImage, container) : ofImage)
+function getInitialYaml(startup: Startup): MappedText {
+  const { container, image, command, yaml } = startup
+  const imageYaml = hasUnknownEntryPoint(startup)
+    ? createUnknownFile('cassandra.yaml', container.image.span)
+    : getImageYaml(container, image.version?.value)
+  const initial = getInitialText(
+    yaml,
+    image.entryPoint === 'bitnami' ? buildBitnamiYaml(imageYaml, container) : imageYaml,
+  )
   const scripts = command.kind === 'unknown' ? [] : command.scripts
-  const written = scripts.flatMap(script => [...settingsWrittenBy(script.text)])
-  const names = new Set([...written, ...(container.rewritten?.keys() ?? [])])
-  const known = withUnknownSettings(before, names, container.declaration)
-  return isUnknown(start) ? withoutLocalAddresses(known, container) : known
+  const scriptSettings = scripts.flatMap(script => [...findWrittenSettings(script.text)])
+  const names = new Set([...scriptSettings, ...(container.rewrittenSettings?.keys() ?? [])])
+  const marked = markSettingsUnknown(initial, names, container.declaration)
+  return hasUnknownEntryPoint(startup) ? maskLoopbackAddresses(marked, container) : marked
 }
 
-function rackdcBefore(start: Start): PlacedText {
-  const { span } = start.container.image
+function getInitialRackdc(startup: Startup): MappedText {
+  const { span } = startup.container.image
   const name = 'cassandra-rackdc.properties'
-  return textBefore(start.rackdc, isUnknown(start) ? unknownFile(name, span) : shipped(shippedRackdc, span))
+  return getInitialText(
+    startup.rackdc,
+    hasUnknownEntryPoint(startup) ? createUnknownFile(name, span) : defaultText(defaultRackdcText, span),
+  )
 }
 
 /** An image of which only the name is known, or a start by a program that is not here. */
-const isUnknown = ({ image, command }: Start): boolean => image.entryPoint === 'other' || command.kind === 'unknown'
+const hasUnknownEntryPoint = ({ image, command }: Startup): boolean =>
+  image.entryPoint === 'other' || command.kind === 'unknown'
 
-function runEntryPoint(start: Start, yaml: FileInWork, rackdc: FileInWork): void {
-  const { container, image } = start
-  const isMounted = (found: Found) => typeof found === 'object' && found.mount.target.startsWith('/bitnami/')
-  if (isUnknown(start)) writeWhatIsSet(asMeant(container), yaml, rackdc)
-  else if (image.entryPoint === 'google-samples') runOfficialEntryPoint(asGoogleSample(container), yaml, rackdc)
+function runEntryPoint(startup: Startup, yaml: EditedFile, rackdc: EditedFile): void {
+  const { container, image } = startup
+  const isMounted = (lookup: FileLookup) => typeof lookup === 'object' && lookup.mount.target.startsWith('/bitnami/')
+  if (hasUnknownEntryPoint(startup)) writeExplicitVariables(translateUnknownImage(container), yaml, rackdc)
+  else if (image.entryPoint === 'google-samples') runOfficialEntryPoint(translateGoogleSample(container), yaml, rackdc)
   else if (image.entryPoint === 'official') runOfficialEntryPoint(container, yaml, rackdc)
   else {
-    if (!isMounted(start.yaml)) runBitnamiYaml(container, yaml)
-    if (!isMounted(start.rackdc)) runBitnamiRackdc(container, rackdc)
+    if (!isMounted(startup.yaml)) writeBitnamiYaml(container, yaml)
+    if (!isMounted(startup.rackdc)) writeBitnamiRackdc(container, rackdc)
   }
 }
 
-function environmentScript(container: Container, found: Found): PlacedText | undefined {
-  const variables = jvmVariables(container)
-  const mounted = fileOf(found)
+function renderEnvironmentScript(container: Container, lookup: FileLookup): MappedText | undefined {
+  const variables = renderJvmVariables(container)
+  const mounted = getMountedFile(lookup)
   if (variables.length === 0 && !mounted) return undefined
-  return joined([...variables, ...(mounted ? [wholeFile(mounted)] : [])])
+  return concatMapped([...variables, ...(mounted ? [wholeFileText(mounted)] : [])])
 }
 
-const readByOfficial = /^CASSANDRA_(?:CLUSTER_NAME|ENDPOINT_SNITCH|NUM_TOKENS|SEEDS|DC|RACK|\w+_ADDRESS)$/
+const officialVariablePattern = /^CASSANDRA_(?:CLUSTER_NAME|ENDPOINT_SNITCH|NUM_TOKENS|SEEDS|DC|RACK|\w+_ADDRESS)$/
 
-function faultsOfStart({ container, image, command, yaml, rackdc }: Start): readonly DeploymentFault[] {
-  const faults = [...variablesWithoutEffect(container, image.entryPoint)]
+function findStartupFaults({ container, image, command, yaml, rackdc }: Startup): readonly DeploymentFault[] {
+  const faults = [...findIgnoredVariables(container, image.entryPoint)]
   if (image.entryPoint !== 'official' || command.kind === 'unknown') return faults
-  const set = [...container.variables.keys()].filter(name => readByOfficial.test(name))
+  const setVariables = [...container.variables.keys()].filter(name => officialVariablePattern.test(name))
   if (command.kind === 'bypassed') {
-    const { at } = command
-    return set.length === 0 ? [] : [{ kind: 'entry-point-bypassed', at, missing: undefined, variables: set }]
+    const { span } = command
+    return setVariables.length === 0
+      ? []
+      : [{ kind: 'entry-point-bypassed', span, missingPath: undefined, variables: setVariables }]
   }
-  const { missing } = command
-  if (missing) faults.push({ kind: 'entry-point-bypassed', at: missing.at, missing: missing.path, variables: set })
-  const placed = ['CASSANDRA_DC', 'CASSANDRA_RACK'].some(name => container.variables.get(name)?.value.text)
-  for (const [found, isWritten] of [
+  const { missingScript } = command
+  if (missingScript)
+    faults.push({
+      kind: 'entry-point-bypassed',
+      span: missingScript.span,
+      missingPath: missingScript.path,
+      variables: setVariables,
+    })
+  const setsLocation = ['CASSANDRA_DC', 'CASSANDRA_RACK'].some(name => container.variables.get(name)?.value.text)
+  for (const [lookup, isWritten] of [
     [yaml, true],
-    [rackdc, placed],
+    [rackdc, setsLocation],
   ] as const)
-    if (isWritten && typeof found === 'object' && found.mount.isReadOnly) {
-      const { span: at, target, isReadOnly } = found.mount
-      faults.push({ kind: 'read-only-mount', at, target, isAlways: isReadOnly === 'always' })
+    if (isWritten && typeof lookup === 'object' && lookup.mount.isReadOnly) {
+      const { span, target, isReadOnly } = lookup.mount
+      faults.push({ kind: 'read-only-mount', span, target, isAlwaysReadOnly: isReadOnly === 'always' })
     }
   return faults
 }

@@ -3,9 +3,9 @@ import type { DeploymentFault } from '../deployment.ts'
 import type { Container } from './container.ts'
 import type { CassandraImage } from './image-name.ts'
 
-type Names = { readonly [variable: string]: string | undefined }
+type Alternatives = { readonly [variable: string]: string | undefined }
 
-const namesOfOthers: { readonly [image in 'official' | 'bitnami']: Names } = {
+const alternativesByImage: { readonly [image in 'official' | 'bitnami']: Alternatives } = {
   official: {
     CASSANDRA_DATACENTER: 'CASSANDRA_DC',
     CASSANDRA_DATA_CENTER: 'CASSANDRA_DC',
@@ -34,17 +34,17 @@ const namesOfOthers: { readonly [image in 'official' | 'bitnami']: Names } = {
 }
 
 /** None where the right name is set as well, or a command of the container reads the variable by itself. */
-export function variablesWithoutEffect(
+export function findIgnoredVariables(
   container: Container,
   entryPoint: CassandraImage['entryPoint'],
 ): readonly DeploymentFault[] {
   if (entryPoint !== 'official' && entryPoint !== 'bitnami') return []
-  const { variables, command = [], entryPoint: first = [] } = container
-  const words = [...first, ...command].map(({ text }) => text).join(' ')
-  return Object.entries(namesOfOthers[entryPoint]).flatMap(([variable, instead]) => {
-    const set = variables.get(variable)
-    if (!set || set.value.text === '' || words.includes(variable)) return []
-    if (instead !== undefined && variables.has(instead)) return []
-    return [{ kind: 'variable-without-effect', at: set.name, variable, instead }]
+  const { variables, command = [], entryPoint: entryPointArgv = [] } = container
+  const commandLine = [...entryPointArgv, ...command].map(({ text }) => text).join(' ')
+  return Object.entries(alternativesByImage[entryPoint]).flatMap(([variable, alternative]) => {
+    const definition = variables.get(variable)
+    if (!definition || definition.value.text === '' || commandLine.includes(variable)) return []
+    if (alternative !== undefined && variables.has(alternative)) return []
+    return [{ kind: 'variable-without-effect', span: definition.name, variable, alternative }]
   })
 }

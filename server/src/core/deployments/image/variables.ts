@@ -1,25 +1,25 @@
 /** Variables of a container as its entry point reads them. */
-import { made, type PlacedText } from '../../source/placed-text.ts'
+import { computedText, type MappedText } from '../../source/placed-text.ts'
 import type { Container } from './container.ts'
 
 /** As it is set; a placeholder where that may happen outside of what can be read; undefined where it is not set. */
-export function variableOf(container: Container, name: string): PlacedText | undefined {
+export function findContainerVariable(container: Container, name: string): MappedText | undefined {
   const variable = container.variables.get(name)
   if (variable) return variable.value
-  return container.variablesMayBeElsewhere ? made(`\${${name}}`, container.declaration) : undefined
+  return container.mayHaveMoreVariables ? computedText(`\${${name}}`, container.declaration) : undefined
 }
 
 /** As `${NAME:-…}` reads it: an empty variable counts as none. */
-export function filledVariable(container: Container, name: string): PlacedText | undefined {
-  const value = variableOf(container, name)
+export function findNonEmptyVariable(container: Container, name: string): MappedText | undefined {
+  const value = findContainerVariable(container, name)
   return value?.text === '' ? undefined : value
 }
 
-export function addressOf({ address, declaration }: Container): PlacedText {
-  return address ?? made('${address of the container}', declaration)
+export function getContainerAddress({ address, declaration }: Container): MappedText {
+  return address ?? computedText('${address of the container}', declaration)
 }
 
 /** What a node that is its own seed has for a seed. */
-export function itselfAsSeed({ address, ownName, declaration }: Container): PlacedText {
-  return address ?? made(ownName, declaration)
+export function getSelfSeed({ address, uniqueName, declaration }: Container): MappedText {
+  return address ?? computedText(uniqueName, declaration)
 }

@@ -3,26 +3,26 @@
  * Kubernetes clusters may share one, each with a part of its own.
  */
 
-import { type RenderedFile, renderedText } from '../../source/rendered-file.ts'
+import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
-import { entryOf, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, Deployment, DeploymentFault } from '../deployment.ts'
-import { mapWithinLimit } from '../node-limit.ts'
-import { broughtSettings, withBrought } from './brought-settings.ts'
-import { blockOf, countOf, fieldOf, itemsOf, textOf } from './fields.ts'
-import { isZeroOfGo, mergedBlocks } from './merged-yaml.ts'
+import { mapWithinNodeLimit } from '../node-limit.ts'
+import { parseImplicitSettings, trackImplicitSettings } from './brought-settings.ts'
+import { findField, findMappingField, readCountField, readListField, readStringField } from './fields.ts'
+import { isGoZeroValue, mergeMappings } from './merged-yaml.ts'
 import type { KubernetesObject } from './objects.ts'
-import { optionFilesOf, rackdcFile } from './option-files.ts'
-import { optionLines } from './option-lines.ts'
-import { printEntries } from './printed-yaml.ts'
+import { renderJvmOptionFiles, renderRackdcFile } from './option-files.ts'
+import { readJvmOptionLines } from './option-lines.ts'
+import { printYamlEntries } from './printed-yaml.ts'
 
 interface Rack {
   readonly datacenter: Located<string>
   readonly rack: Located<string>
-  readonly count: number
+  readonly nodeCount: number
   /** How many racks its datacenter has. */
-  readonly racksBeside: number
+  readonly rackCount: number
   readonly config: YamlMapping | undefined
 }
 
@@ -35,154 +35,166 @@ interface Cluster {
   readonly racks: readonly Rack[]
 }
 
-const seedsOfDatacenter = 3
-const mostNodesOfRack = 500
+const maxSeedsPerDatacenter = 3
+const maxNodesPerRack = 500
 
-export function casskopDeployment(object: KubernetesObject): Deployment | undefined {
-  const clusters = object.kind === 'MultiCasskop' ? partsOf(object) : clusterOf(object, object.root)
+export function readCasskopDeployment(object: KubernetesObject): Deployment | undefined {
+  const clusters = object.kind === 'MultiCasskop' ? readMultiCluster(object) : readCluster(object, object.root)
   const [first] = clusters
   if (!first) return undefined
-  const stated = itemsOf(object.root, 'spec', 'base', 'status', 'seedlist').flatMap(item => textOf(item) ?? [])
-  const seeds = stated.length > 0 ? stated.map(({ value }) => value) : clusters.flatMap(seedsOf)
+  const explicitSeeds = readListField(object.root, 'spec', 'base', 'status', 'seedlist').flatMap(
+    item => readStringField(item) ?? [],
+  )
+  const seeds = explicitSeeds.length > 0 ? explicitSeeds.map(({ value }) => value) : clusters.flatMap(listSeeds)
   const racks = clusters.flatMap(cluster => cluster.racks.map(rack => ({ cluster, rack })))
-  const nodes = mapWithinLimit(
+  const nodes = mapWithinNodeLimit(
     racks,
-    ({ cluster, rack }) => nodesOf(cluster, rack, seeds),
-    made => made,
+    ({ cluster, rack }) => buildRackNodes(cluster, rack, seeds),
+    rackNodes => rackNodes,
   ).flat()
   return {
-    form: 'casskop',
+    kind: 'casskop',
     scope: `${object.file.path}:${object.namespace ?? ''}:${first.name.value}`,
     nodes,
-    noNodes: [],
+    nonNodes: [],
     schemas: [],
-    uses: new Set(),
+    usedPaths: new Set(),
   }
 }
 
 /** What each Kubernetes cluster is told: its own part over the common one. */
-function partsOf(object: KubernetesObject): readonly Cluster[] {
-  const base = blockOf(object.root, 'spec', 'base')
-  const contexts = blockOf(object.root, 'spec', 'override')?.entries ?? []
+function readMultiCluster(object: KubernetesObject): readonly Cluster[] {
+  const base = findMappingField(object.root, 'spec', 'base')
+  const contexts = findMappingField(object.root, 'spec', 'override')?.entries ?? []
   return contexts.flatMap(({ value }) =>
     base && value?.kind === 'mapping'
-      ? clusterOf(
+      ? readCluster(
           object,
-          mergedBlocks(base, value, one => !isZeroOfGo(one)),
+          mergeMappings(base, value, node => !isGoZeroValue(node)),
         )
       : [],
   )
 }
 
-function clusterOf(object: KubernetesObject, root: YamlMapping): readonly Cluster[] {
-  const spec = blockOf(root, 'spec')
-  const name = textOf(root, 'metadata', 'name') ?? object.name
+function readCluster(object: KubernetesObject, root: YamlMapping): readonly Cluster[] {
+  const spec = findMappingField(root, 'spec')
+  const name = readStringField(root, 'metadata', 'name') ?? object.name
   if (!spec) return []
-  const namespace = textOf(root, 'metadata', 'namespace')?.value ?? object.namespace
-  return [{ path: joinPath(object.file.path, namespace ?? ''), name, namespace, spec, racks: racksOf(spec, name.span) }]
+  const namespace = readStringField(root, 'metadata', 'namespace')?.value ?? object.namespace
+  return [
+    { path: joinPath(object.file.path, namespace ?? ''), name, namespace, spec, racks: readRacks(spec, name.span) },
+  ]
 }
 
-function racksOf(spec: YamlMapping, at: Span): readonly Rack[] {
-  const unnamed = (value: string) => ({ value, span: at })
-  const datacenters: readonly (YamlNode | undefined)[] = itemsOf(spec, 'topology', 'dc')
+function readRacks(spec: YamlMapping, span: Span): readonly Rack[] {
+  const defaultName = (value: string) => ({ value, span })
+  const datacenters: readonly (YamlNode | undefined)[] = readListField(spec, 'topology', 'dc')
   return (datacenters.length > 0 ? datacenters : [undefined]).flatMap(datacenter => {
-    const racks: readonly (YamlNode | undefined)[] = itemsOf(datacenter, 'rack')
-    const counted = (racks.length > 0 && countOf(datacenter, 'nodesPerRacks')) || countOf(spec, 'nodesPerRacks')
-    if (counted === 'unknown') return []
+    const racks: readonly (YamlNode | undefined)[] = readListField(datacenter, 'rack')
+    const nodesPerRack =
+      (racks.length > 0 && readCountField(datacenter, 'nodesPerRacks')) || readCountField(spec, 'nodesPerRacks')
+    if (nodesPerRack === 'unknown') return []
     return (racks.length > 0 ? racks : [undefined]).map(rack => ({
-      datacenter: textOf(datacenter, 'name') ?? unnamed('dc1'),
-      rack: textOf(rack, 'name') ?? unnamed('rack1'),
-      count: Math.min(counted?.value ?? 1, mostNodesOfRack),
-      racksBeside: Math.max(1, racks.length),
-      config: laidOver(laidOver(blockOf(spec, 'config'), blockOf(datacenter, 'config')), blockOf(rack, 'config')),
+      datacenter: readStringField(datacenter, 'name') ?? defaultName('dc1'),
+      rack: readStringField(rack, 'name') ?? defaultName('rack1'),
+      nodeCount: Math.min(nodesPerRack?.value ?? 1, maxNodesPerRack),
+      rackCount: Math.max(1, racks.length),
+      config: overlay(
+        overlay(findMappingField(spec, 'config'), findMappingField(datacenter, 'config')),
+        findMappingField(rack, 'config'),
+      ),
     }))
   })
 }
 
-function laidOver(below: YamlMapping | undefined, above: YamlMapping | undefined): YamlMapping | undefined {
-  return below && above ? mergedBlocks(below, above, () => true) : (above ?? below)
+function overlay(base: YamlMapping | undefined, override: YamlMapping | undefined): YamlMapping | undefined {
+  return base && override ? mergeMappings(base, override, () => true) : (override ?? base)
 }
 
-const podName = ({ name }: Cluster, { datacenter, rack }: Rack, number: number): string =>
-  `${name.value}-${datacenter.value}-${rack.value}-${number}`
+const getPodName = ({ name }: Cluster, { datacenter, rack }: Rack, ordinal: number): string =>
+  `${name.value}-${datacenter.value}-${rack.value}-${ordinal}`
 
 /** Names of the namespace's service: complete where the resource says which namespace that is. */
-function hostName(cluster: Cluster, rack: Rack, number: number): string {
+function getHostName(cluster: Cluster, rack: Rack, ordinal: number): string {
   const { name, namespace } = cluster
-  return `${podName(cluster, rack, number)}.${name.value}${namespace === undefined ? '' : `.${namespace}`}`
+  return `${getPodName(cluster, rack, ordinal)}.${name.value}${namespace === undefined ? '' : `.${namespace}`}`
 }
 
 /** At most three of a datacenter: the first pod of each rack, with few racks more of each. */
-function seedsOf(cluster: Cluster): readonly string[] {
+function listSeeds(cluster: Cluster): readonly string[] {
   const byDatacenter = new Map<string, number>()
   return cluster.racks.flatMap(rack => {
-    const before = byDatacenter.get(rack.datacenter.value) ?? 0
-    const wanted = rack.racksBeside < seedsOfDatacenter ? Math.min(rack.count, 4 - rack.racksBeside) : 1
-    const count = Math.min(wanted, seedsOfDatacenter - before)
-    byDatacenter.set(rack.datacenter.value, before + count)
-    return Array.from({ length: count }, (_, number) => hostName(cluster, rack, number))
+    const assigned = byDatacenter.get(rack.datacenter.value) ?? 0
+    const desired = rack.rackCount < maxSeedsPerDatacenter ? Math.min(rack.nodeCount, 4 - rack.rackCount) : 1
+    const count = Math.min(desired, maxSeedsPerDatacenter - assigned)
+    byDatacenter.set(rack.datacenter.value, assigned + count)
+    return Array.from({ length: count }, (_, ordinal) => getHostName(cluster, rack, ordinal))
   })
 }
 
-function nodesOf(cluster: Cluster, rack: Rack, seeds: readonly string[]): readonly DeployedNode[] {
+function buildRackNodes(cluster: Cluster, rack: Rack, seeds: readonly string[]): readonly DeployedNode[] {
   const { name, spec } = cluster
-  const release = textOf(spec, 'serverVersion') ?? releaseOfTag(textOf(spec, 'cassandraImage'))
-  const yaml = cassandraYaml(cluster, rack, seeds)
-  const options = optionFilesOf(optionLines(rack.config), name.span)
+  const version = readStringField(spec, 'serverVersion') ?? parseTagVersion(readStringField(spec, 'cassandraImage'))
+  const yaml = renderCassandraYaml(cluster, rack, seeds)
+  const options = renderJvmOptionFiles(readJvmOptionLines(rack.config), name.span)
   const script = options.find(({ path }) => path === 'cassandra-env.sh')
-  return Array.from({ length: rack.count }, (_, number) => {
-    const pod = podName(cluster, rack, number)
-    const named = (one: RenderedFile): RenderedFile => ({ ...one, path: `${cluster.path}/${pod}/${one.path}` })
-    const faults = number === 0 ? refusedNames(rack) : []
+  return Array.from({ length: rack.nodeCount }, (_, ordinal) => {
+    const pod = getPodName(cluster, rack, ordinal)
+    const inPod = (file: RenderedFile): RenderedFile => ({ ...file, path: `${cluster.path}/${pod}/${file.path}` })
+    const faults = ordinal === 0 ? findRejectedNames(rack) : []
     return {
       name: pod,
       span: name.span,
-      ...(release ? { release } : {}),
-      cassandraYaml: named(yaml),
-      rackdc: named(rackdcFile(rack.datacenter, rack.rack, name.span)),
-      jvmOptions: options.filter(one => one !== script).map(named),
-      ...(script ? { environmentScript: named(script) } : {}),
-      hostNames: [pod, hostName(cluster, rack, number)],
-      clientsFrom: 'network',
-      settingsHome: { kind: 'field', name: 'spec.config.cassandra-yaml' },
+      ...(version ? { version } : {}),
+      cassandraYaml: inPod(yaml),
+      rackdc: inPod(renderRackdcFile(rack.datacenter, rack.rack, name.span)),
+      jvmOptions: options.filter(file => file !== script).map(inPod),
+      ...(script ? { environmentScript: inPod(script) } : {}),
+      hostNames: [pod, getHostName(cluster, rack, ordinal)],
+      clientScope: 'network',
+      settingsLocation: { kind: 'field', name: 'spec.config.cassandra-yaml' },
       ...(faults.length > 0 ? { faults } : {}),
     }
   })
 }
 
 /** The operator finds datacenter and rack again by the hyphen between them. */
-function refusedNames({ datacenter, rack }: Rack): readonly DeploymentFault[] {
+function findRejectedNames({ datacenter, rack }: Rack): readonly DeploymentFault[] {
   return [datacenter, rack]
     .filter(({ value }) => value.includes('-'))
-    .map(({ span, value }) => ({ kind: 'name-refused', at: span, name: value, allowed: 'without-hyphen' }))
+    .map(({ span, value }) => ({ kind: 'name-refused', span, name: value, allowed: 'without-hyphen' }))
 }
 
 /** `cassandra:3.11.9-jammy` → `3.11.9`. */
-function releaseOfTag(image: Located<string> | undefined): Located<string> | undefined {
+function parseTagVersion(image: Located<string> | undefined): Located<string> | undefined {
   const tag = image && /:v?(\d+\.\d+(?:\.\d+)?)(?=$|[-_@])/.exec(image.value)?.[1]
   return tag === undefined ? undefined : { value: tag, span: image!.span }
 }
 
 /** Where the resource says nothing. */
-const timeouts =
+const defaultTimeouts =
   'read_request_timeout_in_ms: 5000\nwrite_request_timeout_in_ms: 5000\ncounter_write_request_timeout_in_ms: 5000\n'
 
 /** What the config builder and scripts of a ConfigMap set beside is not known here. */
-function cassandraYaml({ name, spec }: Cluster, { config }: Rack, seeds: readonly string[]): RenderedFile {
-  const text = renderedText()
-  const at = fieldOf(spec, 'cassandraImage')?.span ?? name.span
-  const settings = laidOver(broughtSettings(timeouts), blockOf(config, 'cassandra-yaml'))!
-  const own = new Set(['cluster_name', 'seed_provider', 'listen_address', 'broadcast_rpc_address'])
-  text.ship("{% include 'what the builder has' %}\n", at)
-  printEntries(withBrought(text, at), {
+function renderCassandraYaml({ name, spec }: Cluster, { config }: Rack, seeds: readonly string[]): RenderedFile {
+  const builder = createRenderedFileBuilder()
+  const span = findField(spec, 'cassandraImage')?.span ?? name.span
+  const settings = overlay(parseImplicitSettings(defaultTimeouts), findMappingField(config, 'cassandra-yaml'))!
+  const operatorSettings = new Set(['cluster_name', 'seed_provider', 'listen_address', 'broadcast_rpc_address'])
+  builder.appendDefault("{% include 'what the builder has' %}\n", span)
+  printYamlEntries(trackImplicitSettings(builder, span), {
     ...settings,
-    entries: settings.entries.filter(({ key }) => !own.has(key.text)),
+    entries: settings.entries.filter(({ key }) => !operatorSettings.has(key.text)),
   })
-  text.make('cluster_name: ', name.span)
-  text.copy(name.span)
+  builder.appendComputed('cluster_name: ', name.span)
+  builder.appendVerbatim(name.span)
   const provider = 'org.apache.cassandra.locator.SimpleSeedProvider'
-  text.ship(`\nseed_provider:\n  - class_name: ${provider}\n    parameters:\n      - seeds: "${seeds.join()}"\n`, at)
-  text.ship('listen_address: ${address of the pod}\nbroadcast_rpc_address: ${address of the pod}\n', at)
-  if (!entryOf(settings, 'endpoint_snitch')) text.ship('endpoint_snitch: GossipingPropertyFileSnitch\n', at)
-  return text.finish('cassandra.yaml', name.span)
+  builder.appendDefault(
+    `\nseed_provider:\n  - class_name: ${provider}\n    parameters:\n      - seeds: "${seeds.join()}"\n`,
+    span,
+  )
+  builder.appendDefault('listen_address: ${address of the pod}\nbroadcast_rpc_address: ${address of the pod}\n', span)
+  if (!findYamlEntry(settings, 'endpoint_snitch'))
+    builder.appendDefault('endpoint_snitch: GossipingPropertyFileSnitch\n', span)
+  return builder.build('cassandra.yaml', name.span)
 }

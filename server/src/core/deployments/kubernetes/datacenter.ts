@@ -7,10 +7,10 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
-import { labelOf, subdomainOf } from './object-names.ts'
-import type { OptionLine } from './option-lines.ts'
+import { toDnsLabel, toDnsSubdomain } from './object-names.ts'
+import type { JvmOptionLine } from './option-lines.ts'
 
-export interface Datacenter {
+export interface OperatorDatacenter {
   readonly file: SourceFile
   /** `metadata.name`, which names the objects of Kubernetes. */
   readonly objectName: Located<string>
@@ -30,18 +30,18 @@ export interface Datacenter {
   /** The field that holds them. */
   readonly settingsField: string
   /** Keys of cassandra.yaml that somebody is typing. */
-  readonly unfinished: readonly Span[]
-  readonly options: readonly OptionLine[]
+  readonly incompleteKeys: readonly Span[]
+  readonly options: readonly JvmOptionLine[]
   /** Addresses of others are given: seeds are not only those that are declared here. */
-  readonly hasOtherSeeds: boolean
+  readonly hasAdditionalSeeds: boolean
   /** Clients reach the pods through the machines that they run on, not only from the network of pods. */
-  readonly isPublished: boolean
+  readonly isExposed: boolean
   /** How many pods get tokens that the operator works out, the racks in turn. */
-  readonly computedTokens: number
+  readonly computedTokenPods: number
   readonly faults: readonly DeploymentFault[]
 }
 
-export interface Pod {
+export interface OperatorPod {
   readonly name: string
   readonly rack: Located<string>
   readonly isSeed: boolean
@@ -49,47 +49,47 @@ export interface Pod {
 }
 
 /** The operator's own, where a resource names none. */
-const rackWithoutName = 'default'
-const seedsWanted = 3
+const defaultRackName = 'default'
+const targetSeedCount = 3
 /** No datacenter is larger; a slip of the finger must not make a million nodes. */
-const mostPods = 2000
+const maxPods = 2000
 
-export function racksOf({ racks, objectName }: Datacenter): readonly Located<string>[] {
-  return racks.length > 0 ? racks : [{ value: rackWithoutName, span: objectName.span }]
+export function listOperatorRacks({ racks, objectName }: OperatorDatacenter): readonly Located<string>[] {
+  return racks.length > 0 ? racks : [{ value: defaultRackName, span: objectName.span }]
 }
 
 /** Racks get equally many, the first ones one more; seeds are spread the same way. */
-export function podsOf(datacenter: Datacenter): readonly Pod[] {
-  const racks = racksOf(datacenter)
-  const size = Math.min(datacenter.size.value, mostPods)
-  const seeds = size < seedsWanted ? size : Math.max(seedsWanted, racks.length)
-  return racks.flatMap((rack, at) => {
-    const set = `${clusterLabel(datacenter)}-${labelOf(datacenter.objectName.value)}-${subdomainOf(rack.value)}-sts`
-    const seedsHere = shareOf(seeds, racks.length, at)
-    return Array.from({ length: shareOf(size, racks.length, at) }, (_, number) => ({
-      name: `${set}-${number}`,
+export function listOperatorPods(datacenter: OperatorDatacenter): readonly OperatorPod[] {
+  const racks = listOperatorRacks(datacenter)
+  const size = Math.min(datacenter.size.value, maxPods)
+  const seedCount = size < targetSeedCount ? size : Math.max(targetSeedCount, racks.length)
+  return racks.flatMap((rack, rackIndex) => {
+    const statefulSet = `${getClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-${toDnsSubdomain(rack.value)}-sts`
+    const rackSeedCount = computeShare(seedCount, racks.length, rackIndex)
+    return Array.from({ length: computeShare(size, racks.length, rackIndex) }, (_, ordinal) => ({
+      name: `${statefulSet}-${ordinal}`,
       rack,
-      isSeed: number < seedsHere,
-      hasComputedTokens: number * racks.length + at < datacenter.computedTokens,
+      isSeed: ordinal < rackSeedCount,
+      hasComputedTokens: ordinal * racks.length + rackIndex < datacenter.computedTokenPods,
     }))
   })
 }
 
-function shareOf(all: number, racks: number, rack: number): number {
-  return Math.floor(all / racks) + (rack < all % racks ? 1 : 0)
+function computeShare(total: number, rackCount: number, rackIndex: number): number {
+  return Math.floor(total / rackCount) + (rackIndex < total % rackCount ? 1 : 0)
 }
 
-export function clusterLabel({ clusterName }: Datacenter): string {
-  return labelOf(clusterName.value)
+export function getClusterLabel({ clusterName }: OperatorDatacenter): string {
+  return toDnsLabel(clusterName.value)
 }
 
 /** What nodes ask for seeds: those of the cluster's own namespace, and those that this datacenter is told of. */
-export function seedServices(datacenter: Datacenter): readonly [string, string] {
-  const cluster = clusterLabel(datacenter)
-  return [`${cluster}-seed-service`, `${cluster}-${labelOf(datacenter.objectName.value)}-additional-seed-service`]
+export function getSeedServices(datacenter: OperatorDatacenter): readonly [string, string] {
+  const cluster = getClusterLabel(datacenter)
+  return [`${cluster}-seed-service`, `${cluster}-${toDnsLabel(datacenter.objectName.value)}-additional-seed-service`]
 }
 
 /** The service whose names lead to single pods. */
-export function podService(datacenter: Datacenter): string {
-  return `${clusterLabel(datacenter)}-${labelOf(datacenter.objectName.value)}-all-pods-service`
+export function getAllPodsService(datacenter: OperatorDatacenter): string {
+  return `${getClusterLabel(datacenter)}-${toDnsLabel(datacenter.objectName.value)}-all-pods-service`
 }

@@ -2,128 +2,150 @@
  * Clusters of k8ssandra-operator: what is said for all datacenters and for each is merged, the operator adds what it
  * wants to be set, and cass-operator gets the result.
  */
-import { parseRelease } from '../../catalog/release.ts'
-import { type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
+import { parseVersion } from '../../catalog/release.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { Located } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentFault } from '../deployment.ts'
-import { broughtSettings } from './brought-settings.ts'
-import { isPublished, rackNames, unfinishedSettings, withPorts } from './cass-operator.ts'
-import type { Datacenter } from './datacenter.ts'
-import { blockOf, countOf, fieldOf, isNull, itemsOf, textOf, truthOf } from './fields.ts'
-import { k8ssandraOptions } from './k8ssandra-options.ts'
-import { isZeroOfGo, mergedBlocks } from './merged-yaml.ts'
-import { isLabel } from './object-names.ts'
+import { parseImplicitSettings } from './brought-settings.ts'
+import { addNodePortSettings, findIncompleteSettings, isExposedOnHosts, readRackNames } from './cass-operator.ts'
+import type { OperatorDatacenter } from './datacenter.ts'
+import {
+  findField,
+  findMappingField,
+  isNullNode,
+  readBooleanField,
+  readCountField,
+  readListField,
+  readStringField,
+} from './fields.ts'
+import { readK8ssandraJvmOptions } from './k8ssandra-options.ts'
+import { isGoZeroValue, mergeMappings } from './merged-yaml.ts'
+import { isDnsLabel } from './object-names.ts'
 import type { KubernetesObject } from './objects.ts'
 
 /** Datacenters in their order; those whose size or name is not known are left out. */
-export function k8ssandraDatacenters(object: KubernetesObject): readonly Datacenter[] {
-  const cluster = blockOf(object.root, 'spec', 'cassandra')
-  const all = itemsOf(cluster, 'datacenters').flatMap(item => declaredDatacenter(object, item) ?? [])
-  return withComputedTokens(all, itemsOf(cluster, 'datacenters'))
+export function readK8ssandraDatacenters(object: KubernetesObject): readonly OperatorDatacenter[] {
+  const cluster = findMappingField(object.root, 'spec', 'cassandra')
+  const datacenters = readListField(cluster, 'datacenters').flatMap(item => readDatacenter(object, item) ?? [])
+  return assignComputedTokens(datacenters, readListField(cluster, 'datacenters'))
 }
 
-function declaredDatacenter(object: KubernetesObject, item: YamlNode): Datacenter | undefined {
+function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatacenter | undefined {
   const { root, name, namespace, file } = object
-  const cluster = blockOf(root, 'spec', 'cassandra')
-  const objectName = textOf(item, 'metadata', 'name')
-  const size = countOf(item, 'size')
+  const cluster = findMappingField(root, 'spec', 'cassandra')
+  const objectName = readStringField(item, 'metadata', 'name')
+  const size = readCountField(item, 'size')
   if (!cluster || item.kind !== 'mapping' || !objectName || size === undefined || size === 'unknown') return undefined
-  const merged = mergedBlocks(cluster, item, value => !isZeroOfGo(value))
-  const serverVersion = textOf(merged, 'serverVersion')
-  const line = serverVersion && parseRelease(serverVersion.value)?.line
-  const isForEach = textOf(item, 'perNodeConfigMapRef', 'name') !== undefined
-  const settings = withAdded(blockOf(merged, 'config', 'cassandraYaml'), line, truthOf(root, 'spec', 'auth') !== false)
+  const merged = mergeMappings(cluster, item, value => !isGoZeroValue(value))
+  const serverVersion = readStringField(merged, 'serverVersion')
+  const series = serverVersion && parseVersion(serverVersion.value)?.series
+  const hasPerNodeConfig = readStringField(item, 'perNodeConfigMapRef', 'name') !== undefined
+  const settings = addOperatorDefaults(
+    findMappingField(merged, 'config', 'cassandraYaml'),
+    series,
+    readBooleanField(root, 'spec', 'auth') !== false,
+  )
   return {
     file,
     objectName,
-    namespace: textOf(item, 'metadata', 'namespace')?.value ?? namespace,
-    clusterName: textOf(cluster, 'clusterName') ?? name,
-    datacenterName: textOf(item, 'datacenterName') ?? objectName,
+    namespace: readStringField(item, 'metadata', 'namespace')?.value ?? namespace,
+    clusterName: readStringField(cluster, 'clusterName') ?? name,
+    datacenterName: readStringField(item, 'datacenterName') ?? objectName,
     size,
-    racks: mergedRacks(rackNames(cluster), rackNames(item)),
+    racks: mergeRacks(readRackNames(cluster), readRackNames(item)),
     serverVersion,
     hasNewBuilder: false,
-    isStopped: truthOf(item, 'stopped') === true,
-    settings: isForEach ? undefined : withPorts(settings, merged),
+    isStopped: readBooleanField(item, 'stopped') === true,
+    settings: hasPerNodeConfig ? undefined : addNodePortSettings(settings, merged),
     settingsField: 'spec.cassandra.config.cassandraYaml',
-    unfinished: unfinishedSettings(object, fieldOf(merged, 'config', 'cassandraYaml')),
-    options: k8ssandraOptions(blockOf(merged, 'config', 'jvmOptions'), line),
-    hasOtherSeeds: itemsOf(cluster, 'additionalSeeds').length > 0,
-    isPublished: isPublished(merged),
-    computedTokens: 0,
+    incompleteKeys: findIncompleteSettings(object, findField(merged, 'config', 'cassandraYaml')),
+    options: readK8ssandraJvmOptions(findMappingField(merged, 'config', 'jvmOptions'), series),
+    hasAdditionalSeeds: readListField(cluster, 'additionalSeeds').length > 0,
+    isExposed: isExposedOnHosts(merged),
+    computedTokenPods: 0,
     faults: [
-      ...(isLabel(objectName.value) ? [] : [refusedName(objectName)]),
-      ...ignoredOverrides(blockOf(cluster, 'config', 'cassandraYaml'), blockOf(item, 'config', 'cassandraYaml')),
+      ...(isDnsLabel(objectName.value) ? [] : [createRejectedName(objectName)]),
+      ...findIgnoredOverrides(
+        findMappingField(cluster, 'config', 'cassandraYaml'),
+        findMappingField(item, 'config', 'cassandraYaml'),
+      ),
     ],
   }
 }
 
 /** The name of another object, which the resource only states. */
-function refusedName({ value, span }: Located<string>): DeploymentFault {
-  return { kind: 'name-refused', at: span, name: value, allowed: 'label' }
+function createRejectedName({ value, span }: Located<string>): DeploymentFault {
+  return { kind: 'name-refused', span, name: value, allowed: 'label' }
 }
 
 /** `false`, 0 and the empty text leave a value of the whole cluster as it is. */
-function ignoredOverrides(
-  ofCluster: YamlMapping | undefined,
-  own: YamlMapping | undefined,
+function findIgnoredOverrides(
+  clusterSettings: YamlMapping | undefined,
+  overrides: YamlMapping | undefined,
   depth = 0,
 ): readonly DeploymentFault[] {
-  if (!ofCluster || !own || depth > deepestBlock) return []
-  return own.entries.flatMap(({ key, value }): readonly DeploymentFault[] => {
-    const below = fieldOf(ofCluster, key.text)
-    if (below?.kind === 'mapping' && value?.kind === 'mapping') return ignoredOverrides(below, value, depth + 1)
-    if (below?.kind !== 'scalar' || value?.kind !== 'scalar' || isNull(value)) return []
-    if (!isZeroOfGo(value) || isZeroOfGo(below)) return []
-    const stays = { value: below.text, span: below.span }
-    return [{ kind: 'override-ignored', at: value.span, setting: key.text, stays }]
+  if (!clusterSettings || !overrides || depth > maxDepth) return []
+  return overrides.entries.flatMap(({ key, value }): readonly DeploymentFault[] => {
+    const base = findField(clusterSettings, key.text)
+    if (base?.kind === 'mapping' && value?.kind === 'mapping') return findIgnoredOverrides(base, value, depth + 1)
+    if (base?.kind !== 'scalar' || value?.kind !== 'scalar' || isNullNode(value)) return []
+    if (!isGoZeroValue(value) || isGoZeroValue(base)) return []
+    const clusterValue = { value: base.text, span: base.span }
+    return [{ kind: 'override-ignored', span: value.span, setting: key.text, clusterValue }]
   })
 }
 
-const deepestBlock = 10
+const maxDepth = 10
 
 /** Merged by their names: those of the cluster stay in front. */
-function mergedRacks(
-  ofCluster: readonly Located<string>[],
-  own: readonly Located<string>[],
+function mergeRacks(
+  clusterRacks: readonly Located<string>[],
+  datacenterRacks: readonly Located<string>[],
 ): readonly Located<string>[] {
-  const names = new Set(ofCluster.map(({ value }) => value))
-  const kept = ofCluster.map(rack => own.find(({ value }) => value === rack.value) ?? rack)
-  return [...kept, ...own.filter(({ value }) => !names.has(value))]
+  const names = new Set(clusterRacks.map(({ value }) => value))
+  const kept = clusterRacks.map(rack => datacenterRacks.find(({ value }) => value === rack.value) ?? rack)
+  return [...kept, ...datacenterRacks.filter(({ value }) => !names.has(value))]
 }
 
 /** Only set where the resource says nothing. */
-function withAdded(settings: YamlMapping | undefined, line: ReleaseLine | undefined, hasLogins: boolean): YamlMapping {
-  const isOldest = line === releaseLines[0]
-  const added = broughtSettings(
+function addOperatorDefaults(
+  settings: YamlMapping | undefined,
+  series: VersionSeries | undefined,
+  isAuthEnabled: boolean,
+): YamlMapping {
+  const isOldest = series === allVersionSeries[0]
+  const defaults = parseImplicitSettings(
     [
-      `authenticator: ${hasLogins ? 'PasswordAuthenticator' : 'AllowAllAuthenticator'}`,
-      `authorizer: ${hasLogins ? 'CassandraAuthorizer' : 'AllowAllAuthorizer'}`,
+      `authenticator: ${isAuthEnabled ? 'PasswordAuthenticator' : 'AllowAllAuthenticator'}`,
+      `authorizer: ${isAuthEnabled ? 'CassandraAuthorizer' : 'AllowAllAuthorizer'}`,
       'role_manager: CassandraRoleManager',
       `num_tokens: ${isOldest ? 256 : 16}`,
       ...(isOldest ? ['start_rpc: false'] : []),
       '',
     ].join('\n'),
   )
-  return settings ? mergedBlocks(added, settings, () => true) : added
+  return settings ? mergeMappings(defaults, settings, () => true) : defaults
 }
 
 /** From this number of tokens on, nodes choose them by themselves. */
-const tokensWithoutHelp = 16
-const copiesByDefault = 3
+const minSelfAllocatedTokens = 16
+const defaultReplicationFactor = 3
 
 /** With few tokens for each node everywhere, the operator gives the first nodes theirs. */
-function withComputedTokens(all: readonly Datacenter[], items: readonly YamlNode[]): readonly Datacenter[] {
-  const counts = all.map(({ settings }) => {
-    const tokens = countOf(settings, 'num_tokens')
-    return tokens === undefined || tokens === 'unknown' ? tokensWithoutHelp : tokens.value
+function assignComputedTokens(
+  datacenters: readonly OperatorDatacenter[],
+  items: readonly YamlNode[],
+): readonly OperatorDatacenter[] {
+  const counts = datacenters.map(({ settings }) => {
+    const tokens = readCountField(settings, 'num_tokens')
+    return tokens === undefined || tokens === 'unknown' ? minSelfAllocatedTokens : tokens.value
   })
-  const isAll = all.length === items.length && counts.every(count => count < tokensWithoutHelp)
-  if (!isAll) return all
-  return all.map(datacenter => {
-    const copies = countOf(datacenter.settings, 'allocate_tokens_for_local_replication_factor')
-    const wanted = copies === undefined || copies === 'unknown' ? copiesByDefault : copies.value
-    return { ...datacenter, computedTokens: Math.min(wanted, datacenter.size.value) }
+  const allHaveFewTokens = datacenters.length === items.length && counts.every(count => count < minSelfAllocatedTokens)
+  if (!allHaveFewTokens) return datacenters
+  return datacenters.map(datacenter => {
+    const rf = readCountField(datacenter.settings, 'allocate_tokens_for_local_replication_factor')
+    const podCount = rf === undefined || rf === 'unknown' ? defaultReplicationFactor : rf.value
+    return { ...datacenter, computedTokenPods: Math.min(podCount, datacenter.size.value) }
   })
 }

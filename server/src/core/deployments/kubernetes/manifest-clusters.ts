@@ -1,111 +1,120 @@
 /** Clusters of plain manifests: all pods of an environment that run Cassandra, and the CQL that stands beside them. */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { textAt } from '../../source/span.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
-import { mapWithinLimit } from '../node-limit.ts'
-import { configMapsFor } from './config-maps.ts'
-import { environmentsOf } from './environments.ts'
-import { blockOf } from './fields.ts'
-import { generatedMaps } from './kustomize/generated-maps.ts'
-import { customized } from './kustomize/kustomizations.ts'
-import { isList, type KubernetesObject, type Manifest, manifestsOf, objectsOfKinds } from './objects.ts'
-import { hostNamesIn, isInside } from './pod-host-names.ts'
-import { tiedBySeeds } from './tied-environments.ts'
-import { kindsOfWorkloads, type Workload, type WorkloadNode, workloadOf } from './workloads.ts'
+import { mapWithinNodeLimit } from '../node-limit.ts'
+import { resolveConfigMaps } from './config-maps.ts'
+import { detectEnvironments } from './environments.ts'
+import { findMappingField } from './fields.ts'
+import { generateConfigMaps } from './kustomize/generated-maps.ts'
+import { applyKustomizations } from './kustomize/kustomizations.ts'
+import { findObjectsByKind, isListKind, type KubernetesObject, listManifests, type Manifest } from './objects.ts'
+import { createPodNameResolver, isInternalPod } from './pod-host-names.ts'
+import { mergeScopesBySeeds } from './tied-environments.ts'
+import { readWorkloadPods, type WorkloadNode, type WorkloadPods, workloadKinds } from './workloads.ts'
 
-const kindOfServices: ReadonlySet<string> = new Set(['Service'])
+const serviceKinds: ReadonlySet<string> = new Set(['Service'])
 
 /** Documents beside those of pods: objects that pods are made with or reached by, whatever they speak of. */
-const manifestsBeside = memo((file: SourceFile): readonly Manifest[] =>
-  manifestsOf(file).filter(({ kind }) => kind === 'ConfigMap' || kind === 'Service' || isList(kind)),
+const listSupportingManifests = memoize((file: SourceFile): readonly Manifest[] =>
+  listManifests(file).filter(({ kind }) => kind === 'ConfigMap' || kind === 'Service' || isListKind(kind)),
 )
 
 /** The same list as long as none of its files is edited. */
-function allBeside({ byPath, cache }: DeploymentSources): readonly Manifest[] {
+function collectSupportingManifests({ byPath, cache }: DeploymentSources): readonly Manifest[] {
   const lists: (readonly Manifest[])[] = []
   for (const file of byPath.values()) {
-    const beside = manifestsBeside(file)
-    if (beside.length > 0) lists.push(beside)
+    const supporting = listSupportingManifests(file)
+    if (supporting.length > 0) lists.push(supporting)
   }
   return cache.getOrCompute('manifests beside pods', lists, () => lists.flat())
 }
 
 /** `ofCassandra`: documents that speak of it. */
-export function manifestClusters(ofCassandra: readonly Manifest[], sources: DeploymentSources): readonly Deployment[] {
-  const objects = customized(objectsOfKinds(ofCassandra, kindsOfWorkloads), sources)
+export function readManifestDeployments(
+  cassandraManifests: readonly Manifest[],
+  sources: DeploymentSources,
+): readonly Deployment[] {
+  const objects = applyKustomizations(findObjectsByKind(cassandraManifests, workloadKinds), sources)
   if (objects.length === 0) return []
-  const manifests = allBeside(sources)
-  const generated = generatedMaps(sources)
-  const workloads = mapWithinLimit(
+  const manifests = collectSupportingManifests(sources)
+  const generated = generateConfigMaps(sources)
+  const workloads = mapWithinNodeLimit(
     objects,
-    object => ({ object, workload: recalledWorkload(object, { manifests, generated }, sources) }),
+    object => ({ object, workload: getCachedWorkload(object, { manifests, generated }, sources) }),
     ({ workload }) => workload.nodes.map(({ node }) => node),
   )
   const nodes = workloads.flatMap(({ workload }) => workload.nodes)
-  const findServices = () => servicesFor(nodes, manifests)
+  const findServices = () => findCandidateServices(nodes, manifests)
   const services = sources.cache.getOrCompute('services for Cassandra', [...objects, manifests], findServices)
-  const namesOf = hostNamesIn(nodes, services)
-  const reachOf = (one: WorkloadNode): Reach => ({
-    hostNames: namesOf(one),
-    ...(isInside(one, services) ? { clientsFrom: 'network' } : {}),
+  const getHostNames = createPodNameResolver(nodes, services)
+  const getExposure = (pod: WorkloadNode): Exposure => ({
+    hostNames: getHostNames(pod),
+    ...(isInternalPod(pod, services) ? { clientScope: 'network' } : {}),
   })
-  const named = new Map(nodes.map(one => [one, withReach(one, reachOf(one), sources)]))
-  const environmentOf = environmentsOf(
+  const exposedNodes = new Map(nodes.map(pod => [pod, addExposure(pod, getExposure(pod), sources)]))
+  const getEnvironment = detectEnvironments(
     workloads.map(({ object: { kind, name, file }, workload }) => ({
       // A Deployment and a StatefulSet that run Cassandra under one name are alternatives.
-      identity: `${workload.nodes.length > 0 ? 'Cassandra' : kind}/${textAt(name.span)}`,
+      identity: `${workload.nodes.length > 0 ? 'Cassandra' : kind}/${getSpanText(name.span)}`,
       path: file.path,
     })),
   )
-  const deployments = [...new Set(objects.map(({ file }) => environmentOf(file.path)))].map(
+  const deployments = [...new Set(objects.map(({ file }) => getEnvironment(file.path)))].map(
     (environment): Deployment => {
-      const here = workloads.filter(({ object }) => environmentOf(object.file.path) === environment)
-      const all = here.map(({ workload }) => workload)
+      const matching = workloads.filter(({ object }) => getEnvironment(object.file.path) === environment)
+      const members = matching.map(({ workload }) => workload)
       return {
-        form: 'kubernetes',
+        kind: 'kubernetes',
         scope: `kubernetes:${environment}`,
-        nodes: all.flatMap(workload => workload.nodes.map(one => named.get(one)!)),
-        noNodes: all.flatMap(workload => workload.noNodes),
+        nodes: members.flatMap(workload => workload.nodes.map(pod => exposedNodes.get(pod)!)),
+        nonNodes: members.flatMap(workload => workload.nonNodes),
         schemas: [],
-        uses: new Set(all.flatMap(workload => workload.uses)),
-        mayHaveOtherNodes: all.some(workload => workload.mayHaveMore),
+        usedPaths: new Set(members.flatMap(workload => workload.usedPaths)),
+        mayHaveOtherNodes: members.some(workload => workload.mayHaveMorePods),
       }
     },
   )
-  return tiedBySeeds(deployments.filter(({ nodes, noNodes }) => nodes.length + noNodes.length > 0))
+  return mergeScopesBySeeds(deployments.filter(({ nodes, nonNodes }) => nodes.length + nonNodes.length > 0))
 }
 
-type Reach = Pick<DeployedNode, 'hostNames' | 'clientsFrom'>
+type Exposure = Pick<DeployedNode, 'hostNames' | 'clientScope'>
 
-function withReach({ node, object }: WorkloadNode, reach: Reach, { cache }: DeploymentSources): DeployedNode {
+function addExposure({ node, object }: WorkloadNode, exposure: Exposure, { cache }: DeploymentSources): DeployedNode {
   const key = `pod:${object.file.path}:${object.namespace ?? ''}:${node.name}`
-  return cache.getOrCompute(key, [node, reach.hostNames?.join(), reach.clientsFrom], () => ({ ...node, ...reach }))
+  return cache.getOrCompute(key, [node, exposure.hostNames?.join(), exposure.clientScope], () => ({
+    ...node,
+    ...exposure,
+  }))
 }
 
 /** A service finds pods by their labels; one without a word of them is not read. */
-function servicesFor(nodes: readonly WorkloadNode[], manifests: readonly Manifest[]): readonly KubernetesObject[] {
+function findCandidateServices(
+  nodes: readonly WorkloadNode[],
+  manifests: readonly Manifest[],
+): readonly KubernetesObject[] {
   const templates = new Set(nodes.map(({ template }) => template))
-  const labels = [...templates].flatMap(template => blockOf(template, 'metadata', 'labels')?.entries ?? [])
-  const words = new Set(labels.flatMap(({ value }) => (value?.kind === 'scalar' ? value.text : [])))
-  const speaking = manifests.filter(({ file, part }) => {
+  const labels = [...templates].flatMap(template => findMappingField(template, 'metadata', 'labels')?.entries ?? [])
+  const labelValues = new Set(labels.flatMap(({ value }) => (value?.kind === 'scalar' ? value.text : [])))
+  const candidates = manifests.filter(({ file, part }) => {
     const document = file.text.slice(part.start, part.end)
-    return [...words].some(word => document.includes(word))
+    return [...labelValues].some(label => document.includes(label))
   })
-  return objectsOfKinds(speaking, kindOfServices)
+  return findObjectsByKind(candidates, serviceKinds)
 }
 
-function recalledWorkload(
+function getCachedWorkload(
   object: KubernetesObject,
   {
     manifests,
     generated,
   }: { readonly manifests: readonly Manifest[]; readonly generated: readonly KubernetesObject[] },
   { cache }: DeploymentSources,
-): Workload {
+): WorkloadPods {
   const key = `workload:${object.file.path}:${object.kind}/${object.name.value}`
-  const findMaps = () => configMapsFor(object, manifests, generated)
+  const findMaps = () => resolveConfigMaps(object, manifests, generated)
   const configMaps = cache.getOrCompute(`maps of ${key}`, [object, manifests, ...generated], findMaps)
-  return cache.getOrCompute(key, [object, ...configMaps.values()], () => workloadOf(object, configMaps))
+  return cache.getOrCompute(key, [object, ...configMaps.values()], () => readWorkloadPods(object, configMaps))
 }

@@ -3,13 +3,13 @@
  * cluster: a look at the text decides which documents are read at all.
  */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Located, type Span, spanOf } from '../../source/span.ts'
-import { parseYamlDocument, type YamlPart, yamlParts } from '../../syntax/yaml/yaml-document.ts'
+import { createSpan, type Located, type Span } from '../../source/span.ts'
+import { parseYamlDocument, splitYamlDocuments, type YamlDocumentRange } from '../../syntax/yaml/yaml-document.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { itemsOf, textOf } from './fields.ts'
+import { readListField, readStringField } from './fields.ts'
 
 export interface KubernetesObject {
   readonly kind: string
@@ -20,123 +20,130 @@ export interface KubernetesObject {
   readonly root: YamlMapping
   readonly file: SourceFile
   /** Words that somebody is typing: keys without their colon, which the rest is read without. */
-  readonly unfinished: readonly Span[]
+  readonly incompleteKeys: readonly Span[]
 }
 
 /** One document of a file, not read yet. */
 export interface Manifest {
   readonly file: SourceFile
-  readonly part: YamlPart
+  readonly part: YamlDocumentRange
   /** As written at its beginning. */
   readonly kind: string
 }
 
-const kindAtRoot = /^kind[ \t]*:[ \t]*["']?(\w+)/m
-const kindAnywhere = /["']?\bkind["']?[ \t]*:[ \t]*["']?(\w+)/
+const rootKindPattern = /^kind[ \t]*:[ \t]*["']?(\w+)/m
+const anyKindPattern = /["']?\bkind["']?[ \t]*:[ \t]*["']?(\w+)/
 
 /** The documents of a file that are objects of some kind. */
-export const manifestsOf = memo((file: SourceFile): readonly Manifest[] => {
+export const listManifests = memoize((file: SourceFile): readonly Manifest[] => {
   const { text } = file
   if (!/\.(?:ya?ml|json)$/i.test(file.path) || !text.includes('apiVersion')) return []
-  return yamlParts(text).flatMap(part => {
+  return splitYamlDocuments(text).flatMap(part => {
     const document = text.slice(part.start, part.end)
-    const kind = (kindAtRoot.exec(document) ?? kindAnywhere.exec(document))?.[1]
+    const kind = (rootKindPattern.exec(document) ?? anyKindPattern.exec(document))?.[1]
     return kind === undefined ? [] : [{ file, part, kind }]
   })
 })
 
 /** The object of a document, or those of its list. None where a template makes them. */
-export const objectsOf = memo((manifest: Manifest): readonly KubernetesObject[] => {
+export const parseManifest = memoize((manifest: Manifest): readonly KubernetesObject[] => {
   const { file, part } = manifest
   const document = file.text.slice(part.start, part.end)
-  const { root, unfinished } = parsedAround(manifest)
+  const { root, incompleteKeys } = parseWithRecovery(manifest)
   if (!root || (/\{[{%]/.test(document) && isTemplate(root, manifest))) return []
-  const items = isList(manifest.kind) ? itemsOf(root, 'items') : []
-  return (items.length > 0 ? items : [root]).flatMap(node => objectOf(node, file, unfinished))
+  const items = isListKind(manifest.kind) ? readListField(root, 'items') : []
+  return (items.length > 0 ? items : [root]).flatMap(node => readObject(node, file, incompleteKeys))
 })
 
-function objectOf(root: YamlNode, file: SourceFile, unfinished: readonly Span[]): KubernetesObject[] {
-  const kind = textOf(root, 'kind')?.value
-  const name = textOf(root, 'metadata', 'name')
+function readObject(root: YamlNode, file: SourceFile, incompleteKeys: readonly Span[]): KubernetesObject[] {
+  const kind = readStringField(root, 'kind')?.value
+  const name = readStringField(root, 'metadata', 'name')
   if (root.kind !== 'mapping' || kind === undefined || !name) return []
-  const version = textOf(root, 'apiVersion')?.value ?? ''
+  const version = readStringField(root, 'apiVersion')?.value ?? ''
   const group = version.includes('/') ? version.slice(0, version.indexOf('/')) : ''
-  return [{ kind, group, name, namespace: textOf(root, 'metadata', 'namespace')?.value, root, file, unfinished }]
+  return [
+    { kind, group, name, namespace: readStringField(root, 'metadata', 'namespace')?.value, root, file, incompleteKeys },
+  ]
 }
 
 /** Nobody types at more places at once. */
-const mostUnfinished = 3
+const maxIncompleteKeys = 3
 
 /** A key without its colon would take the rest of the document with it. */
-function parsedAround({ file, part }: Manifest): { root: YamlNode | undefined; unfinished: readonly Span[] } {
-  const unfinished: Span[] = []
+function parseWithRecovery({ file, part: range }: Manifest): {
+  root: YamlNode | undefined
+  incompleteKeys: readonly Span[]
+} {
+  const incompleteKeys: Span[] = []
   let { text } = file
   for (;;) {
-    const { root, problems } = parseYamlDocument(file, { part, text })
-    const word = problems.flatMap(problem => wordWithoutColon(problem, text) ?? [])[0]
-    if (!word || unfinished.length === mostUnfinished) return { root, unfinished }
-    unfinished.push(word)
-    text = text.slice(0, word.start) + ' '.repeat(word.end - word.start) + text.slice(word.end)
+    const { root, problems } = parseYamlDocument(file, { range, text })
+    const keySpan = problems.flatMap(problem => findKeyWithoutColon(problem, text) ?? [])[0]
+    if (!keySpan || incompleteKeys.length === maxIncompleteKeys) return { root, incompleteKeys }
+    incompleteKeys.push(keySpan)
+    text = text.slice(0, keySpan.start) + ' '.repeat(keySpan.end - keySpan.start) + text.slice(keySpan.end)
   }
 }
 
 /** The line of the problem, or the one above, of which the next key seems to be a part. */
-function wordWithoutColon({ kind, span }: YamlProblem, text: string): Span | undefined {
+function findKeyWithoutColon({ kind, span }: YamlProblem, text: string): Span | undefined {
   if (kind !== 'key-without-colon' && kind !== 'second-colon') return undefined
   const lineStart = text.lastIndexOf('\n', span.start - 1) + 1
   const start = kind === 'second-colon' ? text.lastIndexOf('\n', lineStart - 2) + 1 : lineStart
-  const [, blanks, word] =
+  const [, indent, key] =
     /^( *(?:- +)*)(\w[\w.-]*)[ \t]*\r?$/.exec(text.slice(start, start + 1000).split('\n', 1)[0]!) ?? []
-  return word === undefined
+  return key === undefined
     ? undefined
-    : spanOf(span.file, start + blanks!.length, start + blanks!.length + word.length)
+    : createSpan(span.file, start + indent!.length, start + indent!.length + key.length)
 }
 
 /** Helm and its like: expressions stand outside of texts that are data themselves. */
 function isTemplate(root: YamlNode, { file, part }: Manifest): boolean {
-  const data = blockTexts(root)
+  const blockScalars = listBlockScalars(root)
   const expression = /\{[{%]/g
   expression.lastIndex = part.start
   let next = 0
-  for (let found = expression.exec(file.text); found && found.index < part.end; found = expression.exec(file.text)) {
-    while (next < data.length && data[next]!.span.end <= found.index) next++
-    const isData = next < data.length && data[next]!.span.start <= found.index
-    if (!isData && !isInComment(file.text, found.index)) return true
+  for (let match = expression.exec(file.text); match && match.index < part.end; match = expression.exec(file.text)) {
+    while (next < blockScalars.length && blockScalars[next]!.span.end <= match.index) next++
+    const isData = next < blockScalars.length && blockScalars[next]!.span.start <= match.index
+    if (!isData && !isInComment(file.text, match.index)) return true
   }
   return false
 }
 
-function isInComment(text: string, at: number): boolean {
-  return /^\s*#/.test(text.slice(text.lastIndexOf('\n', at) + 1, at))
+function isInComment(text: string, offset: number): boolean {
+  return /^\s*#/.test(text.slice(text.lastIndexOf('\n', offset) + 1, offset))
 }
 
 /** Block scalars, in the order of the text. */
-function blockTexts(root: YamlNode): readonly YamlNode[] {
-  const found: YamlNode[] = []
+function listBlockScalars(root: YamlNode): readonly YamlNode[] {
+  const scalars: YamlNode[] = []
   const seen = new Set<YamlNode>()
   const visit = (node: YamlNode | undefined): void => {
     if (!node || seen.has(node)) return
     seen.add(node)
     if (node.kind === 'mapping') for (const { value } of node.entries) visit(value)
     else if (node.kind === 'sequence') node.items.forEach(visit)
-    else if (node.style === 'literal' || node.style === 'folded') found.push(node)
+    else if (node.style === 'literal' || node.style === 'folded') scalars.push(node)
   }
   visit(root)
-  return found.sort((a, b) => a.span.start - b.span.start)
+  return scalars.sort((a, b) => a.span.start - b.span.start)
 }
 
 /** Objects of some kinds, alone or in a list; no other document is read. */
-export function objectsOfKinds(
+export function findObjectsByKind(
   manifests: readonly Manifest[],
   kinds: ReadonlySet<string>,
 ): readonly KubernetesObject[] {
-  const words = [...kinds]
+  const kindNames = [...kinds]
   return manifests
-    .filter(({ kind, file }) => kinds.has(kind) || (isList(kind) && words.some(word => file.text.includes(word))))
-    .flatMap(objectsOf)
+    .filter(
+      ({ kind, file }) => kinds.has(kind) || (isListKind(kind) && kindNames.some(name => file.text.includes(name))),
+    )
+    .flatMap(parseManifest)
     .filter(({ kind }) => kinds.has(kind))
 }
 
-export function isList(kind: string): boolean {
+export function isListKind(kind: string): boolean {
   return kind.endsWith('List')
 }

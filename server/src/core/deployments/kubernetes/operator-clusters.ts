@@ -1,146 +1,155 @@
 /** Clusters that operators of Kubernetes make: datacenters that share their seeds are one. */
 
 import type { SourceFile } from '../../source/source-file.ts'
-import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NoNode } from '../deployment.ts'
-import { mapWithinLimit, readWithinLimit } from '../node-limit.ts'
-import { declaredDatacenter } from './cass-operator.ts'
-import { clusterLabel, type Datacenter } from './datacenter.ts'
-import { datacenterNodes, seedNamesOf } from './datacenter-nodes.ts'
-import { environmentsOf } from './environments.ts'
-import { blockOf, itemsOf, textOf } from './fields.ts'
-import { k8ssandraDatacenters } from './k8ssandra-operator.ts'
+import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources, NonNode } from '../deployment.ts'
+import { mapWithinNodeLimit, readWithinNodeLimit } from '../node-limit.ts'
+import { readCassOperatorDatacenter } from './cass-operator.ts'
+import { getClusterLabel, type OperatorDatacenter } from './datacenter.ts'
+import { buildDatacenterNodes, listSeedServiceNames } from './datacenter-nodes.ts'
+import { detectEnvironments } from './environments.ts'
+import { findMappingField, readListField, readStringField } from './fields.ts'
+import { readK8ssandraDatacenters } from './k8ssandra-operator.ts'
 import type { KubernetesObject } from './objects.ts'
-import { systemKeyspaces } from './system-keyspaces.ts'
+import { renderSystemKeyspaces } from './system-keyspaces.ts'
 
-interface OperatedCluster {
-  readonly form: 'k8ssandra' | 'cass-operator'
+interface OperatorCluster {
+  readonly kind: 'k8ssandra' | 'cass-operator'
   /** What may be one with it: an environment, a namespace, a name of objects. */
   readonly scope: string
-  readonly datacenters: readonly Datacenter[]
+  readonly datacenters: readonly OperatorDatacenter[]
   /** Datacenters that the resource only names. */
   readonly otherDatacenters: readonly string[]
   readonly object: KubernetesObject
 }
 
-export function operatorClusters(
+export function readOperatorDeployments(
   objects: readonly KubernetesObject[],
   { cache }: DeploymentSources,
 ): readonly Deployment[] {
-  const operated = objects.filter(({ kind, group }) => kindsOf[kind] === group)
-  const environmentOf = environmentsOf(
-    operated.map(({ kind, namespace, name, file }) => ({
+  const resources = objects.filter(({ kind, group }) => apiGroupsByKind[kind] === group)
+  const getEnvironment = detectEnvironments(
+    resources.map(({ kind, namespace, name, file }) => ({
       identity: `${kind}/${namespace}/${name.value}`,
       path: file.path,
     })),
   )
-  const others = operated.filter(object => otherServer(object) !== undefined)
-  const clusters = clustersOf(
-    operated.filter(object => !others.includes(object)),
-    environmentOf,
+  const otherServers = resources.filter(object => findOtherServerType(object) !== undefined)
+  const clusters = groupIntoClusters(
+    resources.filter(object => !otherServers.includes(object)),
+    getEnvironment,
   )
-  const namesByScope = firstNames(clusters)
+  const namesByScope = findFirstNames(clusters)
   return [
-    ...readWithinLimit(clusters, cluster => deploymentOf(cluster, namesByScope.get(cluster.scope), cache)),
-    ...others.map(deploymentOfOthers),
+    ...readWithinNodeLimit(clusters, cluster => createDeployment(cluster, namesByScope.get(cluster.scope), cache)),
+    ...otherServers.map(createNonNodeDeployment),
   ]
 }
 
-const kindsOf: { readonly [kind: string]: string } = {
+const apiGroupsByKind: { readonly [kind: string]: string } = {
   K8ssandraCluster: 'k8ssandra.io',
   CassandraDatacenter: 'cassandra.datastax.com',
 }
 
-function clustersOf(
+function groupIntoClusters(
   objects: readonly KubernetesObject[],
-  environmentOf: (path: string) => string,
-): readonly OperatedCluster[] {
-  const scopeOf = (datacenter: Datacenter) =>
-    [environmentOf(datacenter.file.path), datacenter.namespace ?? '', clusterLabel(datacenter)].join(':')
-  const byName = new Map<string, OperatedCluster>()
-  const clusters: OperatedCluster[] = []
+  getEnvironment: (path: string) => string,
+): readonly OperatorCluster[] {
+  const getScope = (datacenter: OperatorDatacenter) =>
+    [getEnvironment(datacenter.file.path), datacenter.namespace ?? '', getClusterLabel(datacenter)].join(':')
+  const byName = new Map<string, OperatorCluster>()
+  const clusters: OperatorCluster[] = []
   for (const object of objects) {
     if (object.kind === 'K8ssandraCluster') {
-      const datacenters = k8ssandraDatacenters(object)
-      const otherDatacenters = itemsOf(object.root, 'spec', 'externalDatacenters').flatMap(
-        item => textOf(item)?.value ?? [],
+      const datacenters = readK8ssandraDatacenters(object)
+      const otherDatacenters = readListField(object.root, 'spec', 'externalDatacenters').flatMap(
+        item => readStringField(item)?.value ?? [],
       )
       const [first] = datacenters
-      if (first) clusters.push({ form: 'k8ssandra', scope: scopeOf(first), datacenters, otherDatacenters, object })
+      if (first) clusters.push({ kind: 'k8ssandra', scope: getScope(first), datacenters, otherDatacenters, object })
       continue
     }
-    const datacenter = declaredDatacenter(object)
+    const datacenter = readCassOperatorDatacenter(object)
     if (!datacenter) continue
-    const scope = scopeOf(datacenter)
+    const scope = getScope(datacenter)
     const key = `${scope}:${datacenter.clusterName.value}`
-    const known = byName.get(key)
+    const existing = byName.get(key)
     byName.set(key, {
-      form: 'cass-operator',
+      kind: 'cass-operator',
       scope,
-      datacenters: [...(known?.datacenters ?? []), datacenter],
+      datacenters: [...(existing?.datacenters ?? []), datacenter],
       otherDatacenters: [],
-      object: known?.object ?? object,
+      object: existing?.object ?? object,
     })
   }
   return [...clusters, ...byName.values()]
 }
 
 /** By scope, the first cluster there: one with another name collides with it. */
-function firstNames(clusters: readonly OperatedCluster[]): ReadonlyMap<string, Datacenter['clusterName']> {
-  const names = new Map<string, Datacenter['clusterName']>()
+function findFirstNames(clusters: readonly OperatorCluster[]): ReadonlyMap<string, OperatorDatacenter['clusterName']> {
+  const names = new Map<string, OperatorDatacenter['clusterName']>()
   for (const { scope, datacenters } of clusters) if (!names.has(scope)) names.set(scope, datacenters[0]!.clusterName)
   return names
 }
 
-function deploymentOf(
-  cluster: OperatedCluster,
-  first: Datacenter['clusterName'] | undefined,
+function createDeployment(
+  cluster: OperatorCluster,
+  firstName: OperatorDatacenter['clusterName'] | undefined,
   cache: DeploymentSources['cache'],
 ): Deployment {
-  const { form, scope, datacenters, otherDatacenters, object } = cluster
-  const seedNames = seedNamesOf(datacenters)
-  const nodesOf = (datacenter: Datacenter) => {
+  const { kind, scope, datacenters, otherDatacenters, object } = cluster
+  const seedNames = listSeedServiceNames(datacenters)
+  const getNodes = (datacenter: OperatorDatacenter) => {
     const { file, objectName, clusterName } = datacenter
     const key = `kubernetes:${file.path}:${objectName.value}:${clusterName.value}`
-    const make = () => datacenterNodes(datacenter, seedNames)
-    return cache.getOrCompute(key, [objectName.span, seedNames.join()], make)
+    const build = () => buildDatacenterNodes(datacenter, seedNames)
+    return cache.getOrCompute(key, [objectName.span, seedNames.join()], build)
   }
-  const nodes = mapWithinLimit(datacenters, nodesOf, made => made).flat()
+  const nodes = mapWithinNodeLimit(datacenters, getNodes, built => built).flat()
   return {
-    form,
+    kind,
     scope: `${scope}:${datacenters[0]!.clusterName.value}`,
-    nodes: withFaults(nodes, collisions(cluster, first)),
-    noNodes: [],
-    schemas: form === 'k8ssandra' ? [systemKeyspaces(datacenters, otherDatacenters, object.name.span)] : [],
-    uses: new Set(),
+    nodes: addFaults(nodes, findNameCollisions(cluster, firstName)),
+    nonNodes: [],
+    schemas: kind === 'k8ssandra' ? [renderSystemKeyspaces(datacenters, otherDatacenters, object.name.span)] : [],
+    usedPaths: new Set(),
     otherDatacenters,
-    mayHaveOtherNodes: datacenters.some(({ hasOtherSeeds }) => hasOtherSeeds),
+    mayHaveOtherNodes: datacenters.some(({ hasAdditionalSeeds }) => hasAdditionalSeeds),
   }
 }
 
-function collisions({ datacenters }: OperatedCluster, first: Datacenter['clusterName'] | undefined): DeploymentFault[] {
+function findNameCollisions(
+  { datacenters }: OperatorCluster,
+  firstName: OperatorDatacenter['clusterName'] | undefined,
+): DeploymentFault[] {
   const [datacenter] = datacenters
-  if (!first || !datacenter || first.value === datacenter.clusterName.value) return []
-  const both = clusterLabel(datacenter)
-  return [{ kind: 'names-collide', at: datacenter.clusterName.span, other: first, both }]
+  if (!firstName || !datacenter || firstName.value === datacenter.clusterName.value) return []
+  const sharedName = getClusterLabel(datacenter)
+  return [{ kind: 'names-collide', span: datacenter.clusterName.span, otherName: firstName, sharedName }]
 }
 
-function withFaults(nodes: readonly DeployedNode[], faults: readonly DeploymentFault[]): readonly DeployedNode[] {
-  const [first, ...others] = nodes
-  return first && faults.length > 0 ? [{ ...first, faults: [...(first.faults ?? []), ...faults] }, ...others] : nodes
+function addFaults(nodes: readonly DeployedNode[], faults: readonly DeploymentFault[]): readonly DeployedNode[] {
+  const [first, ...rest] = nodes
+  return first && faults.length > 0 ? [{ ...first, faults: [...(first.faults ?? []), ...faults] }, ...rest] : nodes
 }
 
 /** DataStax's servers have other settings, and are not judged. */
-function otherServer({ root }: KubernetesObject): string | undefined {
-  const server = textOf(blockOf(root, 'spec'), 'serverType') ?? textOf(blockOf(root, 'spec', 'cassandra'), 'serverType')
+function findOtherServerType({ root }: KubernetesObject): string | undefined {
+  const server =
+    readStringField(findMappingField(root, 'spec'), 'serverType') ??
+    readStringField(findMappingField(root, 'spec', 'cassandra'), 'serverType')
   return server && server.value !== 'cassandra' ? server.value : undefined
 }
 
-function deploymentOfOthers(object: KubernetesObject): Deployment {
+function createNonNodeDeployment(object: KubernetesObject): Deployment {
   const { name, file } = object
-  const noNode: NoNode = { name: name.value, span: name.span, why: `runs ${otherServer(object)?.toUpperCase()}` }
-  return { ...emptyDeployment(file), noNodes: [noNode] }
+  const nonNode: NonNode = {
+    name: name.value,
+    span: name.span,
+    reason: `runs ${findOtherServerType(object)?.toUpperCase()}`,
+  }
+  return { ...createEmptyDeployment(file), nonNodes: [nonNode] }
 }
 
-function emptyDeployment({ path }: SourceFile): Deployment {
-  return { form: 'cass-operator', scope: path, nodes: [], noNodes: [], schemas: [], uses: new Set() }
+function createEmptyDeployment({ path }: SourceFile): Deployment {
+  return { kind: 'cass-operator', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set() }
 }

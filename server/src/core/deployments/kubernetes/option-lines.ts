@@ -5,20 +5,20 @@
 
 import type { Span } from '../../source/span.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { fieldOf, itemsOf } from './fields.ts'
+import { findField, readListField } from './fields.ts'
 
-export interface OptionLine {
+export interface JvmOptionLine {
   /** `jvm-server.options`, `cassandra-env.sh`. */
   readonly file: string
   /** What stands before the value. */
   readonly flag: string
   /** Undefined where the value stands at its place as it is. */
-  readonly computed: string | undefined
-  readonly at: Span
+  readonly computedValue: string | undefined
+  readonly span: Span
 }
 
 /** Sections of a resource's `config`, and the files that they become. */
-export const optionFiles: { readonly [section: string]: string } = {
+export const optionFilesBySection: { readonly [section: string]: string } = {
   'jvm-options': 'jvm.options',
   'jvm-server-options': 'jvm-server.options',
   'jvm8-server-options': 'jvm8-server.options',
@@ -28,7 +28,7 @@ export const optionFiles: { readonly [section: string]: string } = {
   'cassandra-env-sh': 'cassandra-env.sh',
 }
 
-const flags: { readonly [name: string]: string } = {
+const flagsByName: { readonly [name: string]: string } = {
   initial_heap_size: '-Xms',
   max_heap_size: '-Xmx',
   per_thread_stack_size: '-Xss',
@@ -50,34 +50,34 @@ const flags: { readonly [name: string]: string } = {
 }
 
 /** Whole options, each as it is written. */
-const wholeOptions = 'additional-jvm-opts'
+const additionalOptionsField = 'additional-jvm-opts'
 
 /** The lines that the sections of a `config` come to. */
-export function optionLines(config: YamlMapping | undefined): readonly OptionLine[] {
-  return Object.entries(optionFiles).flatMap(([section, file]) => {
-    const options = fieldOf(config, section)
+export function readJvmOptionLines(config: YamlMapping | undefined): readonly JvmOptionLine[] {
+  return Object.entries(optionFilesBySection).flatMap(([section, file]) => {
+    const options = findField(config, section)
     if (options?.kind !== 'mapping') return []
-    const named = options.entries.flatMap(({ key, value }) => namedOption(file, key.text, value))
-    return [...itemsOf(options, wholeOptions).flatMap(item => wholeOption(file, item)), ...named]
+    const named = options.entries.flatMap(({ key, value }) => translateNamedOption(file, key.text, value))
+    return [...readListField(options, additionalOptionsField).flatMap(item => translateRawOption(file, item)), ...named]
   })
 }
 
 /** An option by the name that a section gives it. */
-export function namedOption(
+export function translateNamedOption(
   file: string,
   name: string,
   value: YamlNode | undefined,
-  computed?: string,
-): readonly OptionLine[] {
-  const flag = Object.hasOwn(flags, name) ? flags[name]! : undefined
+  computedValue?: string,
+): readonly JvmOptionLine[] {
+  const flag = Object.hasOwn(flagsByName, name) ? flagsByName[name]! : undefined
   if (flag === undefined || value?.kind !== 'scalar') return []
-  return [{ file, flag, computed: computed ?? unquoted(value), at: value.span }]
+  return [{ file, flag, computedValue: computedValue ?? unquote(value), span: value.span }]
 }
 
-export function wholeOption(file: string, item: YamlNode): readonly OptionLine[] {
-  return item.kind === 'scalar' ? [{ file, flag: '', computed: unquoted(item), at: item.span }] : []
+export function translateRawOption(file: string, item: YamlNode): readonly JvmOptionLine[] {
+  return item.kind === 'scalar' ? [{ file, flag: '', computedValue: unquote(item), span: item.span }] : []
 }
 
-function unquoted({ style, text }: YamlNode & { readonly kind: 'scalar' }): string | undefined {
+function unquote({ style, text }: YamlNode & { readonly kind: 'scalar' }): string | undefined {
   return style === 'plain' ? undefined : text
 }

@@ -1,89 +1,104 @@
 /** Variables of a container as Kubernetes sets them: from ConfigMaps, from the pod itself, and from one another. */
 
-import { cut, joined, made, type PlacedText, placeOf, roomIn } from '../../source/placed-text.ts'
+import {
+  computedText,
+  concatMapped,
+  createExpansionBudget,
+  findMappedSpan,
+  type MappedText,
+  sliceMapped,
+} from '../../source/placed-text.ts'
 import type { Span } from '../../source/span.ts'
-import { placedScalar } from '../../syntax/yaml/placed-scalar.ts'
+import { toMappedScalar } from '../../syntax/yaml/placed-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
-import { type ConfigMap, type ConfigMaps, dataOf } from './config-maps.ts'
-import { fieldOf, itemsOf, textOf, truthOf } from './fields.ts'
+import { type ConfigMap, type ConfigMaps, getConfigMapData } from './config-maps.ts'
+import { findField, readBooleanField, readListField, readStringField } from './fields.ts'
 import type { KubernetesObject } from './objects.ts'
 
-export interface PodOfSet {
+export interface PodInstance {
   readonly name: string
   readonly object: KubernetesObject
   /** `template`, or the object itself for a pod alone. */
   readonly template: YamlNode
 }
 
-export interface Variables {
+export interface PodVariables {
   readonly variables: ReadonlyMap<string, ContainerVariable>
-  readonly mayBeElsewhere: boolean
+  readonly mayHaveMoreVariables: boolean
 }
 
-export function variablesOf(container: YamlNode, pod: PodOfSet, configMaps: ConfigMaps): Variables {
+export function readPodVariables(container: YamlNode, pod: PodInstance, configMaps: ConfigMaps): PodVariables {
   const variables = new Map<string, ContainerVariable>()
-  let mayBeElsewhere = false
-  for (const source of itemsOf(container, 'envFrom')) {
-    const map = mapNamedBy(fieldOf(source, 'configMapRef'), configMaps)
-    const prefix = textOf(source, 'prefix')?.value ?? ''
-    if (!map) mayBeElsewhere = true
+  let mayHaveMoreVariables = false
+  for (const source of readListField(container, 'envFrom')) {
+    const map = findConfigMap(findField(source, 'configMapRef'), configMaps)
+    const prefix = readStringField(source, 'prefix')?.value ?? ''
+    if (!map) mayHaveMoreVariables = true
     for (const [name, { key, value }] of map ?? []) variables.set(prefix + name, { value, name: key })
   }
-  for (const item of itemsOf(container, 'env')) {
-    const name = textOf(item, 'name')
-    const value = name && variableValue(item, pod, { configMaps, variables })
+  for (const item of readListField(container, 'env')) {
+    const name = readStringField(item, 'name')
+    const value = name && resolveVariable(item, pod, { configMaps, variables })
     if (value) variables.set(name.value, { value, name: name.span })
   }
-  return { variables, mayBeElsewhere }
+  return { variables, mayHaveMoreVariables }
 }
 
-interface Known {
+interface VariableSources {
   readonly configMaps: ConfigMaps
   readonly variables: ReadonlyMap<string, ContainerVariable>
 }
 
 /** Undefined where the variable is not set at all. */
-function variableValue(item: YamlNode, pod: PodOfSet, { configMaps, variables }: Known): PlacedText | undefined {
-  const written = fieldOf(item, 'value')
-  if (written?.kind === 'scalar') return withReferences(placedScalar(written), variables)
-  const source = fieldOf(item, 'valueFrom')
-  if (!source) return { text: '', pieces: [] }
-  const reference = fieldOf(source, 'configMapKeyRef')
-  const map = mapNamedBy(reference, configMaps)
-  const entry = map?.get(textOf(reference, 'key')?.value ?? '')
+function resolveVariable(
+  item: YamlNode,
+  pod: PodInstance,
+  { configMaps, variables }: VariableSources,
+): MappedText | undefined {
+  const literal = findField(item, 'value')
+  if (literal?.kind === 'scalar') return expandReferences(toMappedScalar(literal), variables)
+  const source = findField(item, 'valueFrom')
+  if (!source) return { text: '', segments: [] }
+  const reference = findField(source, 'configMapKeyRef')
+  const map = findConfigMap(reference, configMaps)
+  const entry = map?.get(readStringField(reference, 'key')?.value ?? '')
   if (entry) return entry.value
-  if (map && truthOf(reference, 'optional') === true) return undefined
-  const path = textOf(source, 'fieldRef', 'fieldPath')
-  return (path && fieldOfPod(path.value, path.span, pod)) ?? made('${value of the machine}', source.span)
+  if (map && readBooleanField(reference, 'optional') === true) return undefined
+  const path = readStringField(source, 'fieldRef', 'fieldPath')
+  return (path && resolveFieldRef(path.value, path.span, pod)) ?? computedText('${value of the machine}', source.span)
 }
 
-function mapNamedBy(reference: YamlNode | undefined, configMaps: ConfigMaps): ConfigMap | undefined {
-  const object = configMaps.get(textOf(reference, 'name')?.value ?? '')
-  return object && dataOf(object)
+function findConfigMap(reference: YamlNode | undefined, configMaps: ConfigMaps): ConfigMap | undefined {
+  const object = configMaps.get(readStringField(reference, 'name')?.value ?? '')
+  return object && getConfigMapData(object)
 }
 
 /** What the manifest says of the pod; undefined for what only the machine knows. */
-function fieldOfPod(path: string, at: Span, { name, object, template }: PodOfSet): PlacedText | undefined {
-  if (path === 'metadata.name') return made(name, at)
-  if (path === 'metadata.namespace') return object.namespace === undefined ? undefined : made(object.namespace, at)
+function resolveFieldRef(path: string, span: Span, { name, object, template }: PodInstance): MappedText | undefined {
+  if (path === 'metadata.name') return computedText(name, span)
+  if (path === 'metadata.namespace')
+    return object.namespace === undefined ? undefined : computedText(object.namespace, span)
   const [, kind, key] = /^metadata\.(labels|annotations)\['([^']+)'\]$/.exec(path) ?? []
-  const value = kind && key ? fieldOf(template, 'metadata', kind, key) : undefined
-  return value?.kind === 'scalar' ? placedScalar(value) : undefined
+  const value = kind && key ? findField(template, 'metadata', kind, key) : undefined
+  return value?.kind === 'scalar' ? toMappedScalar(value) : undefined
 }
 
 /** `$(NAME)` stands for a variable that is known by then, `$$` for a dollar; any other reference stays as it is. */
-function withReferences(value: PlacedText, variables: ReadonlyMap<string, ContainerVariable>): PlacedText {
+function expandReferences(value: MappedText, variables: ReadonlyMap<string, ContainerVariable>): MappedText {
   if (!value.text.includes('$')) return value
-  const parts: PlacedText[] = []
-  const hasRoom = roomIn(value)
-  let from = 0
+  const parts: MappedText[] = []
+  const hasRoom = createExpansionBudget(value)
+  let offset = 0
   for (const match of value.text.matchAll(/\$\$|\$\(([^()]+)\)/g)) {
-    const { index, 0: whole, 1: name } = match
-    const known = name === undefined ? cut(value, index, index + 1) : variables.get(name)?.value
-    if (!known) continue
-    parts.push(cut(value, from, index), !name || hasRoom(known) ? known : made(`\${${name}}`, placeOf(value)!))
-    from = index + whole.length
+    const { index, 0: reference, 1: name } = match
+    const resolved = name === undefined ? sliceMapped(value, index, index + 1) : variables.get(name)?.value
+    if (!resolved) continue
+    parts.push(
+      sliceMapped(value, offset, index),
+      !name || hasRoom(resolved) ? resolved : computedText(`\${${name}}`, findMappedSpan(value)!),
+    )
+    offset = index + reference.length
   }
-  return joined([...parts, cut(value, from)])
+  return concatMapped([...parts, sliceMapped(value, offset)])
 }

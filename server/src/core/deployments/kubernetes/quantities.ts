@@ -1,6 +1,6 @@
 /** Amounts as Kubernetes writes them: `8Gi`, `2000M`, `1.5Gi`. */
 
-const factors: { readonly [suffix: string]: number } = {
+const multipliers: { readonly [suffix: string]: number } = {
   '': 1,
   k: 1e3,
   M: 1e6,
@@ -15,10 +15,10 @@ const factors: { readonly [suffix: string]: number } = {
 }
 
 /** The whole number that an amount comes to; undefined where it is none. */
-export function wholeAmount(text: string): number | undefined {
+export function parseKubernetesQuantity(text: string): number | undefined {
   const [, digits, suffix] = /^\+?(\d{1,15}(?:\.\d{0,9})?|\.\d{1,9})([kMGTP]i?|Ki)?$/.exec(text) ?? []
-  const factor = factors[suffix ?? '']
-  if (digits === undefined || factor === undefined) return undefined
-  const amount = Number(digits) * factor
+  const multiplier = multipliers[suffix ?? '']
+  if (digits === undefined || multiplier === undefined) return undefined
+  const amount = Number(digits) * multiplier
   return Number.isSafeInteger(amount) ? amount : undefined
 }

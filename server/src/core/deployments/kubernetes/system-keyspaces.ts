@@ -3,26 +3,31 @@
  * only told of.
  */
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
-import { type RenderedFile, renderedText } from '../../source/rendered-file.ts'
+import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { Datacenter } from './datacenter.ts'
+import type { OperatorDatacenter } from './datacenter.ts'
 
-const mostCopies = 3
+const maxReplicationFactor = 3
 
-export function systemKeyspaces(
-  datacenters: readonly Datacenter[],
+export function renderSystemKeyspaces(
+  datacenters: readonly OperatorDatacenter[],
   otherDatacenters: readonly string[],
-  at: Span,
+  span: Span,
 ): RenderedFile {
-  const copies = [
-    ...datacenters.map(({ datacenterName, size }) => [datacenterName.value, Math.min(mostCopies, size.value)] as const),
-    ...otherDatacenters.map(name => [name, mostCopies] as const),
+  const replication = [
+    ...datacenters.map(
+      ({ datacenterName, size }) => [datacenterName.value, Math.min(maxReplicationFactor, size.value)] as const,
+    ),
+    ...otherDatacenters.map(name => [name, maxReplicationFactor] as const),
   ]
-  const map = copies.map(([name, count]) => `, '${name.replaceAll("'", "''")}': ${count}`).join('')
-  const text = renderedText()
+  const map = replication.map(([name, rf]) => `, '${name.replaceAll("'", "''")}': ${rf}`).join('')
+  const builder = createRenderedFileBuilder()
   for (const name of replicatedSystemKeyspaces)
-    text.ship(`ALTER KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy'${map}};\n`, at)
-  const folder = joinPath(at.file.path, datacenters[0]?.namespace ?? '')
-  return text.finish(`${folder}/${at.start}/system-keyspaces.cql`, at)
+    builder.appendDefault(
+      `ALTER KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy'${map}};\n`,
+      span,
+    )
+  const folder = joinPath(span.file.path, datacenters[0]?.namespace ?? '')
+  return builder.build(`${folder}/${span.start}/system-keyspaces.cql`, span)
 }

@@ -3,145 +3,156 @@
  * names of the workspace, blocks.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { freeKeysBelow, parametersOf } from '../../catalog/nested-settings-prose.ts'
-import { isSince, type Release } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { memoize } from '../../cache/memo.ts'
+import { listClassParameters, listFreeFormKeys } from '../../catalog/nested-settings-prose.ts'
+import { type CassandraVersion, isSince } from '../../catalog/release.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import {
-  catalogueOf,
-  classShape,
-  namesOf,
-  newestName,
-  type ReleaseCatalogue,
-  takesDottedKeys,
-  topClass,
+  acceptsDottedKeys,
+  findClassSchema,
+  getLatestSettingName,
+  getSettingsCatalog,
+  listSettingAliases,
+  rootConfigClass,
+  type SettingsCatalog,
 } from '../../catalog/settings-catalogue.ts'
-import { proseOf } from '../../catalog/settings-prose.ts'
+import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
-import { startDefaultWords } from './computed-defaults.ts'
-import { type SettingsCursor, settingsCursorAt } from './cursor.ts'
-import { settingMarkdown } from './hover.ts'
-import { type Block, blockBelow, type KeyInBlock, resolveKeys } from './place.ts'
-import { releaseOfYaml } from './release-of-file.ts'
-import { snippetOf } from './snippets.ts'
-import { settingValues, suggestedSeeds } from './values.ts'
-import { isSecret, sayDefault, typeWords } from './words.ts'
+import { describeComputedDefault } from './computed-defaults.ts'
+import { findSettingCompletionContext, type SettingCompletionContext } from './cursor.ts'
+import { renderSettingDocs } from './hover.ts'
+import { type BlockSchema, findBlockSchema, type KeyPathSegment, resolveKeyPath } from './place.ts'
+import { resolveYamlVersion } from './release-of-file.ts'
+import { getSettingSnippet } from './snippets.ts'
+import { completeSettingValue, suggestSeedList } from './values.ts'
+import { describeSettingDefault, describeSettingType, isSecretSetting } from './words.ts'
 
 /** What the keys of a block are offered by. */
-interface KeyContext {
-  readonly cursor: SettingsCursor
-  readonly release: Release
+interface KeyCompletionContext {
+  readonly cursor: SettingCompletionContext
+  readonly version: CassandraVersion
   /** Addresses with commas, for snippets that hold seeds. */
   readonly seeds: string
 }
 
 /** Total: where nothing fits, nothing is offered. */
-export function settingsCompletionsAt(
+export function getCassandraYamlCompletions(
   snapshot: Snapshot,
   yaml: ParsedCassandraYaml,
   offset: number,
 ): readonly CompletionItem[] {
-  const cursor = settingsCursorAt(yaml, offset)
+  const cursor = findSettingCompletionContext(yaml, offset)
   if (!cursor) return []
   const { path } = yaml.file
-  const release = releaseOfYaml(snapshot, yaml)
-  if (cursor.writes !== 'key') return settingValues(snapshot, path, release.line, cursor)
-  const dot = cursor.keys.length === 0 && takesDottedKeys(release.line) ? cursor.typed.lastIndexOf('.') : -1
-  if (dot > 0) return dottedKeys(cursor.typed.slice(0, dot), cursor, release)
-  const block = blockBelow(release.line, cursor.keys)
-  if (block) return keysOfBlock(block, { cursor, release, seeds: suggestedSeeds(snapshot, path) })
-  return cursor.inItem ? settingValues(snapshot, path, release.line, { ...cursor, writes: 'item' }) : []
+  const version = resolveYamlVersion(snapshot, yaml)
+  if (cursor.target !== 'key') return completeSettingValue(snapshot, path, version.series, cursor)
+  const dotIndex = cursor.keys.length === 0 && acceptsDottedKeys(version.series) ? cursor.prefix.lastIndexOf('.') : -1
+  if (dotIndex > 0) return completeDottedKeys(cursor.prefix.slice(0, dotIndex), cursor, version)
+  const block = findBlockSchema(version.series, cursor.keys)
+  if (block) return completeBlockKeys(block, { cursor, version, seeds: suggestSeedList(snapshot, path) })
+  return cursor.inListItem ? completeSettingValue(snapshot, path, version.series, { ...cursor, target: 'item' }) : []
 }
 
-function keysOfBlock(block: Block, context: KeyContext): readonly CompletionItem[] {
-  if (block.kind === 'class') return keysOfClass(block.className, context)
-  const { cursor, release, seeds } = context
+function completeBlockKeys(block: BlockSchema, context: KeyCompletionContext): readonly CompletionItem[] {
+  if (block.kind === 'class') return completeClassKeys(block.className, context)
+  const { cursor, version, seeds } = context
   return freeNames(block, cursor.keys)
-    .filter(name => !cursor.present.has(name))
+    .filter(name => !cursor.siblingKeys.has(name))
     .map(name => {
-      const snippet = cursor.hasColon ? undefined : snippetOf(name, release.line, seeds)
-      return keyItem(name, context, { rank: 1, ...(snippet === undefined ? {} : { snippet }) })
+      const snippet = cursor.hasColon ? undefined : getSettingSnippet(name, version.series, seeds)
+      return createKeyItem(name, context, { rank: 1, ...(snippet === undefined ? {} : { snippet }) })
     })
 }
 
 /** Usual names in a block whose keys no class fixes. */
-function freeNames(block: Exclude<Block, { readonly kind: 'class' }>, keys: readonly KeyInBlock[]): readonly string[] {
-  if (block.kind === 'map') return freeKeysBelow(keys.map(({ key }) => key))
-  return block.of === undefined ? [] : parametersOf(block.of)
+function freeNames(
+  block: Exclude<BlockSchema, { readonly kind: 'class' }>,
+  keys: readonly KeyPathSegment[],
+): readonly string[] {
+  if (block.kind === 'map') return listFreeFormKeys(keys.map(({ key }) => key))
+  return block.ownerClass === undefined ? [] : listClassParameters(block.ownerClass)
 }
 
-function keysOfClass(className: string, context: KeyContext): readonly CompletionItem[] {
-  const { cursor, release } = context
-  const shape = classShape(release.line, className)
+function completeClassKeys(className: string, context: KeyCompletionContext): readonly CompletionItem[] {
+  const { cursor, version } = context
+  const shape = findClassSchema(version.series, className)
   if (!shape) return []
-  const atTop = className === topClass
-  const taken = takenNames(cursor.present, atTop)
+  const isTopLevel = className === rootConfigClass
+  const usedKeys = listUsedKeys(cursor.siblingKeys, isTopLevel)
   const items: CompletionItem[] = []
   for (const [name, property] of Object.entries(shape.properties)) {
-    if (property.readOnly || taken.has(name)) continue
-    const snippet = cursor.hasColon ? undefined : blockSnippet(name, atTop, context)
+    if (property.readOnly || usedKeys.has(name)) continue
+    const snippet = cursor.hasColon ? undefined : buildBlockSnippet(name, isTopLevel, context)
     const deprecated = property.deprecated !== undefined
-    const rank = deprecated ? 3 : rankOfPresent(name, atTop)
-    items.push(keyItem(name, context, { rank, deprecated, ...(snippet === undefined ? {} : { snippet }) }))
+    const rank = deprecated ? 3 : rankCurrentKey(name, isTopLevel)
+    items.push(createKeyItem(name, context, { rank, deprecated, ...(snippet === undefined ? {} : { snippet }) }))
   }
   for (const [name, renamed] of Object.entries(shape.replaced ?? {}))
-    if (!taken.has(name) && !taken.has(renamed.by) && !Object.hasOwn(shape.properties, name))
-      items.push(keyItem(name, context, { rank: 4, deprecated: true }))
+    if (!usedKeys.has(name) && !usedKeys.has(renamed.by) && !Object.hasOwn(shape.properties, name))
+      items.push(createKeyItem(name, context, { rank: 4, deprecated: true }))
   return items
 }
 
 /** At the top a setting is taken under each of its names, and by its dotted options. */
-function takenNames(present: ReadonlySet<string>, atTop: boolean): ReadonlySet<string> {
-  if (!atTop) return present
-  return new Set([...present].flatMap(key => namesOf(key.split('.')[0]!)))
+function listUsedKeys(siblingKeys: ReadonlySet<string>, isTopLevel: boolean): ReadonlySet<string> {
+  if (!isTopLevel) return siblingKeys
+  return new Set([...siblingKeys].flatMap(key => listSettingAliases(key.split('.')[0]!)))
 }
 
 /** Of the hundreds at the top, those that somebody explained come first. */
-function rankOfPresent(name: string, atTop: boolean): number {
-  return !atTop || proseOf(newestName(name)) !== undefined ? 1 : 2
+function rankCurrentKey(name: string, isTopLevel: boolean): number {
+  return !isTopLevel || findSettingDoc(getLatestSettingName(name)) !== undefined ? 1 : 2
 }
 
 /** `block.option: value`, which stands at the top. */
-function dottedKeys(above: string, cursor: SettingsCursor, release: Release): readonly CompletionItem[] {
-  const block = blockBelow(release.line, [{ key: above, sibling: undefined }])
-  const shape = block?.kind === 'class' ? classShape(release.line, block.className) : undefined
+function completeDottedKeys(
+  parentKey: string,
+  cursor: SettingCompletionContext,
+  version: CassandraVersion,
+): readonly CompletionItem[] {
+  const block = findBlockSchema(version.series, [{ key: parentKey, siblingClassName: undefined }])
+  const shape = block?.kind === 'class' ? findClassSchema(version.series, block.className) : undefined
   return Object.entries(shape?.properties ?? {}).flatMap(([name, property]) => {
-    const dotted = `${above}.${name}`
-    return property.readOnly || cursor.present.has(dotted)
+    const dottedKey = `${parentKey}.${name}`
+    return property.readOnly || cursor.siblingKeys.has(dottedKey)
       ? []
-      : [keyItem(dotted, { cursor, release }, { rank: 1, deprecated: property.deprecated !== undefined })]
+      : [createKeyItem(dottedKey, { cursor, version }, { rank: 1, deprecated: property.deprecated !== undefined })]
   })
 }
 
 /** The written-out block; for other blocks the key with an indented line below. */
-function blockSnippet(name: string, atTop: boolean, { cursor, release, seeds }: KeyContext): string | undefined {
-  const { line } = release
-  const resolved = resolveKeys(line, [...cursor.keys, { key: name, sibling: undefined }])
-  if (resolved && (atTop || name === 'parameters')) {
-    const snippet = snippetOf(name, line, seeds)
+function buildBlockSnippet(
+  name: string,
+  isTopLevel: boolean,
+  { cursor, version, seeds }: KeyCompletionContext,
+): string | undefined {
+  const { series } = version
+  const resolved = resolveKeyPath(series, [...cursor.keys, { key: name, siblingClassName: undefined }])
+  if (resolved && (isTopLevel || name === 'parameters')) {
+    const snippet = getSettingSnippet(name, series, seeds)
     if (snippet !== undefined) return snippet
   }
   if (!resolved?.block) return undefined
-  if (resolved.found?.type !== 'ParameterizedClass') return `${name}:\n  $0`
-  return isSince(line, '5.0') ? undefined : `${name}:\n  - class_name: $0`
+  if (resolved.definition?.type !== 'ParameterizedClass') return `${name}:\n  $0`
+  return isSince(series, '5.0') ? undefined : `${name}:\n  - class_name: $0`
 }
 
-interface KeyLook {
+interface KeyItemOptions {
   readonly rank: number
   readonly deprecated?: boolean
   readonly snippet?: string
 }
 
-function keyItem(
+function createKeyItem(
   name: string,
-  { cursor, release }: Pick<KeyContext, 'cursor' | 'release'>,
-  { rank, deprecated, snippet }: KeyLook,
+  { cursor, version }: Pick<KeyCompletionContext, 'cursor' | 'version'>,
+  { rank, deprecated, snippet }: KeyItemOptions,
 ): CompletionItem {
-  const keys: readonly KeyInBlock[] = [...cursor.keys, { key: name, sibling: undefined }]
-  const documentation = documentationOf(keys, cursor, release)
-  const detail = detailOf(keys, release.line)
+  const keys: readonly KeyPathSegment[] = [...cursor.keys, { key: name, siblingClassName: undefined }]
+  const documentation = getKeyDocumentation(keys, cursor, version)
+  const detail = formatKeyDetail(keys, version.series)
   return {
     label: name,
     kind: snippet === undefined ? 'key' : 'snippet',
@@ -156,24 +167,30 @@ function keyItem(
 }
 
 /** Pages of the keys at the top: every list shows them all, and the release line alone decides them. */
-const pagesAtTop = memo((_: ReleaseCatalogue) => new Map<string, string | undefined>())
+const getTopLevelDocsCache = memoize((_: SettingsCatalog) => new Map<string, string | undefined>())
 
-function documentationOf(keys: readonly KeyInBlock[], cursor: SettingsCursor, release: Release): string | undefined {
-  if (cursor.keys.length > 0) return settingMarkdown(keys, release)
-  const pages = pagesAtTop(catalogueOf(release.line))
+function getKeyDocumentation(
+  keys: readonly KeyPathSegment[],
+  cursor: SettingCompletionContext,
+  version: CassandraVersion,
+): string | undefined {
+  if (cursor.keys.length > 0) return renderSettingDocs(keys, version)
+  const cache = getTopLevelDocsCache(getSettingsCatalog(version.series))
   const { key } = keys[0]!
-  if (!pages.has(key)) pages.set(key, settingMarkdown(keys, release))
-  return pages.get(key)
+  if (!cache.has(key)) cache.set(key, renderSettingDocs(keys, version))
+  return cache.get(key)
 }
 
 /** `duration (ms, s, m, h, d) · 3h`. */
-function detailOf(keys: readonly KeyInBlock[], line: ReleaseLine): string | undefined {
-  const resolved = resolveKeys(line, keys)
-  const found = resolved?.found
-  if (!found) return undefined
+function formatKeyDetail(keys: readonly KeyPathSegment[], series: VersionSeries): string | undefined {
+  const resolved = resolveKeyPath(series, keys)
+  const definition = resolved?.definition
+  if (!definition) return undefined
   const key = keys.at(-1)!.key
-  const type = typeWords(line, found)
-  if (isSecret(key) || resolved.block) return type
-  const fallback = sayDefault(found, key) ?? (keys.length === 1 ? startDefaultWords(newestName(key)) : undefined)
-  return fallback === undefined ? type : `${type} · ${fallback.replaceAll('`', '')}`
+  const type = describeSettingType(series, definition)
+  if (isSecretSetting(key) || resolved.block) return type
+  const defaultText =
+    describeSettingDefault(definition, key) ??
+    (keys.length === 1 ? describeComputedDefault(getLatestSettingName(key)) : undefined)
+  return defaultText === undefined ? type : `${type} · ${defaultText.replaceAll('`', '')}`
 }

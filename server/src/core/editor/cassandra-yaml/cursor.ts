@@ -4,191 +4,201 @@
  * is put in its place and the block is parsed again: so it also answers in half-typed and broken files.
  */
 
-import { positionAt } from '../../source/line-index.ts'
-import { isShipped } from '../../source/rendered-file.ts'
+import { offsetToPosition } from '../../source/line-index.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Span, spanOf } from '../../source/span.ts'
-import { endingOf } from '../../strings/text-ends.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import { takeSuffixWhile } from '../../strings/text-ends.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { parseCassandraYaml } from '../../syntax/yaml/cassandra-yaml.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { type KeyInBlock, settingAt } from './place.ts'
+import { findSettingAtOffset, type KeyPathSegment } from './place.ts'
 
-export interface SettingsCursor {
+export interface SettingCompletionContext {
   /** A key is being written; or the value of `keys`' last; or an item of its list. */
-  readonly writes: 'key' | 'value' | 'item'
+  readonly target: 'key' | 'value' | 'item'
   /** Keys above, and for a value or item the key that it belongs to. */
-  readonly keys: readonly KeyInBlock[]
+  readonly keys: readonly KeyPathSegment[]
   /** Of keys, those that stand in the same block already, without the one at the cursor. */
-  readonly present: ReadonlySet<string>
+  readonly siblingKeys: ReadonlySet<string>
   /** Begun text before the cursor; of a value in quotes or in a list the last part. */
-  readonly typed: string
+  readonly prefix: string
   /** What a whole key, or the begun part of a value, would replace. */
   readonly replace: Span
   /** A colon follows already. */
   readonly hasColon: boolean
   /** A dash stands before the key on its line. */
-  readonly inItem: boolean
+  readonly inListItem: boolean
 }
 
 /** The line with the cursor, cut at its first word and at the cursor. */
-interface TypedLine {
+interface CursorLine {
   readonly file: SourceFile
   readonly offset: number
   readonly start: number
   /** Where the first word begins or would begin, behind indentation and dashes. */
   readonly wordStart: number
   /** A dash stands before the first word. */
-  readonly inItem: boolean
+  readonly inListItem: boolean
   /** From the first word to the cursor. */
-  readonly begun: string
+  readonly beforeCursor: string
   /** From the cursor to the end of the line. */
-  readonly after: string
+  readonly afterCursor: string
 }
 
 /** A longer line was written by no person; each line costs its length. */
-const longestLine = 2000
+const maxLineLength = 2000
 
 /** Undefined in comments, directly behind a colon, and where the lines above make no sense. */
-export function settingsCursorAt(yaml: ParsedCassandraYaml, offset: number): SettingsCursor | undefined {
-  const line = typedLineAt(yaml.file, offset)
+export function findSettingCompletionContext(
+  yaml: ParsedCassandraYaml,
+  offset: number,
+): SettingCompletionContext | undefined {
+  const line = splitCursorLine(yaml.file, offset)
   if (!line) return undefined
-  const pair = keyAndValue(line.begun)
-  if (pair?.value !== undefined) return cursorInValue(yaml, line, pair.key, pair.value)
-  if (pair && line.after.trim() === '') return undefined
-  if (/^["']?[\w.-]*$/.test(line.begun)) return cursorInKey(yaml, line)
-  return line.inItem ? cursorInItem(yaml, line) : undefined
+  const entry = parsePartialEntry(line.beforeCursor)
+  if (entry?.value !== undefined) return findValueContext(yaml, line, entry.key, entry.value)
+  if (entry && line.afterCursor.trim() === '') return undefined
+  if (/^["']?[\w.-]*$/.test(line.beforeCursor)) return findKeyContext(yaml, line)
+  return line.inListItem ? findItemContext(yaml, line) : undefined
 }
 
 /** Undefined in comments and in lines that are too long. */
-function typedLineAt(file: SourceFile, offset: number): TypedLine | undefined {
+function splitCursorLine(file: SourceFile, offset: number): CursorLine | undefined {
   const { text } = file
-  const start = offset - positionAt(file, offset).column
+  const start = offset - offsetToPosition(file, offset).column
   const before = text.slice(start, offset)
-  if (before.length > longestLine || /(?:^|\s)#/.test(before)) return undefined
-  const after = /^[^\r\n]*/.exec(text.slice(offset, offset + longestLine))![0]
-  const lead = /^[ \t]*(?:-[ \t]+)*/.exec(before)![0]
+  if (before.length > maxLineLength || /(?:^|\s)#/.test(before)) return undefined
+  const afterCursor = /^[^\r\n]*/.exec(text.slice(offset, offset + maxLineLength))![0]
+  const indent = /^[ \t]*(?:-[ \t]+)*/.exec(before)![0]
   return {
     file,
     offset,
     start,
-    wordStart: start + lead.length,
-    inItem: lead.includes('-'),
-    begun: before.slice(lead.length),
-    after,
+    wordStart: start + indent.length,
+    inListItem: indent.includes('-'),
+    beforeCursor: before.slice(indent.length),
+    afterCursor,
   }
 }
 
 /** `key: value`, as far as it is begun. Without a blank behind the colon there is no value yet. */
-function keyAndValue(begun: string): { readonly key: string; readonly value: string | undefined } | undefined {
-  const head = /^["']?([^\s"':#]+)["']?[ \t]*:/.exec(begun)
+function parsePartialEntry(text: string): { readonly key: string; readonly value: string | undefined } | undefined {
+  const head = /^["']?([^\s"':#]+)["']?[ \t]*:/.exec(text)
   if (!head) return undefined
-  const rest = begun.slice(head[0].length)
+  const rest = text.slice(head[0].length)
   if (rest === '') return { key: head[1]!, value: undefined }
   return /^[ \t]/.test(rest) ? { key: head[1]!, value: rest.trimStart() } : undefined
 }
 
-function cursorInValue(
+function findValueContext(
   yaml: ParsedCassandraYaml,
-  line: TypedLine,
+  line: CursorLine,
   key: string,
   value: string,
-): SettingsCursor | undefined {
-  const keys = keysOfValueOnLine(yaml, line) ?? keysOfHalfWrittenValue(yaml, line, key)
-  return keys && { writes: 'value', keys, ...begunPart(line, value) }
+): SettingCompletionContext | undefined {
+  const keys = findParsedValueKeys(yaml, line) ?? findPartialValueKeys(yaml, line, key)
+  return keys && { target: 'value', keys, ...extractValuePrefix(line, value) }
 }
 
 /** The innermost key of the line whose value the tree holds at the cursor: in `{a: b}` it is not the first one. */
-function keysOfValueOnLine(yaml: ParsedCassandraYaml, { start, offset }: TypedLine): readonly KeyInBlock[] | undefined {
-  const place = settingAt(yaml, offset)
-  return place?.on === 'value' && place.entry.key.span.start >= start ? place.keys : undefined
-}
-
-function keysOfHalfWrittenValue(
+function findParsedValueKeys(
   yaml: ParsedCassandraYaml,
-  line: TypedLine,
-  key: string,
-): readonly KeyInBlock[] | undefined {
-  const block = blockOfLine(yaml, line)
-  return block && [...block.above, { key, sibling: block.className }]
+  { start, offset }: CursorLine,
+): readonly KeyPathSegment[] | undefined {
+  const match = findSettingAtOffset(yaml, offset)
+  return match?.part === 'value' && match.entry.key.span.start >= start ? match.keys : undefined
 }
 
-function cursorInItem(yaml: ParsedCassandraYaml, line: TypedLine): SettingsCursor | undefined {
-  const block = blockOfLine(yaml, line)
-  return block && { writes: 'item', keys: block.above, ...begunPart(line, line.begun) }
+function findPartialValueKeys(
+  yaml: ParsedCassandraYaml,
+  line: CursorLine,
+  key: string,
+): readonly KeyPathSegment[] | undefined {
+  const block = findEnclosingBlock(yaml, line)
+  return block && [...block.parentKeys, { key, siblingClassName: block.className }]
+}
+
+function findItemContext(yaml: ParsedCassandraYaml, line: CursorLine): SettingCompletionContext | undefined {
+  const block = findEnclosingBlock(yaml, line)
+  return block && { target: 'item', keys: block.parentKeys, ...extractValuePrefix(line, line.beforeCursor) }
 }
 
 /** What follows the last comma, bracket, quote or blank before the cursor. */
-function begunPart({ file, offset, inItem }: TypedLine, written: string) {
-  const typed = endingOf(written, sign => !/[,[\]{}"'\s]/.test(sign))
-  const replace = spanOf(file, offset - typed.length, offset)
-  return { typed, replace, present: new Set<string>(), hasColon: false, inItem }
+function extractValuePrefix({ file, offset, inListItem }: CursorLine, text: string) {
+  const prefix = takeSuffixWhile(text, char => !/[,[\]{}"'\s]/.test(char))
+  const replace = createSpan(file, offset - prefix.length, offset)
+  return { prefix, replace, siblingKeys: new Set<string>(), hasColon: false, inListItem }
 }
 
-function cursorInKey(yaml: ParsedCassandraYaml, line: TypedLine): SettingsCursor | undefined {
-  const block = blockOfLine(yaml, line)
+function findKeyContext(yaml: ParsedCassandraYaml, line: CursorLine): SettingCompletionContext | undefined {
+  const block = findEnclosingBlock(yaml, line)
   if (!block) return undefined
-  const { file, offset, wordStart, begun, after, inItem } = line
-  const quote = /^["']/.test(begun) ? 1 : 0
-  const typed = begun.slice(quote)
-  const rest = /^[\w.-]*/.exec(after)![0]
+  const { file, offset, wordStart, beforeCursor, afterCursor, inListItem } = line
+  const quoteLength = /^["']/.test(beforeCursor) ? 1 : 0
+  const prefix = beforeCursor.slice(quoteLength)
+  const rest = /^[\w.-]*/.exec(afterCursor)![0]
   return {
-    writes: 'key',
-    keys: block.above,
-    present: new Set(block.beside.filter(key => key !== typed + rest)),
-    typed,
-    replace: spanOf(file, wordStart + quote, offset + rest.length),
-    hasColon: /^["']?[ \t]*:/.test(after.slice(rest.length)),
-    inItem,
+    target: 'key',
+    keys: block.parentKeys,
+    siblingKeys: new Set(block.siblingKeys.filter(key => key !== prefix + rest)),
+    prefix,
+    replace: createSpan(file, wordStart + quoteLength, offset + rest.length),
+    hasColon: /^["']?[ \t]*:/.test(afterCursor.slice(rest.length)),
+    inListItem,
   }
 }
 
 /** The block in which a line writes an entry. */
-interface BlockOfLine {
-  readonly above: readonly KeyInBlock[]
+interface EnclosingBlock {
+  readonly parentKeys: readonly KeyPathSegment[]
   /** Keys of the other entries. */
-  readonly beside: readonly string[]
+  readonly siblingKeys: readonly string[]
   readonly className: string | undefined
 }
 
-function blockOfLine(yaml: ParsedCassandraYaml, line: TypedLine): BlockOfLine | undefined {
-  const written = blockAt(yaml, line.wordStart)
-  if (written) return written
-  const { file, cutFrom } = withWholeEntry(yaml, line)
-  const block = blockAt(parseCassandraYaml(file), line.wordStart - cutFrom)
+function findEnclosingBlock(yaml: ParsedCassandraYaml, line: CursorLine): EnclosingBlock | undefined {
+  const parsedBlock = findBlockAtKey(yaml, line.wordStart)
+  if (parsedBlock) return parsedBlock
+  const { file, excerptStart } = buildRepairedExcerpt(yaml, line)
+  const block = findBlockAtKey(parseCassandraYaml(file), line.wordStart - excerptStart)
   if (line.wordStart > line.start) return block
   // The cut holds a few of the keys at the top only; behind an open quote the tree has none at all.
-  const top = yaml.root?.entries.filter(isWritten).map(({ key }) => key.text) ?? []
-  return { above: [], beside: [...top, ...(block?.beside ?? [])], className: undefined }
+  const topLevelKeys = yaml.root?.entries.filter(isUserEntry).map(({ key }) => key.text) ?? []
+  return { parentKeys: [], siblingKeys: [...topLevelKeys, ...(block?.siblingKeys ?? [])], className: undefined }
 }
 
 /** What an image ships beside it may still be written. */
-function isWritten({ key }: YamlEntry): boolean {
-  return !isShipped(key.span)
+function isUserEntry({ key }: YamlEntry): boolean {
+  return !isDeploymentDefault(key.span)
 }
 
 /** The block of the entry whose key begins at an offset. */
-function blockAt(yaml: ParsedCassandraYaml, at: number): BlockOfLine | undefined {
-  const place = settingAt(yaml, at)
-  if (place?.on !== 'key' || place.span.start !== at) return undefined
-  const { keys, mapping } = place
-  const others = mapping.entries.filter(entry => entry.key.span.start !== at && isWritten(entry))
-  return { above: keys.slice(0, -1), beside: others.map(({ key }) => key.text), className: keys.at(-1)!.sibling }
+function findBlockAtKey(yaml: ParsedCassandraYaml, offset: number): EnclosingBlock | undefined {
+  const match = findSettingAtOffset(yaml, offset)
+  if (match?.part !== 'key' || match.span.start !== offset) return undefined
+  const { keys, mapping } = match
+  const siblings = mapping.entries.filter(entry => entry.key.span.start !== offset && isUserEntry(entry))
+  return {
+    parentKeys: keys.slice(0, -1),
+    siblingKeys: siblings.map(({ key }) => key.text),
+    className: keys.at(-1)!.siblingClassName,
+  }
 }
 
 /**
  * The text from the key at the top that stands above a line to the next key at the top, with a whole entry in the
  * line's place. The tree knows the keys at the top in broken files, too: after an error it goes on with the next one.
  */
-function withWholeEntry(
+function buildRepairedExcerpt(
   { file, root }: ParsedCassandraYaml,
-  { start, wordStart, offset, after }: TypedLine,
-): { readonly file: SourceFile; readonly cutFrom: number } {
+  { start, wordStart, offset, afterCursor }: CursorLine,
+): { readonly file: SourceFile; readonly excerptStart: number } {
   const { path, text } = file
-  const top = root?.entries ?? []
-  const above = top.findLast(({ key }) => key.span.start < start)
-  const below = top.find(({ key }) => key.span.start > offset)
-  const cutFrom = above ? above.key.span.start - positionAt(file, above.key.span.start).column : 0
-  const rest = text.slice(offset + after.length, below?.key.span.start)
-  return { file: { path, text: `${text.slice(cutFrom, wordStart)}cursor:${rest}` }, cutFrom }
+  const entries = root?.entries ?? []
+  const previous = entries.findLast(({ key }) => key.span.start < start)
+  const next = entries.find(({ key }) => key.span.start > offset)
+  const excerptStart = previous ? previous.key.span.start - offsetToPosition(file, previous.key.span.start).column : 0
+  const rest = text.slice(offset + afterCursor.length, next?.key.span.start)
+  return { file: { path, text: `${text.slice(excerptStart, wordStart)}cursor:${rest}` }, excerptStart }
 }

@@ -2,126 +2,149 @@
  * Beside settings: what the start works out where the file leaves it out, and large numbers in units that people read.
  */
 
-import { convictionSeconds } from '../../analysis/failure/failure-detection.ts'
-import { parseQuantity, type QuantityType, quantityType } from '../../catalog/quantity.ts'
-import { type FoundProperty, findProperty, newestName, topClass } from '../../catalog/settings-catalogue.ts'
-import { type Span, spanOf } from '../../source/span.ts'
+import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
+import { findQuantityType, parseQuantity, type QuantityType } from '../../catalog/quantity.ts'
+import {
+  findConfigProperty,
+  getLatestSettingName,
+  type ResolvedProperty,
+  rootConfigClass,
+} from '../../catalog/settings-catalogue.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { InlayHint } from '../editor-types.ts'
-import { type MachineFacts, startDefaultValue, startDefaultWords } from './computed-defaults.ts'
-import { machineFactsOf } from './machine-facts.ts'
-import { nodesOfFile } from './of-nodes.ts'
-import { releaseOfYaml } from './release-of-file.ts'
-import { amountOfNumber, kindOf, sayAmount } from './words.ts'
+import { describeComputedDefault, evaluateComputedDefault, type MachineFacts } from './computed-defaults.ts'
+import { getMachineFacts } from './machine-facts.ts'
+import { findFileOwners } from './of-nodes.ts'
+import { resolveYamlVersion } from './release-of-file.ts'
+import { convertLegacyNumber, formatAmount, getQuantityKind } from './words.ts'
 
-export function settingsInlayHintsOf(snapshot: Snapshot, yaml: ParsedCassandraYaml): readonly InlayHint[] {
-  const { line } = releaseOfYaml(snapshot, yaml)
-  const facts = factsOfFile(snapshot, yaml)
+export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassandraYaml): readonly InlayHint[] {
+  const { series } = resolveYamlVersion(snapshot, yaml)
+  const facts = getSharedMachineFacts(snapshot, yaml)
   const hints: InlayHint[] = []
-  const written = new Set<string>()
+  const seenSettings = new Set<string>()
   for (const entry of yaml.root?.entries ?? []) {
     if (entry.key.placeholder) continue
-    const found = findProperty(line, topClass, entry.key.text)
-    if (!found) continue
-    const newest = newestName(entry.key.text)
-    written.add(newest)
+    const definition = findConfigProperty(series, rootConfigClass, entry.key.text)
+    if (!definition) continue
+    const settingName = getLatestSettingName(entry.key.text)
+    seenSettings.add(settingName)
     const isEmpty =
       entry.value === undefined ||
       (entry.value.kind === 'scalar' &&
         entry.value.style === 'plain' &&
         /^(?:~|null|Null|NULL|)$/.test(entry.value.text))
-    const hint = isEmpty ? computedHint(newest, entry.key.span, facts) : readableHint(entry, found, newest)
+    const hint = isEmpty
+      ? createComputedDefaultHint(settingName, entry.key.span, facts)
+      : createReadableValueHint(entry, definition, settingName)
     if (hint) hints.push(hint)
   }
   if (yaml.keysMayBeElsewhere || yaml.problems.length > 0) return hints
   // The shipped files show settings that are left out as comments.
   const { file } = yaml
   for (const match of file.text.matchAll(/^#[ \t]?([a-z][a-z0-9_]{2,60}):[^\n\r]{0,200}/gm)) {
-    const newest = newestName(match[1]!)
-    const value = startDefaultValue(newest, facts)
+    const settingName = getLatestSettingName(match[1]!)
+    const value = evaluateComputedDefault(settingName, facts)
     // What is the same on every machine is no news.
     if (
-      written.has(newest) ||
-      !findProperty(line, topClass, match[1]!) ||
+      seenSettings.has(settingName) ||
+      !findConfigProperty(series, rootConfigClass, match[1]!) ||
       value === undefined ||
-      startDefaultValue(newest, {}) !== undefined
+      evaluateComputedDefault(settingName, {}) !== undefined
     )
       continue
-    written.add(newest)
+    seenSettings.add(settingName)
     const end = match.index + match[0].length
-    const at = spanOf(file, end, end)
-    hints.push({ at, side: 'after', text: `not set: ${value}`, tooltip: `Not set: ${startDefaultWords(newest)}.` })
+    const span = createSpan(file, end, end)
+    hints.push({
+      span,
+      side: 'after',
+      text: `not set: ${value}`,
+      tooltip: `Not set: ${describeComputedDefault(settingName)}.`,
+    })
   }
   return hints
 }
 
 /** What holds for every node of the file. */
-function factsOfFile(snapshot: Snapshot, yaml: ParsedCassandraYaml): MachineFacts {
-  const all = (nodesOfFile(snapshot, yaml.file.path)?.nodes ?? []).map(machineFactsOf)
-  const same = (fact: keyof MachineFacts) =>
-    new Set(all.map(facts => facts[fact])).size === 1 ? { [fact]: all[0]![fact] } : {}
-  const facts = { ...same('heapBytes'), ...same('dataDirectories'), ...same('cores'), ...same('segmentBytes') }
+function getSharedMachineFacts(snapshot: Snapshot, yaml: ParsedCassandraYaml): MachineFacts {
+  const nodeFacts = (findFileOwners(snapshot, yaml.file.path)?.nodes ?? []).map(getMachineFacts)
+  const pickIfShared = (fact: keyof MachineFacts) =>
+    new Set(nodeFacts.map(facts => facts[fact])).size === 1 ? { [fact]: nodeFacts[0]![fact] } : {}
+  const facts = {
+    ...pickIfShared('heapBytes'),
+    ...pickIfShared('dataDirectories'),
+    ...pickIfShared('cores'),
+    ...pickIfShared('segmentBytes'),
+  }
   return Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== undefined))
 }
 
-function computedHint(newest: string, at: Span, facts: MachineFacts): InlayHint | undefined {
-  const words = startDefaultWords(newest)
-  if (words === undefined) return undefined
-  const value = startDefaultValue(newest, facts)
+function createComputedDefaultHint(settingName: string, keySpan: Span, facts: MachineFacts): InlayHint | undefined {
+  const description = describeComputedDefault(settingName)
+  if (description === undefined) return undefined
+  const value = evaluateComputedDefault(settingName, facts)
   return {
-    at: behindLine(at),
+    span: createHintSpan(keySpan),
     side: 'after',
-    text: value === undefined ? words : `= ${value}`,
-    tooltip: `Not set: ${words}.`,
+    text: value === undefined ? description : `= ${value}`,
+    tooltip: `Not set: ${description}.`,
   }
 }
 
-function readableHint(entry: YamlEntry, found: FoundProperty, newest: string): InlayHint | undefined {
+function createReadableValueHint(
+  entry: YamlEntry,
+  definition: ResolvedProperty,
+  settingName: string,
+): InlayHint | undefined {
   const { value } = entry
   if (value?.kind !== 'scalar' || value.placeholder) return undefined
-  const text = readable(value.text, found, newest)
-  return text === undefined ? undefined : { at: behindLine(value.span), side: 'after', text }
+  const text = formatReadableValue(value.text, definition, settingName)
+  return text === undefined ? undefined : { span: createHintSpan(value.span), side: 'after', text }
 }
 
 /** Below this a number is read as easily as its translation. */
-const large = 1000
+const minConvertedNumber = 1000
 
-function readable(text: string, found: FoundProperty, newest: string): string | undefined {
-  if (newest === 'phi_convict_threshold') return sayConviction(Number(text))
-  const kind = kindOf(found)
-  const number = /^\d{1,18}(?=$|[A-Za-z])/.exec(text)?.[0]
-  if (!kind || number === undefined) return undefined
-  const quantity = quantityType(found.type)
-  const amount = quantity ? amountOf(text, quantity) : amountOfPlain(text, number, found)
+function formatReadableValue(text: string, definition: ResolvedProperty, settingName: string): string | undefined {
+  if (settingName === 'phi_convict_threshold') return describeConvictionTime(Number(text))
+  const kind = getQuantityKind(definition)
+  const digits = /^\d{1,18}(?=$|[A-Za-z])/.exec(text)?.[0]
+  if (!kind || digits === undefined) return undefined
+  const quantity = findQuantityType(definition.type)
+  const amount = quantity ? parseAmount(text, quantity) : parseUnitlessAmount(text, digits, definition)
   if (!amount) return undefined
   // A number of Mbit/s, said in bytes.
   if (kind === 'rate')
-    return quantity || amount % 1048576 === 0 ? undefined : `= ${sayAmount(amount, kind).replace(/ \(.*/, '')}`
-  return Number(number) >= large && (kind === 'storage' || amount >= 60_000)
-    ? `= ${sayAmount(amount, kind)}`
+    return quantity || amount % 1048576 === 0 ? undefined : `= ${formatAmount(amount, kind).replace(/ \(.*/, '')}`
+  return Number(digits) >= minConvertedNumber && (kind === 'storage' || amount >= 60_000)
+    ? `= ${formatAmount(amount, kind)}`
     : undefined
 }
 
 /** What a threshold of suspicion comes to; undefined outside of what Cassandra takes. */
-function sayConviction(phi: number): string | undefined {
-  return phi >= 5 && phi <= 16 ? `${convictionSeconds(phi).toFixed(1)} s until a silent node counts as down` : undefined
+function describeConvictionTime(phi: number): string | undefined {
+  return phi >= 5 && phi <= 16
+    ? `${computeConvictionSeconds(phi).toFixed(1)} s until a silent node counts as down`
+    : undefined
 }
 
-function amountOf(text: string, quantity: QuantityType): number | undefined {
+function parseAmount(text: string, quantity: QuantityType): number | undefined {
   const parsed = parseQuantity(text, quantity)
   return parsed.ok ? parsed.value.amount : undefined
 }
 
 /** Of a number without a unit, as settings had it before they had quantities. */
-function amountOfPlain(text: string, number: string, found: FoundProperty): number | undefined {
-  return text === number ? amountOfNumber(found, Number(number)) : undefined
+function parseUnitlessAmount(text: string, digits: string, definition: ResolvedProperty): number | undefined {
+  return text === digits ? convertLegacyNumber(definition, Number(digits)) : undefined
 }
 
 /** Behind the value, before a comment. */
-function behindLine({ file, end }: Span): Span {
+function createHintSpan({ file, end }: Span): Span {
   const colon = /^[ \t]*:/.exec(file.text.slice(end, end + 20))
-  const at = end + (colon?.[0].length ?? 0)
-  return spanOf(file, at, at)
+  const offset = end + (colon?.[0].length ?? 0)
+  return createSpan(file, offset, offset)
 }

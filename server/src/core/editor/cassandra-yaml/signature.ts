@@ -1,64 +1,74 @@
 /** While a block of options is written: which options it has, and what the one at the cursor is for. */
-import { parametersOf, proseOfOption, proseOfParameter } from '../../catalog/nested-settings-prose.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { classShape } from '../../catalog/settings-catalogue.ts'
+import {
+  findOptionDescription,
+  findParameterDescription,
+  listClassParameters,
+} from '../../catalog/nested-settings-prose.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { findClassSchema } from '../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SignatureHelp } from '../editor-types.ts'
-import { type SettingsCursor, settingsCursorAt } from './cursor.ts'
-import { type Block, blockBelow, resolveKeys } from './place.ts'
-import { releaseOfYaml } from './release-of-file.ts'
-import { typeWords } from './words.ts'
+import { findSettingCompletionContext, type SettingCompletionContext } from './cursor.ts'
+import { type BlockSchema, findBlockSchema, resolveKeyPath } from './place.ts'
+import { resolveYamlVersion } from './release-of-file.ts'
+import { describeSettingType } from './words.ts'
 
 /** A longer list is no help. */
-const mostOptions = 30
+const maxOptions = 30
 
 /** Undefined at the top of the file and in blocks of free keys. */
-export function settingsSignatureAt(
+export function getCassandraYamlSignatureHelp(
   snapshot: Snapshot,
   yaml: ParsedCassandraYaml,
   offset: number,
 ): SignatureHelp | undefined {
-  const cursor = settingsCursorAt(yaml, offset)
-  if (!cursor || cursor.writes === 'item') return undefined
-  const above = cursor.writes === 'value' ? cursor.keys.slice(0, -1) : cursor.keys
-  const holder = above.at(-1)
-  const { line } = releaseOfYaml(snapshot, yaml)
-  const block = holder && blockBelow(line, above)
+  const cursor = findSettingCompletionContext(yaml, offset)
+  if (!cursor || cursor.target === 'item') return undefined
+  const parentKeys = cursor.target === 'value' ? cursor.keys.slice(0, -1) : cursor.keys
+  const parent = parentKeys.at(-1)
+  const { series } = resolveYamlVersion(snapshot, yaml)
+  const block = parent && findBlockSchema(series, parentKeys)
   if (!block || block.kind === 'map') return undefined
-  const names = optionsOf(block, line)
-  if (names.length === 0 || names.length > mostOptions) return undefined
-  const current = optionAt(cursor, names)
-  const active = current === undefined ? names.findIndex(name => !cursor.present.has(name)) : names.indexOf(current)
-  const head = `${holder.key}: `
-  let at = head.length
+  const names = listOptions(block, series)
+  if (names.length === 0 || names.length > maxOptions) return undefined
+  const current = findActiveOption(cursor, names)
+  const activeIndex =
+    current === undefined ? names.findIndex(name => !cursor.siblingKeys.has(name)) : names.indexOf(current)
+  const labelPrefix = `${parent.key}: `
+  let labelOffset = labelPrefix.length
   const parameters = names.map(name => {
-    const start = at
-    at += name.length + 2
-    const found = resolveKeys(line, [...above, { key: name, sibling: undefined }])?.found
-    const words = [found ? typeWords(line, found) : '', proseIn(block, name) ?? '']
-    return { start, end: start + name.length, documentation: words.filter(Boolean).join('. ') }
+    const start = labelOffset
+    labelOffset += name.length + 2
+    const definition = resolveKeyPath(series, [...parentKeys, { key: name, siblingClassName: undefined }])?.definition
+    const parts = [definition ? describeSettingType(series, definition) : '', describeOption(block, name) ?? '']
+    return { start, end: start + name.length, documentation: parts.filter(Boolean).join('. ') }
   })
-  return { label: head + names.join(', '), parameters, activeParameter: Math.max(0, active) }
+  return { label: labelPrefix + names.join(', '), parameters, activeParameter: Math.max(0, activeIndex) }
 }
 
-type BlockOfOptions = Exclude<Block, { readonly kind: 'map' }>
+type OptionsBlock = Exclude<BlockSchema, { readonly kind: 'map' }>
 
 /** Options that may still be written: of a class without those that are for reading or on their way out. */
-function optionsOf(block: BlockOfOptions, line: ReleaseLine): readonly string[] {
-  if (block.kind === 'parameters') return block.of === undefined ? [] : parametersOf(block.of)
-  const properties = classShape(line, block.className)?.properties ?? {}
+function listOptions(block: OptionsBlock, series: VersionSeries): readonly string[] {
+  if (block.kind === 'parameters') return block.ownerClass === undefined ? [] : listClassParameters(block.ownerClass)
+  const properties = findClassSchema(series, block.className)?.properties ?? {}
   return Object.entries(properties).flatMap(([name, property]) =>
     property.readOnly || property.deprecated !== undefined ? [] : [name],
   )
 }
 
 /** The option whose value is written, or whose name is begun. */
-function optionAt({ writes, keys, typed }: SettingsCursor, names: readonly string[]): string | undefined {
-  if (writes === 'value') return keys.at(-1)!.key
-  return names.find(name => name === typed || (typed !== '' && name.startsWith(typed)))
+function findActiveOption(
+  { target, keys, prefix }: SettingCompletionContext,
+  names: readonly string[],
+): string | undefined {
+  if (target === 'value') return keys.at(-1)!.key
+  return names.find(name => name === prefix || (prefix !== '' && name.startsWith(prefix)))
 }
 
-function proseIn(block: BlockOfOptions, name: string): string | undefined {
-  return block.kind === 'class' ? proseOfOption(block.className, name) : proseOfParameter(block.of ?? '', name)
+function describeOption(block: OptionsBlock, name: string): string | undefined {
+  return block.kind === 'class'
+    ? findOptionDescription(block.className, name)
+    : findParameterDescription(block.ownerClass ?? '', name)
 }

@@ -3,19 +3,19 @@
  * tab stops.
  */
 import { isBefore } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 
-type Snippet = readonly string[] | ((line: ReleaseLine, seeds: string) => readonly string[])
+type Snippet = readonly string[] | ((series: VersionSeries, seeds: string) => readonly string[])
 
-const stores = (first: number): readonly string[] => [
-  `  keystore: \${${first}:conf/node.keystore}`,
-  `  keystore_password: \${${first + 1}:changeit}`,
-  `  truststore: \${${first + 2}:conf/.truststore}`,
-  `  truststore_password: \${${first + 3}:changeit}`,
+const buildKeystoreLines = (firstTabStop: number): readonly string[] => [
+  `  keystore: \${${firstTabStop}:conf/node.keystore}`,
+  `  keystore_password: \${${firstTabStop + 1}:changeit}`,
+  `  truststore: \${${firstTabStop + 2}:conf/.truststore}`,
+  `  truststore_password: \${${firstTabStop + 3}:changeit}`,
 ]
 
 const snippets: { readonly [key: string]: Snippet } = {
-  seed_provider: (_line, seeds) => [
+  seed_provider: (_series, seeds) => [
     'seed_provider:',
     '  - class_name: org.apache.cassandra.locator.SimpleSeedProvider',
     '    parameters:',
@@ -24,14 +24,14 @@ const snippets: { readonly [key: string]: Snippet } = {
   server_encryption_options: [
     'server_encryption_options:',
     '  internode_encryption: ${1|all,dc,rack,none|}',
-    ...stores(2),
+    ...buildKeystoreLines(2),
     '  require_client_auth: ${6|true,false|}',
   ],
   client_encryption_options: [
     'client_encryption_options:',
     '  enabled: ${1|true,false|}',
     '  optional: ${2|false,true|}',
-    ...stores(3),
+    ...buildKeystoreLines(3),
     '  require_client_auth: ${7|false,true|}',
   ],
   commitlog_compression: [
@@ -72,14 +72,14 @@ const snippets: { readonly [key: string]: Snippet } = {
     '  cached_rows_warn_threshold: ${1:2000}',
     '  cached_rows_fail_threshold: ${2:32000}',
   ],
-  memtable: (line: ReleaseLine) => [
+  memtable: (series: VersionSeries) => [
     'memtable:',
     '  configurations:',
     '    skiplist:',
     '      class_name: SkipListMemtable',
-    ...(isBefore(line, '5.0') ? [] : ['    trie:', '      class_name: TrieMemtable']),
+    ...(isBefore(series, '5.0') ? [] : ['    trie:', '      class_name: TrieMemtable']),
     '    default:',
-    `      inherits: ${isBefore(line, '5.0') ? '${1|skiplist|}' : '${1|skiplist,trie|}'}`,
+    `      inherits: ${isBefore(series, '5.0') ? '${1|skiplist|}' : '${1|skiplist,trie|}'}`,
   ],
   sstable: ['sstable:', '  selected_format: ${1|big,bti|}'],
   default_compaction: [
@@ -110,21 +110,21 @@ const snippets: { readonly [key: string]: Snippet } = {
   write_consistency_levels_disallowed: ['write_consistency_levels_disallowed:', '  - ${1|ANY,QUORUM,EACH_QUORUM,ALL|}'],
   /** Inside of classes with parameters. */
   parameters: ['parameters:', '  - ${1:name}: ${2:value}'],
-  seeds: (_line, seeds) => [`seeds: "\${1:${seeds}}"`],
+  seeds: (_series, seeds) => [`seeds: "\${1:${seeds}}"`],
 }
 
 /**
  * A block under its key, with the cursor left behind it; undefined for settings that are no blocks. `seeds` is a list
  * with commas.
  */
-export function snippetOf(key: string, line: ReleaseLine, seeds: string): string | undefined {
+export function getSettingSnippet(key: string, series: VersionSeries, seeds: string): string | undefined {
   const snippet = Object.hasOwn(snippets, key) ? snippets[key]! : undefined
   if (!snippet) return undefined
-  const lines = typeof snippet === 'function' ? snippet(line, seeds) : snippet
+  const lines = typeof snippet === 'function' ? snippet(series, seeds) : snippet
   return `${lines.join('\n')}$0`
 }
 
 /** Settings that have a snippet at the top of the file. */
-export const blocksWithSnippet: readonly string[] = Object.keys(snippets).filter(
+export const settingsWithSnippet: readonly string[] = Object.keys(snippets).filter(
   key => key !== 'parameters' && key !== 'seeds',
 )

@@ -2,120 +2,128 @@
  * What may stand behind a key of a cassandra.yaml: words of enums, units behind a number, classes, datacenters and
  * addresses of the workspace.
  */
-import { offeredClasses } from '../../catalog/bundled-classes.ts'
-import { compactionStrategiesOf } from '../../catalog/cql-table-options.ts'
-import { type QuantityType, quantityType, unitsOf } from '../../catalog/quantity.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { catalogueOf, classShape, enumOf, type FoundProperty } from '../../catalog/settings-catalogue.ts'
+import { listSuggestedClasses } from '../../catalog/bundled-classes.ts'
+import { listCompactionStrategies } from '../../catalog/cql-table-options.ts'
+import { findQuantityType, listAcceptedUnits, type QuantityType } from '../../catalog/quantity.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import {
+  findClassSchema,
+  findEnumConstants,
+  getSettingsCatalog,
+  type ResolvedProperty,
+} from '../../catalog/settings-catalogue.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { whereabouts } from '../../reports/losable-things.ts'
+import { describeNodeLocation } from '../../reports/losable-things.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, CompletionKind } from '../editor-types.ts'
-import type { SettingsCursor } from './cursor.ts'
-import { nodesOfFile } from './of-nodes.ts'
-import { resolveKeys } from './place.ts'
-import { isSecret, sayDefault } from './words.ts'
+import type { SettingCompletionContext } from './cursor.ts'
+import { findFileOwners } from './of-nodes.ts'
+import { resolveKeyPath } from './place.ts'
+import { describeSettingDefault, isSecretSetting } from './words.ts'
 
-type Offer = Omit<CompletionItem, 'replace'>
+type Suggestion = Omit<CompletionItem, 'replace'>
 
 /** Values of the last key of `cursor`, or items of its list. */
-export function settingValues(
+export function completeSettingValue(
   snapshot: Snapshot,
   path: string,
-  line: ReleaseLine,
-  cursor: SettingsCursor,
+  series: VersionSeries,
+  cursor: SettingCompletionContext,
 ): readonly CompletionItem[] {
-  const { keys, typed, replace } = cursor
+  const { keys, prefix, replace } = cursor
   const last = keys.at(-1)
-  const resolved = resolveKeys(line, keys)
+  const resolved = resolveKeyPath(series, keys)
   if (!last || !resolved) return []
-  const offers =
-    namesFor(snapshot, path, last.key) ??
-    offersFor({
-      line,
+  const suggestions =
+    suggestWorkspaceNames(snapshot, path, last.key) ??
+    suggestValues({
+      series,
       path: keys.map(({ key }) => key),
       key: last.key,
-      found: resolved.found,
-      typed,
-      isItem: cursor.writes === 'item',
+      definition: resolved.definition,
+      prefix,
+      isItem: cursor.target === 'item',
     })
-  return offers.map(offer => ({ ...offer, replace }))
+  return suggestions.map(suggestion => ({ ...suggestion, replace }))
 }
 
-function offer(label: string, kind: CompletionKind, rank: number, detail?: string): Offer {
+function suggest(label: string, kind: CompletionKind, rank: number, detail?: string): Suggestion {
   return { label, kind, insertText: label, rank, ...(detail === undefined ? {} : { detail }) }
 }
 
 /** Words of a fixed choice; the one that the release has by itself is marked. */
-function wordOffers(words: readonly string[], fallback: unknown): readonly Offer[] {
-  return words.map((word, rank) => offer(word, 'value', rank, word === String(fallback) ? 'default' : undefined))
+function suggestKeywords(keywords: readonly string[], defaultValue: unknown): readonly Suggestion[] {
+  return keywords.map((keyword, rank) =>
+    suggest(keyword, 'value', rank, keyword === String(defaultValue) ? 'default' : undefined),
+  )
 }
 
 /** What is being written: the value of a key, or an item of its list. */
-interface ValuePlace {
-  readonly line: ReleaseLine
+interface ValueContext {
+  readonly series: VersionSeries
   /** Keys from the top of the file; the last is `key`. */
   readonly path: readonly string[]
   readonly key: string
   /** Missing for free keys and parameters. */
-  readonly found: FoundProperty | undefined
-  readonly typed: string
+  readonly definition: ResolvedProperty | undefined
+  readonly prefix: string
   readonly isItem: boolean
 }
 
-function offersFor(place: ValuePlace): readonly Offer[] {
-  const { line, key, found, isItem } = place
-  if (isSecret(key)) return []
-  const classes = classesAt(place)
+function suggestValues(context: ValueContext): readonly Suggestion[] {
+  const { series, key, definition, isItem } = context
+  if (isSecretSetting(key)) return []
+  const classes = listValidClasses(context)
   if (classes.length > 0)
-    return namesClassAsText(place) ? classes.map((name, rank) => offer(name, 'value', rank, 'class')) : []
-  if (key === 'inherits' || !found) return []
-  const isList = found.type.endsWith('[]') || found.type === 'List' || found.type === 'Set'
+    return acceptsClassName(context) ? classes.map((name, rank) => suggest(name, 'value', rank, 'class')) : []
+  if (key === 'inherits' || !definition) return []
+  const isList = definition.type.endsWith('[]') || definition.type === 'List' || definition.type === 'Set'
   if (isItem && !isList) return []
-  const type = isList ? (found.of?.[0] ?? 'Object') : found.type
-  const fallback = found.property.default
-  const quantity = quantityType(type)
-  if (quantity) return quantityOffers(quantity, fallback, place.typed)
-  if (type === 'boolean' || type === 'Boolean') return wordOffers(['true', 'false'], fallback)
-  const words = enumOf(line, type)
-  if (words) return wordOffers(words, isList ? undefined : fallback)
-  return isList ? [] : textOffers(place, found)
+  const type = isList ? (definition.of?.[0] ?? 'Object') : definition.type
+  const defaultValue = definition.property.default
+  const quantity = findQuantityType(type)
+  if (quantity) return suggestQuantities(quantity, defaultValue, context.prefix)
+  if (type === 'boolean' || type === 'Boolean') return suggestKeywords(['true', 'false'], defaultValue)
+  const keywords = findEnumConstants(series, type)
+  if (keywords) return suggestKeywords(keywords, isList ? undefined : defaultValue)
+  return isList ? [] : suggestScalars(context, definition)
 }
 
 /** Classes that the key names, or that the block names whose `class_name` is being written. */
-function classesAt({ line, path, key }: ValuePlace): readonly string[] {
-  if (key !== 'class_name') return classesFor(line, key)
-  const holder = path.includes('configurations') ? 'configurations' : path.at(-2)
-  return holder === undefined ? [] : classesFor(line, holder)
+function listValidClasses({ series, path, key }: ValueContext): readonly string[] {
+  if (key !== 'class_name') return listClassesForKey(series, key)
+  const parentKey = path.includes('configurations') ? 'configurations' : path.at(-2)
+  return parentKey === undefined ? [] : listClassesForKey(series, parentKey)
 }
 
 /** Whether the name of a class may stand behind the key itself, not only behind `class_name` in a block. */
-function namesClassAsText({ line, key, found }: ValuePlace): boolean {
-  if (key === 'class_name' || found?.type === 'String') return true
-  const constructors = classShape(line, found?.type ?? '')?.constructors ?? []
+function acceptsClassName({ series, key, definition }: ValueContext): boolean {
+  if (key === 'class_name' || definition?.type === 'String') return true
+  const constructors = findClassSchema(series, definition?.type ?? '')?.constructors ?? []
   return constructors.some(parameters => parameters.length === 1 && parameters[0] === 'String')
 }
 
 /** Units behind a number that is begun; without one the default. */
-function quantityOffers(quantity: QuantityType, fallback: unknown, typed: string): readonly Offer[] {
-  const digits = /^\d+/.exec(typed)?.[0]
-  if (digits === undefined) return typeof fallback === 'string' ? [offer(fallback, 'value', 0, 'default')] : []
-  return unitsOf(quantity).map((unit, rank) => ({
-    ...offer(`${digits}${unit}`, 'unit', rank),
+function suggestQuantities(quantity: QuantityType, defaultValue: unknown, prefix: string): readonly Suggestion[] {
+  const digits = /^\d+/.exec(prefix)?.[0]
+  if (digits === undefined)
+    return typeof defaultValue === 'string' ? [suggest(defaultValue, 'value', 0, 'default')] : []
+  return listAcceptedUnits(quantity).map((unit, rank) => ({
+    ...suggest(`${digits}${unit}`, 'unit', rank),
     detail: unitNames[unit] ?? unit,
   }))
 }
 
 /** Texts and numbers: the few words that Cassandra takes of some, the default of the others. */
-function textOffers({ key, typed }: ValuePlace, found: FoundProperty): readonly Offer[] {
-  const fallback = found.property.default
-  if (key === 'selected_format') return wordOffers(['big', 'bti'], fallback)
-  if (key === 'require_client_auth') return wordOffers(['true', 'false'], undefined)
-  if (typeof fallback === 'object' || fallback === undefined || fallback === '') return []
-  if (typed !== '' || found.renamed || sayDefault(found, key) === undefined) return []
-  return [offer(String(fallback), 'value', 0, 'default')]
+function suggestScalars({ key, prefix }: ValueContext, definition: ResolvedProperty): readonly Suggestion[] {
+  const defaultValue = definition.property.default
+  if (key === 'selected_format') return suggestKeywords(['big', 'bti'], defaultValue)
+  if (key === 'require_client_auth') return suggestKeywords(['true', 'false'], undefined)
+  if (typeof defaultValue === 'object' || defaultValue === undefined || defaultValue === '') return []
+  if (prefix !== '' || definition.renamed || describeSettingDefault(definition, key) === undefined) return []
+  return [suggest(String(defaultValue), 'value', 0, 'default')]
 }
 
 const unitNames: { readonly [unit: string]: string } = {
@@ -130,45 +138,48 @@ const unitNames: { readonly [unit: string]: string } = {
   'B/s': 'bytes a second',
 }
 
-function classesFor(line: ReleaseLine, key: string): readonly string[] {
-  const { bundled } = catalogueOf(line)
+function listClassesForKey(series: VersionSeries, key: string): readonly string[] {
+  const { bundled } = getSettingsCatalog(series)
   if (key === 'configurations') return (bundled.Memtable$Factory ?? []).map(name => name.replace(/\$?Factory$/, ''))
-  if (key === 'default_compaction') return compactionStrategiesOf(line)
-  return offeredClasses(line, key)
+  if (key === 'default_compaction') return listCompactionStrategies(series)
+  return listSuggestedClasses(series, key)
 }
 
 /** Names of the workspace, for the keys that take such; undefined for others. */
-function namesFor(snapshot: Snapshot, path: string, key: string): readonly Offer[] | undefined {
-  const owners = nodesOfFile(snapshot, path)
+function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): readonly Suggestion[] | undefined {
+  const owners = findFileOwners(snapshot, path)
   switch (key) {
     case 'hinted_handoff_disabled_datacenters':
     case 'ignore_dcs':
-      return clustersFor(snapshot, path).flatMap(cluster =>
-        cluster.datacenters.map(({ name }, rank) => offer(name, 'name', rank, `datacenter of ${cluster.name}`)),
+      return findCandidateClusters(snapshot, path).flatMap(cluster =>
+        cluster.datacenters.map(({ name }, rank) => suggest(name, 'name', rank, `datacenter of ${cluster.name}`)),
       )
     case 'cluster_name': {
-      const others = snapshot.nodes.filter(node => !owners?.nodes.includes(node))
-      const names = new Set(others.flatMap(node => knownValue(node.clusterName) ?? []))
+      const otherNodes = snapshot.nodes.filter(node => !owners?.nodes.includes(node))
+      const names = new Set(otherNodes.flatMap(node => knownValue(node.clusterName) ?? []))
       return names.size > 0
-        ? [...names].map((name, rank) => offer(name, 'name', rank, 'as other nodes have it'))
+        ? [...names].map((name, rank) => suggest(name, 'name', rank, 'as other nodes have it'))
         : undefined
     }
     case 'seeds':
-      return clustersFor(snapshot, path)
+      return findCandidateClusters(snapshot, path)
         .flatMap(cluster => cluster.nodes)
         .flatMap((node, rank) => {
-          const address = addressOf(node)
-          return address === undefined ? [] : [offer(address, 'name', rank, `${node.name} · ${whereabouts(node)}`)]
+          const address = findNodeAddress(node)
+          return address === undefined
+            ? []
+            : [suggest(address, 'name', rank, `${node.name} · ${describeNodeLocation(node)}`)]
         })
     case 'listen_address':
     case 'broadcast_address':
     case 'rpc_address':
     case 'broadcast_rpc_address': {
       const addresses = new Set(
-        owners?.nodes.filter(({ counted }) => counted).flatMap(node => node.knownAs.map(address => String(address))) ??
-          [],
+        owners?.nodes
+          .filter(({ counted }) => counted)
+          .flatMap(node => node.knownAddresses.map(address => String(address))) ?? [],
       )
-      return [...addresses].map((address, rank) => offer(address, 'name', rank, owners!.nodes[0]!.name))
+      return [...addresses].map((address, rank) => suggest(address, 'name', rank, owners!.nodes[0]!.name))
     }
     default:
       return undefined
@@ -176,31 +187,31 @@ function namesFor(snapshot: Snapshot, path: string, key: string): readonly Offer
 }
 
 /** Its own cluster; of a node that stands alone, as before it has seeds, all that bear its cluster's name, else all. */
-function clustersFor(snapshot: Snapshot, path: string): readonly Cluster[] {
-  const owners = nodesOfFile(snapshot, path)
-  const own = owners?.cluster
-  if (own && own.nodes.length > 1) return [own]
+function findCandidateClusters(snapshot: Snapshot, path: string): readonly Cluster[] {
+  const owners = findFileOwners(snapshot, path)
+  const ownCluster = owners?.cluster
+  if (ownCluster && ownCluster.nodes.length > 1) return [ownCluster]
   const name = owners?.nodes[0] && knownValue(owners.nodes[0].clusterName)
-  const named = snapshot.clusters.filter(
+  const sameName = snapshot.clusters.filter(
     cluster => name !== undefined && cluster.nodes.some(node => knownValue(node.clusterName) === name),
   )
-  return named.length > 0 ? named : snapshot.clusters
+  return sameName.length > 0 ? sameName : snapshot.clusters
 }
 
-function addressOf(node: Node): string | undefined {
-  return knownValue(node.addresses.effectiveBroadcast) ?? node.knownAs[0]
+function findNodeAddress(node: Node): string | undefined {
+  return knownValue(node.addresses.effectiveBroadcast) ?? node.knownAddresses[0]
 }
 
 /**
  * Two nodes of each datacenter, in different racks where there are several; with commas. Examples where nothing is
  * known.
  */
-export function suggestedSeeds(snapshot: Snapshot, path: string): string {
-  const [cluster] = [...clustersFor(snapshot, path)].sort((a, b) => b.nodes.length - a.nodes.length)
+export function suggestSeedList(snapshot: Snapshot, path: string): string {
+  const [cluster] = [...findCandidateClusters(snapshot, path)].sort((a, b) => b.nodes.length - a.nodes.length)
   const seeds = (cluster?.datacenters ?? []).flatMap(({ racks, nodes }) => {
     const [first, second] = racks
     const chosen = first && second ? [first.nodes[0]!, second.nodes[0]!] : nodes.slice(0, 2)
-    return chosen.flatMap(node => addressOf(node) ?? [])
+    return chosen.flatMap(node => findNodeAddress(node) ?? [])
   })
   return seeds.length > 0 ? seeds.join(',') : '10.0.0.1,10.0.0.2'
 }

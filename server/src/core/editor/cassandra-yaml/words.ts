@@ -1,33 +1,35 @@
 /** How the editor says types, defaults and values of settings: with units, and without secrets. */
 
-import { type QuantityKind, quantityType, unitsOf } from '../../catalog/quantity.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { enumOf, type FoundProperty, type PlainValue } from '../../catalog/settings-catalogue.ts'
+import { findQuantityType, listAcceptedUnits, type QuantityKind } from '../../catalog/quantity.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { type CatalogValue, findEnumConstants, type ResolvedProperty } from '../../catalog/settings-catalogue.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { sayBytes, trimNumber } from '../../format/words.ts'
-import { withoutSecrets } from '../../source/hidden-secret.ts'
+import { formatBytes, formatDecimal } from '../../format/words.ts'
+import { redactLine } from '../../source/hidden-secret.ts'
 import {
-  type PlainUnit,
-  unitOfConverter,
-  unitOfOldName,
+  findConverterUnit,
+  findLegacyUnit,
+  type ImpliedUnit,
 } from '../../validation/cassandra-yaml/load/convert-old-name.ts'
 import type { SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
 
-const unitWords: { readonly [unit: string]: string } = { ms: 'milliseconds', s: 'seconds', m: 'minutes', B: 'bytes' }
+const unitNames: { readonly [unit: string]: string } = { ms: 'milliseconds', s: 'seconds', m: 'minutes', B: 'bytes' }
 
 /** `duration (ms, s, m, h, d)`, `one of all, dc, none`, `whole number, in milliseconds`. */
-export function typeWords(line: ReleaseLine, found: FoundProperty): string {
-  const { of } = found
+export function describeSettingType(series: VersionSeries, definition: ResolvedProperty): string {
+  const { of } = definition
   // The old form of a value under the same name: a number still counts.
-  const both =
-    found.renamed?.by === found.name && found.type === 'String' ? quantityType(found.property.type) : undefined
-  if (both) return `duration (${unitsOf(both).join(', ')}), or a number of seconds`
-  const { type } = found
-  const quantity = quantityType(type)
+  const newQuantity =
+    definition.renamed?.by === definition.name && definition.type === 'String'
+      ? findQuantityType(definition.property.type)
+      : undefined
+  if (newQuantity) return `duration (${listAcceptedUnits(newQuantity).join(', ')}), or a number of seconds`
+  const { type } = definition
+  const quantity = findQuantityType(type)
   if (quantity)
-    return `${{ duration: 'duration', storage: 'size', rate: 'rate' }[quantity.kind]} (${unitsOf(quantity).join(', ')})`
-  const words = enumOf(line, type)
-  if (words) return `one of ${words.join(', ')}`
+    return `${{ duration: 'duration', storage: 'size', rate: 'rate' }[quantity.kind]} (${listAcceptedUnits(quantity).join(', ')})`
+  const constants = findEnumConstants(series, type)
+  if (constants) return `one of ${constants.join(', ')}`
   switch (type) {
     case 'boolean':
     case 'Boolean':
@@ -37,12 +39,12 @@ export function typeWords(line: ReleaseLine, found: FoundProperty): string {
     case 'long':
     case 'Long':
     case 'OptionaldPositiveInt':
-      return `whole number${inUnit(found)}`
+      return `whole number${formatUnitSuffix(definition)}`
     case 'double':
     case 'Double':
     case 'float':
     case 'Float':
-      return `number${inUnit(found)}`
+      return `number${formatUnitSuffix(definition)}`
     case 'String':
     case 'StringRetryStrategy':
       return 'text'
@@ -53,90 +55,95 @@ export function typeWords(line: ReleaseLine, found: FoundProperty): string {
       return 'list of subnets'
   }
   if (type.endsWith('[]') || type === 'List' || type === 'Set') {
-    const items = of?.[0] ? enumOf(line, of[0]) : undefined
+    const items = of?.[0] ? findEnumConstants(series, of[0]) : undefined
     return items ? `list of ${items.join(', ')}` : 'list'
   }
   return 'block of options'
 }
 
 /** The unit that a plain number under an old name has. */
-function oldUnit(found: FoundProperty): PlainUnit | undefined {
-  return found.renamed ? unitOfConverter(found) : unitOfOldName(found.name)
+function oldUnit(definition: ResolvedProperty): ImpliedUnit | undefined {
+  return definition.renamed ? findConverterUnit(definition) : findLegacyUnit(definition.name)
 }
 
-function inUnit(found: FoundProperty): string {
-  const unit = oldUnit(found)?.unit
-  return unit === undefined ? '' : `, in ${unitWords[unit] ?? unit}`
+function formatUnitSuffix(definition: ResolvedProperty): string {
+  const unit = oldUnit(definition)?.unit
+  return unit === undefined ? '' : `, in ${unitNames[unit] ?? unit}`
 }
 
 /** What a number of a setting counts, when it is no plain number. */
-export function kindOf(found: FoundProperty): QuantityKind | undefined {
-  return quantityType(found.type)?.kind ?? oldUnit(found)?.kind
+export function getQuantityKind(definition: ResolvedProperty): QuantityKind | undefined {
+  return findQuantityType(definition.type)?.kind ?? oldUnit(definition)?.kind
 }
 
 /** Milliseconds, bytes or bytes a second of a number under an old name: `10800000` of `max_hint_window_in_ms`. */
-export function amountOfNumber(found: FoundProperty, number: number): number | undefined {
-  const unit = oldUnit(found)
+export function convertLegacyNumber(definition: ResolvedProperty, number: number): number | undefined {
+  const unit = oldUnit(definition)
   return unit && number * unit.amount
 }
 
 /** Milliseconds, bytes or bytes a second, for people: `3 h`, `8 GiB`, `25 MB/s (200 Mbit/s)`. */
-export function sayAmount(amount: number, kind: QuantityKind): string {
+export function formatAmount(amount: number, kind: QuantityKind): string {
   if (amount === 0) return '0'
   if (kind === 'duration') return formatDuration(amount)
-  if (kind === 'storage') return sayBytes(amount)
+  if (kind === 'storage') return formatBytes(amount)
   if (amount >= 1048576 && amount % 1048576 === 0) return `${amount / 1048576} MiB/s`
   return amount >= 125000
-    ? `${trimNumber(amount / 1e6)} MB/s (${trimNumber(amount / 125000)} Mbit/s)`
-    : `${sayBytes(amount)}/s`
+    ? `${formatDecimal(amount / 1e6)} MB/s (${formatDecimal(amount / 125000)} Mbit/s)`
+    : `${formatBytes(amount)}/s`
 }
 
-const secretKey =
+const secretKeyPattern =
   /p{1,4}a{0,4}s{1,6}w|pwd|pass?phrase|secret|priv\w{0,20}key(?!_alias)|credentials?$|(?:api|access|auth)_?key/i
 
 /** Whether the value of a key must not be shown; errs on the side of hiding. */
-export function isSecret(key: string): boolean {
-  return secretKey.test(key) && !/_(?:file|validity|interval|entries|enabled|size)$/.test(key)
+export function isSecretSetting(key: string): boolean {
+  return secretKeyPattern.test(key) && !/_(?:file|validity|interval|entries|enabled|size)$/.test(key)
 }
 
-const longest = 60
+const maxValueLength = 60
 
 /** A value as a hover shows it; undefined for blocks, long texts and secrets. */
-export function sayValue(value: SettingValue, key: string, kind: QuantityKind | undefined): string | undefined {
-  if (isSecret(key)) return undefined
-  if (typeof value === 'number' && kind !== undefined) return sayAmount(value, kind)
-  const text = textOf(value)
+export function formatSettingValue(
+  value: SettingValue,
+  key: string,
+  kind: QuantityKind | undefined,
+): string | undefined {
+  if (isSecretSetting(key)) return undefined
+  if (typeof value === 'number' && kind !== undefined) return formatAmount(value, kind)
+  const text = stringifyValue(value)
   if (text === undefined) return undefined
-  const shown = withoutSecrets(`${key}: ${text}`).slice(key.length + 2)
-  return shown === '' ? 'empty' : cut(shown)
+  const redacted = redactLine(`${key}: ${text}`).slice(key.length + 2)
+  return redacted === '' ? 'empty' : truncate(redacted)
 }
 
 /** Of a list its items, of a block the class that it names; undefined for other blocks, and for lists of blocks. */
-function textOf(value: SettingValue): string | undefined {
+function stringifyValue(value: SettingValue): string | undefined {
   if (typeof value !== 'object') return String(value)
   if (Array.isArray(value))
     return value.some(item => typeof item === 'object') ? undefined : value.map(String).join(', ')
-  const named = (value as { readonly [key: string]: SettingValue }).class_name
-  return typeof named === 'string' ? named : undefined
+  const className = (value as { readonly [key: string]: SettingValue }).class_name
+  return typeof className === 'string' ? className : undefined
 }
 
 /** The release's own default: code, or words. Undefined when it has none. */
-export function sayDefault(found: FoundProperty, key: string): string | undefined {
-  const value = found.property.default as PlainValue | undefined
+export function describeSettingDefault(definition: ResolvedProperty, key: string): string | undefined {
+  const value = definition.property.default as CatalogValue | undefined
   if (value === undefined || value === null) return undefined
-  if (isSecret(key)) return 'set by the release'
-  if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : `\`${cut(value.map(String).join(', '))}\``
+  if (isSecretSetting(key)) return 'set by the release'
+  if (Array.isArray(value))
+    return value.length === 0 ? 'an empty list' : `\`${truncate(value.map(String).join(', '))}\``
   if (typeof value === 'object') return undefined
   if (value === '') return 'empty'
-  const own = `\`${cut(String(value))}\``
-  if (found.renamed && found.renamed.by !== key)
-    return found.renamed.converter === 'IDENTITY' ? own : `${own} of \`${found.name}\``
-  const amount = typeof value === 'number' ? amountOfNumber(found, value) : undefined
-  const kind = kindOf(found)
-  const said = amount !== undefined && kind ? sayAmount(amount, kind) : undefined
-  return said === undefined ? own : `${own} (${said})`
+  const literal = `\`${truncate(String(value))}\``
+  if (definition.renamed && definition.renamed.by !== key)
+    return definition.renamed.converter === 'IDENTITY' ? literal : `${literal} of \`${definition.name}\``
+  const amount = typeof value === 'number' ? convertLegacyNumber(definition, value) : undefined
+  const kind = getQuantityKind(definition)
+  const readable = amount !== undefined && kind ? formatAmount(amount, kind) : undefined
+  return readable === undefined ? literal : `${literal} (${readable})`
 }
 
-function cut(text: string): string {
-  return text.length > longest ? `${text.slice(0, longest - 1)}…` : text
+function truncate(text: string): string {
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength - 1)}…` : text
 }

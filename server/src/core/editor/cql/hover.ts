@@ -1,17 +1,17 @@
 /** Hovers of CQL that no name has: a consistency level, a replication factor. */
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { isConsistencyLevel, quorumOf } from '../../analysis/requests/consistency-level.ts'
-import { boldName } from '../../format/names-as-data.ts'
-import { count } from '../../format/words.ts'
-import { levelLines } from '../../reports/keyspace-hover.ts'
+import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { formatBold } from '../../format/names-as-data.ts'
+import { pluralize } from '../../format/words.ts'
+import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
 import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { keyspaceAt, statementAt } from './places.ts'
-import { tableHoverAt, wordHoverIn } from './word-hover.ts'
+import { findKeyspaceAtOffset, findStatementAtOffset } from './places.ts'
+import { getCqlPropertyHover, getTableHover } from './word-hover.ts'
 
 /** After org.apache.cassandra.db.ConsistencyLevel. */
-const meanings: { readonly [L in ConsistencyLevel]: string } = {
+const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {
   ANY: 'A write is taken when any node has it, be it only as a hint. No read has this level.',
   ONE: 'One replica, wherever it is.',
   TWO: 'Two replicas, wherever they are.',
@@ -27,47 +27,52 @@ const meanings: { readonly [L in ConsistencyLevel]: string } = {
 }
 
 /** Keyspaces that a level is explained with. */
-const shown = 6
+const maxListedKeyspaces = 6
 
-export function levelMarkdown({ keyspaces }: Snapshot, level: ConsistencyLevel): string {
-  const own = keyspaces.filter(({ isSystem }) => !isSystem)
-  const lines = own.slice(0, shown).flatMap(keyspace => {
-    const said = levelLines(keyspace, level)
-    return said.length > 0 ? [`- ${boldName(keyspace.name)}: ${said.join('; ')}`] : []
+export function renderConsistencyLevelHover({ keyspaces }: Snapshot, level: ConsistencyLevel): string {
+  const userKeyspaces = keyspaces.filter(({ isSystem }) => !isSystem)
+  const lines = userKeyspaces.slice(0, maxListedKeyspaces).flatMap(keyspace => {
+    const details = describeLevelRequirements(keyspace, level)
+    return details.length > 0 ? [`- ${formatBold(keyspace.name)}: ${details.join('; ')}`] : []
   })
-  return [`**${level}**`, meanings[level], lines.join('\n')].filter(Boolean).join('\n\n')
+  return [`**${level}**`, levelDescriptions[level], lines.join('\n')].filter(Boolean).join('\n\n')
 }
 
-export function cqlHoverAt(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
-  const statement = statementAt(parsed, offset) ?? statementAt(parsed, offset - 1)
-  const holds = ({ start, end }: { readonly start: number; readonly end: number }) => start <= offset && offset <= end
+export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
+  const statement = findStatementAtOffset(parsed, offset) ?? findStatementAtOffset(parsed, offset - 1)
+  const touchesOffset = ({ start, end }: { readonly start: number; readonly end: number }) =>
+    start <= offset && offset <= end
   if (statement?.kind === 'cqlsh') {
     const { level } = statement
-    if (!level || !holds(level.span) || !isConsistencyLevel(level.value)) return undefined
-    return { span: level.span, markdown: levelMarkdown(snapshot, level.value) }
+    if (!level || !touchesOffset(level.span) || !isConsistencyLevel(level.value)) return undefined
+    return { span: level.span, markdown: renderConsistencyLevelHover(snapshot, level.value) }
   }
-  const word = tableHoverAt(snapshot, parsed, offset) ?? (statement && wordHoverIn(statement, offset))
-  if (word) return word
+  const wordHover = getTableHover(snapshot, parsed, offset) ?? (statement && getCqlPropertyHover(statement, offset))
+  if (wordHover) return wordHover
   if (statement?.kind !== 'create-keyspace' && statement?.kind !== 'alter-keyspace') return undefined
   const entries = statement.properties.flatMap(({ name, value }) =>
     name.value === 'replication' && value?.kind === 'map' ? value.entries : [],
   )
-  const entry = entries.find(({ value }) => value && holds(value.span))
-  const markdown = entry && factorMarkdown(snapshot, parsed, entry)
+  const entry = entries.find(({ value }) => value && touchesOffset(value.span))
+  const markdown = entry && renderReplicationFactorHover(snapshot, parsed, entry)
   return markdown === undefined ? undefined : { span: entry!.value!.span, markdown }
 }
 
-function factorMarkdown(snapshot: Snapshot, { file }: ParsedCql, { key, value }: CqlMapEntry): string | undefined {
-  const factor = /^\d{1,4}$/.test(value?.text ?? '') ? Number(value!.text) : 0
-  if (factor === 0 || key.placeholder) return undefined
-  const cluster = keyspaceAt(snapshot, file.path, key.span.start)?.cluster
+function renderReplicationFactorHover(
+  snapshot: Snapshot,
+  { file }: ParsedCql,
+  { key, value }: CqlMapEntry,
+): string | undefined {
+  const rf = /^\d{1,4}$/.test(value?.text ?? '') ? Number(value!.text) : 0
+  if (rf === 0 || key.placeholder) return undefined
+  const cluster = findKeyspaceAtOffset(snapshot, file.path, key.span.start)?.cluster
   const datacenter = cluster?.datacenters.find(({ name }) => name === key.text)
-  const quorum = quorumOf(factor)
-  const copies = `**${count(factor, 'copy', 'copies')}** of each row`
-  const nodes = datacenter && count(datacenter.nodes.length, 'node')
-  const racks = datacenter && count(datacenter.racks.length, 'rack')
+  const quorum = computeQuorum(rf)
+  const replicas = `**${pluralize(rf, 'copy', 'copies')}** of each row`
+  const nodes = datacenter && pluralize(datacenter.nodes.length, 'node')
+  const racks = datacenter && pluralize(datacenter.racks.length, 'rack')
   return [
-    datacenter ? `${copies} in ${boldName(datacenter.name)}, on ${nodes} in ${racks}` : copies,
-    `A quorum of them is ${quorum}: ${factor - quorum} may be down.`,
+    datacenter ? `${replicas} in ${formatBold(datacenter.name)}, on ${nodes} in ${racks}` : replicas,
+    `A quorum of them is ${quorum}: ${rf - quorum} may be down.`,
   ].join('\n\n')
 }

@@ -1,27 +1,27 @@
 /** After a replication map: its sum and the quorum, `RF 6 = 3 + 3, quorum 4`. */
 
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
 import { knownValue } from '../../source/fact.ts'
-import { propertyOf } from '../../validation/cql/replication-map.ts'
+import { findCqlProperty } from '../../validation/cql/replication-map.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { InlayHint } from '../editor-types.ts'
-import { cqlAt } from './places.ts'
+import { findCqlFile } from './places.ts'
 
 /** Hints for the final replication of each keyspace that the file makes. */
-export function cqlInlayHintsOf(snapshot: Snapshot, path: string): readonly InlayHint[] {
-  if (!cqlAt(snapshot, path)) return []
+export function getCqlInlayHints(snapshot: Snapshot, path: string): readonly InlayHint[] {
+  if (!findCqlFile(snapshot, path)) return []
   const hints: InlayHint[] = []
   for (const keyspace of snapshot.keyspaces) {
-    const made = keyspace.statements.find(
+    const definition = keyspace.statements.find(
       ({ statement }) => statement.span === keyspace.statement && statement.span.file.path === path,
     )
-    const map = made && propertyOf(made.statement.properties, 'replication')?.value
-    const text = replicationSum(keyspace)
-    if (!map || !text || hints.some(({ at }) => at.end === map.span.end)) continue
-    const at = { file: map.span.file, start: map.span.end, end: map.span.end }
+    const map = definition && findCqlProperty(definition.statement.properties, 'replication')?.value
+    const text = formatReplicationSummary(keyspace)
+    if (!map || !text || hints.some(({ span }) => span.end === map.span.end)) continue
+    const span = { file: map.span.file, start: map.span.end, end: map.span.end }
     hints.push({
-      at,
+      span,
       side: 'after',
       text,
       tooltip: `Copies of each row of \`${keyspace.name}\` in all datacenters, and how many of them QUORUM asks for.`,
@@ -31,18 +31,18 @@ export function cqlInlayHintsOf(snapshot: Snapshot, path: string): readonly Inla
 }
 
 /** `RF 6 = 3 + 3, quorum 4`; undefined where a factor is unknown. */
-export function replicationSum(keyspace: Keyspace): string | undefined {
+export function formatReplicationSummary(keyspace: Keyspace): string | undefined {
   const { replication } = keyspace
   const factors =
     replication.kind === 'simple'
-      ? [knownValue(replication.factor)?.total]
-      : [...(factorsOf(keyspace)?.values() ?? [])].map(({ total }) => total)
+      ? [knownValue(replication.rf)?.total]
+      : [...(getReplicationFactors(keyspace)?.values() ?? [])].map(({ total }) => total)
   if (factors.length === 0) return undefined
   let sum = 0
-  for (const factor of factors) {
-    if (factor === undefined) return undefined
-    sum += factor
+  for (const rf of factors) {
+    if (rf === undefined) return undefined
+    sum += rf
   }
-  const parts = factors.length > 1 ? ` = ${factors.join(' + ')}` : ''
-  return `RF ${sum}${parts}, quorum ${Math.floor(sum / 2) + 1}`
+  const breakdown = factors.length > 1 ? ` = ${factors.join(' + ')}` : ''
+  return `RF ${sum}${breakdown}, quorum ${Math.floor(sum / 2) + 1}`
 }

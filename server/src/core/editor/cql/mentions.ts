@@ -3,68 +3,69 @@
  * references and rename.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { type Located, type Span, spanOf } from '../../source/span.ts'
+import { memoize } from '../../cache/memo.ts'
+import { createSpan, type Located, type Span } from '../../source/span.ts'
 import type { CqlMap, CqlName, CqlProperty, CqlStatement, ParsedCql } from '../../syntax/cql/file.ts'
-import { bareSpan } from './places.ts'
+import { getUnquotedSpan } from './places.ts'
 
-export interface CqlMention {
+export interface CqlOccurrence {
   readonly kind: 'keyspace' | 'datacenter'
   readonly name: string
   /** The name alone. */
   readonly span: Span
   /** CREATE KEYSPACE; a datacenter is defined elsewhere. */
-  readonly defines: boolean
+  readonly isDefinition: boolean
 }
 
 /** In the order of the file. */
-export const cqlMentionsOf = memo((parsed: ParsedCql): readonly CqlMention[] => {
-  const found: CqlMention[] = []
-  for (const statement of parsed.statements) addMentionsIn(statement, found)
-  return found
+export const getCqlOccurrences = memoize((parsed: ParsedCql): readonly CqlOccurrence[] => {
+  const occurrences: CqlOccurrence[] = []
+  for (const statement of parsed.statements) collectOccurrences(statement, occurrences)
+  return occurrences
 })
 
-function addMentionsIn(statement: CqlStatement, found: CqlMention[]): void {
+function collectOccurrences(statement: CqlStatement, occurrences: CqlOccurrence[]): void {
   switch (statement.kind) {
     case 'create-keyspace':
     case 'alter-keyspace':
-      addKeyspace(statement.name, statement.kind === 'create-keyspace', found)
+      addKeyspace(statement.name, statement.kind === 'create-keyspace', occurrences)
       // One by one: a hostile map has more datacenters than a call takes arguments.
-      for (const map of replicationMaps(statement.properties))
-        for (const mention of datacentersIn(map)) found.push(mention)
+      for (const map of listReplicationMaps(statement.properties))
+        for (const occurrence of listDatacenterOccurrences(map)) occurrences.push(occurrence)
       break
     case 'drop-keyspace':
     case 'use':
-      addKeyspace(statement.name, false, found)
+      addKeyspace(statement.name, false, occurrences)
       break
     case 'create-role':
     case 'alter-role':
       if (statement.datacenters !== undefined && statement.datacenters !== 'all')
-        for (const datacenter of statement.datacenters) found.push(datacenterInQuotes(datacenter))
+        for (const datacenter of statement.datacenters) occurrences.push(toDatacenterOccurrence(datacenter))
       break
     default:
-      if ('keyspace' in statement) addKeyspace(statement.keyspace, false, found)
+      if ('keyspace' in statement) addKeyspace(statement.keyspace, false, occurrences)
   }
 }
 
-function addKeyspace(name: CqlName | undefined, defines: boolean, found: CqlMention[]): void {
-  if (name && !name.placeholder) found.push({ kind: 'keyspace', name: name.text, span: bareSpan(name), defines })
+function addKeyspace(name: CqlName | undefined, isDefinition: boolean, occurrences: CqlOccurrence[]): void {
+  if (name && !name.placeholder)
+    occurrences.push({ kind: 'keyspace', name: name.text, span: getUnquotedSpan(name), isDefinition })
 }
 
-function datacenterInQuotes({ value, span: { file, start, end } }: Located<string>): CqlMention {
-  return { kind: 'datacenter', name: value, span: spanOf(file, start + 1, end - 1), defines: false }
+function toDatacenterOccurrence({ value, span: { file, start, end } }: Located<string>): CqlOccurrence {
+  return { kind: 'datacenter', name: value, span: createSpan(file, start + 1, end - 1), isDefinition: false }
 }
 
-function replicationMaps(properties: readonly CqlProperty[]): readonly CqlMap[] {
+function listReplicationMaps(properties: readonly CqlProperty[]): readonly CqlMap[] {
   return properties.flatMap(({ name, value }) => (name.value === 'replication' && value?.kind === 'map' ? value : []))
 }
 
-function datacentersIn({ entries }: CqlMap): readonly CqlMention[] {
+function listDatacenterOccurrences({ entries }: CqlMap): readonly CqlOccurrence[] {
   const strategy = entries.findLast(({ key }) => key.text === 'class')?.value?.text ?? ''
   if (!strategy.endsWith('NetworkTopologyStrategy')) return []
   return entries.flatMap(({ key }) =>
     key.text === 'class' || key.text === 'replication_factor' || key.placeholder || !key.isString
       ? []
-      : { kind: 'datacenter', name: key.text, span: bareSpan(key), defines: false },
+      : { kind: 'datacenter', name: key.text, span: getUnquotedSpan(key), isDefinition: false },
   )
 }

@@ -1,59 +1,76 @@
 /** Words that a statement may go on with: what is created or dropped, tables of the workspace, types of columns. */
-import { cqlWords, nameInCql } from '../../catalog/cql-words.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { formatCqlIdentifier, getCqlKeywords } from '../../catalog/cql-words.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 
-type Offer = Omit<CompletionItem, 'replace'>
+type Suggestion = Omit<CompletionItem, 'replace'>
 
-const things = ['KEYSPACE', 'TABLE', 'TYPE', 'INDEX', 'MATERIALIZED VIEW', 'ROLE', 'FUNCTION', 'AGGREGATE', 'TRIGGER']
+const objectTypes = [
+  'KEYSPACE',
+  'TABLE',
+  'TYPE',
+  'INDEX',
+  'MATERIALIZED VIEW',
+  'ROLE',
+  'FUNCTION',
+  'AGGREGATE',
+  'TRIGGER',
+]
 /** ALTER changes the others not at all. */
-const changeable = new Set(['KEYSPACE', 'TABLE', 'TYPE', 'MATERIALIZED VIEW', 'ROLE'])
-const collections = ['list', 'set', 'map', 'tuple', 'frozen']
+const alterableTypes = new Set(['KEYSPACE', 'TABLE', 'TYPE', 'MATERIALIZED VIEW', 'ROLE'])
+const collectionTypes = ['list', 'set', 'map', 'tuple', 'frozen']
 
 /** `tokens`: the statement before the word at the cursor. */
-export function namesToWrite(snapshot: Snapshot, line: ReleaseLine, tokens: readonly CqlToken[]): readonly Offer[] {
+export function suggestNextCqlWords(
+  snapshot: Snapshot,
+  series: VersionSeries,
+  tokens: readonly CqlToken[],
+): readonly Suggestion[] {
   const last = tokens.at(-1)
   if (!last) return []
   const verb = tokens[0]!.text
   if (tokens.length === 1 && /^(?:create|alter|drop)$/.test(verb))
-    return things
-      .filter(thing => verb !== 'alter' || changeable.has(thing))
-      .map((thing, rank) => ({ label: thing, kind: 'keyword', insertText: `${thing} `, rank }))
-  if (last.text === '.') return tablesOf(snapshot, tokens.at(-2)?.text)
-  if (namesTable(tokens)) return tablesOf(snapshot, undefined)
-  return verb === 'create' && /^(?:table|columnfamily)$/.test(tokens[1]?.text ?? '') && awaitsType(tokens)
-    ? typesOf(line)
+    return objectTypes
+      .filter(objectType => verb !== 'alter' || alterableTypes.has(objectType))
+      .map((objectType, rank) => ({ label: objectType, kind: 'keyword', insertText: `${objectType} `, rank }))
+  if (last.text === '.') return suggestTables(snapshot, tokens.at(-2)?.text)
+  if (expectsTableName(tokens)) return suggestTables(snapshot, undefined)
+  return verb === 'create' && /^(?:table|columnfamily)$/.test(tokens[1]?.text ?? '') && expectsType(tokens)
+    ? suggestTypes(series)
     : []
 }
 
-function namesTable(tokens: readonly CqlToken[]): boolean {
-  const words = tokens
+function expectsTableName(tokens: readonly CqlToken[]): boolean {
+  const start = tokens
     .slice(0, 4)
     .map(({ text }) => text)
     .join(' ')
-  if (/^(?:alter table|drop table)(?: if exists)?$/.test(words) || /^(?:truncate(?: table)?|update)$/.test(words))
+  if (/^(?:alter table|drop table)(?: if exists)?$/.test(start) || /^(?:truncate(?: table)?|update)$/.test(start))
     return true
   const last = tokens.at(-1)!
   return last.kind === 'word' && /^(?:from|into)$/.test(last.text) && /^(?:select|delete|insert)$/.test(tokens[0]!.text)
 }
 
 /** Of one keyspace, or of all with its name before them. */
-function tablesOf({ keyspaces }: Snapshot, keyspace: string | undefined): readonly Offer[] {
+function suggestTables({ keyspaces }: Snapshot, keyspace: string | undefined): readonly Suggestion[] {
   const names = keyspaces
     .filter(({ name }) => keyspace === undefined || name === keyspace)
     .flatMap(({ name, tables }) =>
-      tables.map(table => (keyspace === undefined ? `${nameInCql(name)}.` : '') + nameInCql(table.name.value)),
+      tables.map(
+        table =>
+          (keyspace === undefined ? `${formatCqlIdentifier(name)}.` : '') + formatCqlIdentifier(table.name.value),
+      ),
     )
   return [...new Set(names)].map(label => ({ label, kind: 'name', detail: 'table', insertText: label }))
 }
 
 /** Behind the name of a column, or inside of a collection. */
-function awaitsType(tokens: readonly CqlToken[]): boolean {
-  const count = (text: string) => tokens.filter(token => token.kind === 'symbol' && token.text === text).length
-  if (count('(') !== count(')') + 1) return false
-  if (count('<') > count('>')) return /^[<,]$/.test(tokens.at(-1)!.text)
+function expectsType(tokens: readonly CqlToken[]): boolean {
+  const countSymbol = (text: string) => tokens.filter(token => token.kind === 'symbol' && token.text === text).length
+  if (countSymbol('(') !== countSymbol(')') + 1) return false
+  if (countSymbol('<') > countSymbol('>')) return /^[<,]$/.test(tokens.at(-1)!.text)
   const [before, name] = tokens.slice(-2)
   return (
     /^[(,]$/.test(before?.text ?? '') &&
@@ -62,12 +79,14 @@ function awaitsType(tokens: readonly CqlToken[]): boolean {
   )
 }
 
-function typesOf(line: ReleaseLine): readonly Offer[] {
-  const native = [...cqlWords(line)].flatMap(([word, wordClass]) => (wordClass === 'native-type' ? word : []))
+function suggestTypes(series: VersionSeries): readonly Suggestion[] {
+  const nativeTypes = [...getCqlKeywords(series)].flatMap(([word, wordClass]) =>
+    wordClass === 'native-type' ? word : [],
+  )
   return [
-    ...native.map((label): Offer => ({ label, kind: 'value', detail: 'type', insertText: label, rank: 0 })),
-    ...collections.map(
-      (label): Offer => ({
+    ...nativeTypes.map((label): Suggestion => ({ label, kind: 'value', detail: 'type', insertText: label, rank: 0 })),
+    ...collectionTypes.map(
+      (label): Suggestion => ({
         label,
         kind: 'snippet',
         detail: 'of types',

@@ -1,6 +1,6 @@
 /** What stands at an offset of a CQL file: its statement, its keyspace, and the words before the cursor. */
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import {
   type CqlConstant,
   type CqlName,
@@ -10,42 +10,57 @@ import {
 } from '../../syntax/cql/file.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
-import { kindByName } from '../../syntax/file-kind.ts'
+import { detectFileKindByName } from '../../syntax/file-kind.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** The parsed file at a path, when it is CQL. */
-export function cqlAt(snapshot: Snapshot, path: string): ParsedCql | undefined {
-  const parsed = snapshot.fileAt(path)
-  if (parsed?.kind === 'unrecognised' && kindByName(path) === 'cql' && isBegun(parsed.file.text))
+export function findCqlFile(snapshot: Snapshot, path: string): ParsedCql | undefined {
+  const parsed = snapshot.findFile(path)
+  if (
+    parsed?.kind === 'unrecognised' &&
+    detectFileKindByName(path) === 'cql' &&
+    isPartialFirstStatement(parsed.file.text)
+  )
     return parseCql(parsed.file)
   return parsed?.kind === 'cql' ? parsed : undefined
 }
 
 /** The first statement of a new file, while nothing tells yet that it is of Cassandra. */
-function isBegun(text: string): boolean {
+function isPartialFirstStatement(text: string): boolean {
   const first = /^\s*([a-z]*)(?=\s|$)/i.exec(text.slice(0, 200))?.[1]?.toLowerCase()
-  return first !== undefined && text.length < 1000 && firstWords.some(word => word.startsWith(first))
+  return first !== undefined && text.length < 1000 && statementKeywords.some(word => word.startsWith(first))
 }
 
-const firstWords = ['create', 'alter', 'drop', 'use', 'consistency', 'select', 'insert', 'update', 'delete', 'truncate']
+const statementKeywords = [
+  'create',
+  'alter',
+  'drop',
+  'use',
+  'consistency',
+  'select',
+  'insert',
+  'update',
+  'delete',
+  'truncate',
+]
 
 /** The statement in which an offset lies; behind the `;` it lies in none. */
-export function statementAt(parsed: ParsedCql, offset: number): CqlStatement | undefined {
+export function findStatementAtOffset(parsed: ParsedCql, offset: number): CqlStatement | undefined {
   return parsed.statements.find(
     ({ span, closed }) => span.start <= offset && (closed ? offset < span.end : offset <= span.end),
   )
 }
 
 /** A name's place without its quotes. */
-export function bareSpan(name: CqlName | CqlConstant): Span {
+export function getUnquotedSpan(name: CqlName | CqlConstant): Span {
   const { file, start, end } = name.span
   const quote = file.text[start]
   const quoted = end - start >= 2 && (quote === "'" || quote === '"') && file.text[end - 1] === quote
-  return quoted ? spanOf(file, start + 1, end - 1) : name.span
+  return quoted ? createSpan(file, start + 1, end - 1) : name.span
 }
 
 /** The keyspace that a statement is about: its own, or its table's, or the one in use before it. */
-export function keyspaceNameOf(parsed: ParsedCql, statement: CqlStatement): string | undefined {
+export function resolveKeyspaceName(parsed: ParsedCql, statement: CqlStatement): string | undefined {
   switch (statement.kind) {
     case 'create-keyspace':
     case 'alter-keyspace':
@@ -55,19 +70,19 @@ export function keyspaceNameOf(parsed: ParsedCql, statement: CqlStatement): stri
     default: {
       if (!isTableStatement(statement)) return undefined
       if (statement.keyspace) return statement.keyspace.text
-      const before = parsed.statements.findLast(
-        other => other.kind === 'use' && other.span.start < statement.span.start,
+      const lastUse = parsed.statements.findLast(
+        candidate => candidate.kind === 'use' && candidate.span.start < statement.span.start,
       )
-      return before?.kind === 'use' ? before.name?.text : undefined
+      return lastUse?.kind === 'use' ? lastUse.name?.text : undefined
     }
   }
 }
 
 /** The keyspace of the model that the statement at an offset is about; of several clusters', the first. */
-export function keyspaceAt(snapshot: Snapshot, path: string, offset: number): Keyspace | undefined {
-  const parsed = cqlAt(snapshot, path)
-  const statement = parsed && statementAt(parsed, offset)
-  const name = statement && keyspaceNameOf(parsed, statement)
+export function findKeyspaceAtOffset(snapshot: Snapshot, path: string, offset: number): Keyspace | undefined {
+  const parsed = findCqlFile(snapshot, path)
+  const statement = parsed && findStatementAtOffset(parsed, offset)
+  const name = statement && resolveKeyspaceName(parsed, statement)
   if (name === undefined) return undefined
   return (
     snapshot.keyspaces.find(
@@ -77,18 +92,18 @@ export function keyspaceAt(snapshot: Snapshot, path: string, offset: number): Ke
 }
 
 /** Names of the datacenters that a file's keyspaces can be placed in: of their clusters, else of all clusters. */
-export function datacentersFor(snapshot: Snapshot, path: string): readonly string[] {
-  const own = new Set(
+export function listCandidateDatacenters(snapshot: Snapshot, path: string): readonly string[] {
+  const ownClusters = new Set(
     snapshot.keyspaces
       .filter(keyspace => keyspace.statement.file.path === path)
       .flatMap(keyspace => keyspace.cluster ?? []),
   )
-  const clusters = own.size > 0 ? [...own] : snapshot.clusters
+  const clusters = ownClusters.size > 0 ? [...ownClusters] : snapshot.clusters
   return [...new Set(clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string)))]
 }
 
 /** Tokens of the statement before the cursor, and the word that the cursor is in or behind. */
-export interface Cut {
+export interface StatementPrefix {
   readonly tokens: readonly CqlToken[]
   /** The unfinished word or text at the cursor; an empty place when there is none. */
   readonly word: Span
@@ -96,26 +111,30 @@ export interface Cut {
 }
 
 /** Cuts the text from the statement's beginning to the cursor. */
-export function cutAt(parsed: ParsedCql, offset: number): Cut {
+export function getStatementPrefix(parsed: ParsedCql, offset: number): StatementPrefix {
   const { file } = parsed
-  const statement = statementAt(parsed, offset)
-  let from = statement?.span.start ?? 0
-  if (!statement) for (const { span } of parsed.statements) if (span.end <= offset) from = Math.max(from, span.end)
-  const tokens = tokenizeCql(file.text, from, offset)
+  const statement = findStatementAtOffset(parsed, offset)
+  let start = statement?.span.start ?? 0
+  if (!statement) for (const { span } of parsed.statements) if (span.end <= offset) start = Math.max(start, span.end)
+  const tokens = tokenizeCql(file.text, start, offset)
   const last = tokens.at(-1)
   if (last?.kind === 'refused' && /^['"]$/.test(last.text)) {
-    const closing = /^[^'"\r\n,:}]*/.exec(file.text.slice(offset, offset + 200))![0]
-    return { tokens: tokens.slice(0, -1), word: spanOf(file, last.start + 1, offset + closing.length), inString: true }
+    const restOfString = /^[^'"\r\n,:}]*/.exec(file.text.slice(offset, offset + 200))![0]
+    return {
+      tokens: tokens.slice(0, -1),
+      word: createSpan(file, last.start + 1, offset + restOfString.length),
+      inString: true,
+    }
   }
   if (last && last.end === offset && (last.kind === 'word' || last.kind === 'integer')) {
     const rest = /^\w*/.exec(file.text.slice(offset, offset + 200))![0]
-    return { tokens: tokens.slice(0, -1), word: spanOf(file, last.start, offset + rest.length), inString: false }
+    return { tokens: tokens.slice(0, -1), word: createSpan(file, last.start, offset + rest.length), inString: false }
   }
-  return { tokens, word: spanOf(file, offset, offset), inString: false }
+  return { tokens, word: createSpan(file, offset, offset), inString: false }
 }
 
 /** Where in a map a cursor stands. */
-export interface MapPlace {
+export interface MapLiteralContext {
   /** The property whose map it is: `replication`, `compaction` … */
   readonly property: string
   readonly side: 'key' | 'value'
@@ -126,15 +145,17 @@ export interface MapPlace {
 }
 
 /** The map around the cursor, when it stands in one. */
-export function mapPlaceOf(tokens: readonly CqlToken[]): MapPlace | undefined {
-  const open = tokens.findLastIndex(token => token.kind === 'symbol' && (token.text === '{' || token.text === '}'))
-  if (open < 2 || tokens[open]!.text !== '{' || tokens[open - 1]!.text !== '=') return undefined
-  const property = tokens[open - 2]!
+export function findMapLiteralContext(tokens: readonly CqlToken[]): MapLiteralContext | undefined {
+  const braceIndex = tokens.findLastIndex(
+    token => token.kind === 'symbol' && (token.text === '{' || token.text === '}'),
+  )
+  if (braceIndex < 2 || tokens[braceIndex]!.text !== '{' || tokens[braceIndex - 1]!.text !== '=') return undefined
+  const property = tokens[braceIndex - 2]!
   if (property.kind !== 'word' && property.kind !== 'quoted-name') return undefined
   const entries = new Map<string, string>()
   let key: string | undefined
-  let side: MapPlace['side'] = 'key'
-  for (const token of tokens.slice(open + 1)) {
+  let side: MapLiteralContext['side'] = 'key'
+  for (const token of tokens.slice(braceIndex + 1)) {
     if (token.kind === 'symbol' && token.text === ':') side = 'value'
     else if (token.kind === 'symbol' && token.text === ',') {
       side = 'key'

@@ -2,28 +2,28 @@
  * What the words of keyspace, table and role statements are: keywords, keyspaces, tables, properties, datacenters,
  * numbers.
  */
-import { cqlWordClass } from '../../catalog/cql-words.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { spanOf } from '../../source/span.ts'
+import { classifyCqlWord } from '../../catalog/cql-words.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { createSpan } from '../../source/span.ts'
 import type { CqlStatement, ParsedCql } from '../../syntax/cql/file.ts'
 import { tokenizeCql } from '../../syntax/cql/lexer.ts'
 import type { SemanticToken, SemanticTokenKind } from '../editor-types.ts'
-import { cqlMentionsOf } from './mentions.ts'
+import { getCqlOccurrences } from './mentions.ts'
 
 /** In the order of the file; data statements are left to the grammar of the editor. */
-export function cqlSemanticTokens(parsed: ParsedCql, line: ReleaseLine): readonly SemanticToken[] {
-  const names = kindsOfNames(parsed)
+export function getCqlSemanticTokens(parsed: ParsedCql, series: VersionSeries): readonly SemanticToken[] {
+  const nameKinds = classifyNames(parsed)
   const tokens: SemanticToken[] = []
   for (const statement of parsed.statements)
     if (statement.kind !== 'other' && statement.kind !== 'broken')
-      for (const token of tokensIn(statement, names, line)) tokens.push(token)
+      for (const token of classifyStatement(statement, nameKinds, series)) tokens.push(token)
   return tokens
 }
 
 /** What the names of a file are, by the offset at which each begins, without its quotes or with them. */
-function kindsOfNames(parsed: ParsedCql): ReadonlyMap<number, SemanticTokenKind> {
+function classifyNames(parsed: ParsedCql): ReadonlyMap<number, SemanticTokenKind> {
   const kinds = new Map<number, SemanticTokenKind>()
-  for (const { kind, span } of cqlMentionsOf(parsed))
+  for (const { kind, span } of getCqlOccurrences(parsed))
     kinds.set(span.start, kind === 'keyspace' ? 'namespace' : 'enumMember')
   for (const statement of parsed.statements) {
     if ('properties' in statement) for (const { name } of statement.properties) kinds.set(name.span.start, 'property')
@@ -34,24 +34,24 @@ function kindsOfNames(parsed: ParsedCql): ReadonlyMap<number, SemanticTokenKind>
   return kinds
 }
 
-function* tokensIn(
+function* classifyStatement(
   { span }: CqlStatement,
-  names: ReadonlyMap<number, SemanticTokenKind>,
-  line: ReleaseLine,
+  nameKinds: ReadonlyMap<number, SemanticTokenKind>,
+  series: VersionSeries,
 ): Generator<SemanticToken> {
   for (const { kind, text, start, end } of tokenizeCql(span.file.text, span.start, span.end)) {
     const isQuoted = kind === 'string' || kind === 'quoted-name'
-    const said = names.get(start) ?? (isQuoted ? names.get(start + 1) : undefined)
-    const shown = said ?? kindOf(kind, text, line)
-    if (shown) yield { kind: shown, span: spanOf(span.file, start, end) }
+    const nameKind = nameKinds.get(start) ?? (isQuoted ? nameKinds.get(start + 1) : undefined)
+    const semanticKind = nameKind ?? classifyToken(kind, text, series)
+    if (semanticKind) yield { kind: semanticKind, span: createSpan(span.file, start, end) }
   }
 }
 
-function kindOf(kind: string, text: string, line: ReleaseLine): SemanticTokenKind | undefined {
+function classifyToken(kind: string, text: string, series: VersionSeries): SemanticTokenKind | undefined {
   if (kind === 'string') return 'string'
   if (kind === 'integer' || kind === 'float' || kind === 'duration') return 'number'
   if (kind !== 'word') return undefined
-  const wordClass = cqlWordClass(text, line)
+  const wordClass = classifyCqlWord(text, series)
   if (wordClass === 'native-type') return 'type'
   return wordClass === 'identifier' ? undefined : 'keyword'
 }

@@ -1,36 +1,36 @@
 /** The outline of a CQL file, keyspaces with their tables, and what can be folded. */
 
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { CqlName, CqlStatement, ParsedCql } from '../../syntax/cql/file.ts'
 import type { DocumentSymbol, FoldingRange } from '../editor-types.ts'
-import { keyspaceNameOf } from './places.ts'
+import { resolveKeyspaceName } from './places.ts'
 
 /**
  * Keyspaces in the order of their first statement; tables and views under theirs, when the keyspace is made in this
  * file and lies around them.
  */
-export function cqlSymbolsOf(parsed: ParsedCql): readonly DocumentSymbol[] {
+export function getCqlSymbols(parsed: ParsedCql): readonly DocumentSymbol[] {
   return parsed.statements.flatMap(statement => {
     switch (statement.kind) {
       case 'create-keyspace':
       case 'alter-keyspace':
-        return statement.name ? keyspaceSymbol(statement, statement.name) : []
+        return statement.name ? createKeyspaceSymbol(statement, statement.name) : []
       case 'create-table':
       case 'create-view':
-        return statement.name ? tableSymbol(parsed, statement, statement.name) : []
+        return statement.name ? createTableSymbol(parsed, statement, statement.name) : []
       default:
         return []
     }
   })
 }
 
-function keyspaceSymbol({ kind, span }: CqlStatement, name: CqlName): DocumentSymbol {
+function createKeyspaceSymbol({ kind, span }: CqlStatement, name: CqlName): DocumentSymbol {
   const detail = kind === 'create-keyspace' ? 'CREATE' : 'ALTER'
   return { name: name.text, kind: 'keyspace', detail, span, nameSpan: name.span, children: [] }
 }
 
-function tableSymbol(parsed: ParsedCql, statement: CqlStatement, name: CqlName): DocumentSymbol {
-  const keyspace = keyspaceNameOf(parsed, statement)
+function createTableSymbol(parsed: ParsedCql, statement: CqlStatement, name: CqlName): DocumentSymbol {
+  const keyspace = resolveKeyspaceName(parsed, statement)
   return {
     name: keyspace === undefined ? name.text : `${keyspace}.${name.text}`,
     kind: 'table',
@@ -42,18 +42,22 @@ function tableSymbol(parsed: ParsedCql, statement: CqlStatement, name: CqlName):
 }
 
 /** Statements and block comments that go over several lines. */
-export function cqlFoldingRanges(parsed: ParsedCql): readonly FoldingRange[] {
+export function getCqlFoldingRanges(parsed: ParsedCql): readonly FoldingRange[] {
   const { file, statements } = parsed
   const ranges: FoldingRange[] = []
   const add = (span: Span, kind: FoldingRange['kind']) => {
     const text = file.text.slice(span.start, span.end)
     if (text.trimEnd().includes('\n'))
-      ranges.push({ span: spanOf(file, span.start, span.start + text.trimEnd().length), kind })
+      ranges.push({ span: createSpan(file, span.start, span.start + text.trimEnd().length), kind })
   }
   for (const { span, from, kind } of statements) {
-    for (let at = file.text.indexOf('/*', from); at >= 0 && at < span.start; at = file.text.indexOf('/*', at + 2)) {
-      const close = file.text.indexOf('*/', at)
-      if (close > 0 && close < span.start) add(spanOf(file, at, close + 2), 'comment')
+    for (
+      let open = file.text.indexOf('/*', from);
+      open >= 0 && open < span.start;
+      open = file.text.indexOf('/*', open + 2)
+    ) {
+      const close = file.text.indexOf('*/', open)
+      if (close > 0 && close < span.start) add(createSpan(file, open, close + 2), 'comment')
     }
     if (kind !== 'cqlsh') add(span, 'region')
   }

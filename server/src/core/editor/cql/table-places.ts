@@ -1,40 +1,42 @@
 /** Where a table or a view is named: in the statements of all schemas that create, change or drop it. */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import type { Span } from '../../source/span.ts'
 import { type CqlStatement, isTableStatement, type ParsedCql } from '../../syntax/cql/file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { bareSpan, keyspaceNameOf } from './places.ts'
+import { getUnquotedSpan, resolveKeyspaceName } from './places.ts'
 
-interface TablePlace {
+interface TableOccurrence {
   /** Keyspace and name; of a keyspace that no statement names, the file's own. */
-  readonly table: string
+  readonly tableKey: string
   readonly span: Span
-  readonly defines: boolean
+  readonly isDefinition: boolean
 }
 
-const tablePlacesOf = memo((parsed: ParsedCql): readonly TablePlace[] =>
-  parsed.statements.flatMap(statement => placeIn(parsed, statement) ?? []),
+const getTableOccurrences = memoize((parsed: ParsedCql): readonly TableOccurrence[] =>
+  parsed.statements.flatMap(statement => findOccurrenceInStatement(parsed, statement) ?? []),
 )
 
-function placeIn(parsed: ParsedCql, statement: CqlStatement): TablePlace | undefined {
+function findOccurrenceInStatement(parsed: ParsedCql, statement: CqlStatement): TableOccurrence | undefined {
   if (!isTableStatement(statement)) return undefined
   const { name, kind } = statement
   if (!name || name.placeholder) return undefined
-  const keyspace = keyspaceNameOf(parsed, statement) ?? `in ${parsed.file.path}`
-  return { table: `${keyspace}\n${name.text}`, span: bareSpan(name), defines: kind.startsWith('create') }
+  const keyspace = resolveKeyspaceName(parsed, statement) ?? `in ${parsed.file.path}`
+  return { tableKey: `${keyspace}\n${name.text}`, span: getUnquotedSpan(name), isDefinition: kind.startsWith('create') }
 }
 
 /** The place under an offset and all of the same table; undefined where no table is named. */
-export function samePlacesAt(
+export function findTableOccurrences(
   { parsed }: Snapshot,
   path: string,
   offset: number,
-): { readonly here: TablePlace; readonly all: readonly TablePlace[] } | undefined {
+): { readonly current: TableOccurrence; readonly all: readonly TableOccurrence[] } | undefined {
   const file = parsed.get(path)
   if (file?.kind !== 'cql') return undefined
-  const here = tablePlacesOf(file).find(({ span }) => span.start <= offset && offset <= span.end)
-  if (!here) return undefined
-  const places = [...parsed.values()].flatMap(each => (each.kind === 'cql' ? tablePlacesOf(each) : []))
-  return { here, all: places.filter(({ table }) => table === here.table) }
+  const current = getTableOccurrences(file).find(({ span }) => span.start <= offset && offset <= span.end)
+  if (!current) return undefined
+  const occurrences = [...parsed.values()].flatMap(candidate =>
+    candidate.kind === 'cql' ? getTableOccurrences(candidate) : [],
+  )
+  return { current, all: occurrences.filter(({ tableKey }) => tableKey === current.tableKey) }
 }

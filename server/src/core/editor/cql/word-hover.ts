@@ -1,61 +1,67 @@
 /** Hovers of words in CQL that have one meaning everywhere, and of tables. */
-import { meaningInCql } from '../../catalog/cql-options-prose.ts'
-import { strategyName } from '../../catalog/cql-replication.ts'
+import { findCqlOptionDescription } from '../../catalog/cql-options-prose.ts'
+import { getSimpleStrategyName } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { boldName } from '../../format/names-as-data.ts'
-import { count } from '../../format/words.ts'
+import { formatBold } from '../../format/names-as-data.ts'
+import { pluralize } from '../../format/words.ts'
 import type { Table } from '../../model/cluster/cluster.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { CqlStatement, ParsedCql } from '../../syntax/cql/file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { samePlacesAt } from './table-places.ts'
+import { findTableOccurrences } from './table-places.ts'
 
-const holds = ({ start, end }: Span, offset: number) => start <= offset && offset <= end
+const touchesOffset = ({ start, end }: Span, offset: number) => start <= offset && offset <= end
 
 /** Names of properties, and the class of a replication. */
-export function wordHoverIn(statement: CqlStatement, offset: number): Hover | undefined {
+export function getCqlPropertyHover(statement: CqlStatement, offset: number): Hover | undefined {
   if (!('properties' in statement)) return undefined
   for (const { name, value } of statement.properties) {
-    if (holds(name.span, offset)) return meaningAt(name.value, name.span)
+    if (touchesOffset(name.span, offset)) return createDescriptionHover(name.value, name.span)
     const strategy =
       name.value === 'replication' && value?.kind === 'map'
         ? value.entries.find(({ key }) => key.text === 'class')?.value
         : undefined
-    if (strategy && holds(strategy.span, offset)) return meaningAt(strategyName(strategy.text) ?? '', strategy.span)
+    if (strategy && touchesOffset(strategy.span, offset))
+      return createDescriptionHover(getSimpleStrategyName(strategy.text) ?? '', strategy.span)
   }
   return undefined
 }
 
-function meaningAt(name: string, span: Span): Hover | undefined {
-  const meaning = meaningInCql(name)
-  return meaning === undefined ? undefined : { span, markdown: `**${name}**\n\n${meaning}` }
+function createDescriptionHover(name: string, span: Span): Hover | undefined {
+  const description = findCqlOptionDescription(name)
+  return description === undefined ? undefined : { span, markdown: `**${name}**\n\n${description}` }
 }
 
-export function tableHoverAt(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
-  const here = samePlacesAt(snapshot, parsed.file.path, offset)?.here
-  if (!here) return undefined
+export function getTableHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
+  const occurrence = findTableOccurrences(snapshot, parsed.file.path, offset)?.current
+  if (!occurrence) return undefined
   for (const keyspace of snapshot.keyspaces)
     for (const table of keyspace.tables)
-      if (here.table === `${keyspace.name}\n${table.name.value}`)
-        return { span: here.span, markdown: tableMarkdown(keyspace.name, table) }
+      if (occurrence.tableKey === `${keyspace.name}\n${table.name.value}`)
+        return { span: occurrence.span, markdown: renderTableHover(keyspace.name, table) }
   return undefined
 }
 
-function tableMarkdown(keyspace: string, { name, statements, gcGraceSeconds, options }: Table): string {
-  const created = statements.find(({ kind }) => kind === 'create-table')
-  const keys = (names: readonly { readonly text: string }[]) => names.map(({ text }) => `\`${text}\``).join(', ')
-  const grace = knownValue(gcGraceSeconds)
-  const expiry = Number(options.get('default_time_to_live')?.value ?? 0)
+function renderTableHover(keyspace: string, { name, statements, gcGraceSeconds, options }: Table): string {
+  const createStatement = statements.find(({ kind }) => kind === 'create-table')
+  const formatColumns = (names: readonly { readonly text: string }[]) =>
+    names.map(({ text }) => `\`${text}\``).join(', ')
+  const graceSeconds = knownValue(gcGraceSeconds)
+  const ttlSeconds = Number(options.get('default_time_to_live')?.value ?? 0)
   return [
-    `Table ${boldName(name.value)} of keyspace ${boldName(keyspace)}`,
-    created && created.partitionKey.length > 0
-      ? `${count(created.columns.length, 'column')}; a partition for each ${keys(created.partitionKey)}` +
-        (created.clusteringKey.length > 0 ? `, its rows in order of ${keys(created.clusteringKey)}` : '')
+    `Table ${formatBold(name.value)} of keyspace ${formatBold(keyspace)}`,
+    createStatement && createStatement.partitionKey.length > 0
+      ? `${pluralize(createStatement.columns.length, 'column')}; a partition for each ${formatColumns(createStatement.partitionKey)}` +
+        (createStatement.clusteringKey.length > 0
+          ? `, its rows in order of ${formatColumns(createStatement.clusteringKey)}`
+          : '')
       : '',
-    grace === undefined ? '' : `Deletions are remembered for ${formatDuration(grace * 1000)} (gc_grace_seconds).`,
-    expiry > 0 ? `Rows expire after ${formatDuration(expiry * 1000)} (default_time_to_live).` : '',
+    graceSeconds === undefined
+      ? ''
+      : `Deletions are remembered for ${formatDuration(graceSeconds * 1000)} (gc_grace_seconds).`,
+    ttlSeconds > 0 ? `Rows expire after ${formatDuration(ttlSeconds * 1000)} (default_time_to_live).` : '',
   ]
     .filter(Boolean)
     .join('\n\n')

@@ -1,57 +1,61 @@
 /** What a variable of a container, a resource or an inventory comes to in the files that nodes start with. */
 
-import { addTo } from '../../collections/groups.ts'
-import { markdownCode, markdownWords } from '../../format/names-as-data.ts'
-import { list } from '../../format/words.ts'
-import { type Node, pathsOfNode } from '../../model/node/node.ts'
-import { withoutSecrets } from '../../source/hidden-secret.ts'
-import { lineText, positionAt } from '../../source/line-index.ts'
-import { isMadeFrom, isRendered, placesMadeFrom, type RenderedFile } from '../../source/rendered-file.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { escapeMarkdownText, formatCodeSpan } from '../../format/names-as-data.ts'
+import { formatList } from '../../format/words.ts'
+import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
+import { redactLine } from '../../source/hidden-secret.ts'
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { findDerivedOffsets, isRendered, isRenderedFrom, type RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { writtenValueAt } from './written-value.ts'
+import { findVariableAssignment } from './written-value.ts'
 
-const mostAnswers = 8
+const maxListedLines = 8
 
 /** Each line that it comes to stand in, with the nodes that have it. */
-export function variableHoverAt(snapshot: Snapshot, file: SourceFile, offset: number): Hover | undefined {
+export function getVariableHover(snapshot: Snapshot, file: SourceFile, offset: number): Hover | undefined {
   const nodes = snapshot.nodes.filter(({ deployed }) => deployed)
   if (nodes.length === 0) return undefined
-  const written = writtenValueAt(file, offset)
-  if (!written) return undefined
-  const byLine = new Map<string, Node[]>()
+  const assignment = findVariableAssignment(file, offset)
+  if (!assignment) return undefined
+  const nodesByLine = new Map<string, Node[]>()
   for (const node of nodes)
-    for (const line of new Set(renderedFilesOf(snapshot, node).flatMap(one => linesFrom(one, written.value))))
-      addTo(byLine, line, node)
-  if (byLine.size === 0) return undefined
-  const answers = [...byLine].map(([line, having]) => `- ${markdownCode(line)} on ${whoHas(having, nodes)}`)
-  const others = answers.length - mostAnswers
+    for (const line of new Set(
+      listRenderedFiles(snapshot, node).flatMap(rendered => listRenderedLines(rendered, assignment.value)),
+    ))
+      addToGroup(nodesByLine, line, node)
+  if (nodesByLine.size === 0) return undefined
+  const items = [...nodesByLine].map(
+    ([line, matchingNodes]) => `- ${formatCodeSpan(line)} on ${formatNodeNames(matchingNodes, nodes)}`,
+  )
+  const omittedCount = items.length - maxListedLines
   return {
-    span: written.whole,
+    span: assignment.whole,
     markdown: [
-      `${markdownCode(written.name)} comes to`,
-      [...answers.slice(0, mostAnswers), ...(others > 0 ? [`- and ${others} more`] : [])].join('\n'),
+      `${formatCodeSpan(assignment.name)} comes to`,
+      [...items.slice(0, maxListedLines), ...(omittedCount > 0 ? [`- and ${omittedCount} more`] : [])].join('\n'),
     ].join('\n\n'),
   }
 }
 
-function whoHas(having: readonly Node[], all: readonly Node[]): string {
-  if (having.length === all.length && all.length > 3) return `all ${all.length} nodes`
-  return list(having.map(({ name }) => markdownWords(name)))
+function formatNodeNames(matchingNodes: readonly Node[], allNodes: readonly Node[]): string {
+  if (matchingNodes.length === allNodes.length && allNodes.length > 3) return `all ${allNodes.length} nodes`
+  return formatList(matchingNodes.map(({ name }) => escapeMarkdownText(name)))
 }
 
-function renderedFilesOf({ fileAt }: Snapshot, node: Node): readonly RenderedFile[] {
-  return [...pathsOfNode(node)].flatMap(path => {
-    const file = fileAt(path)?.file
+function listRenderedFiles({ findFile }: Snapshot, node: Node): readonly RenderedFile[] {
+  return [...getNodeFilePaths(node)].flatMap(path => {
+    const file = findFile(path)?.file
     return file && isRendered(file) ? [file] : []
   })
 }
 
-function linesFrom(rendered: RenderedFile, value: Span): readonly string[] {
-  if (!isMadeFrom(rendered, value.file)) return []
-  return placesMadeFrom(rendered, value).map(place =>
-    withoutSecrets(lineText(rendered, positionAt(rendered, place).line).trim().replace(/^- /, '')),
+function listRenderedLines(rendered: RenderedFile, value: Span): readonly string[] {
+  if (!isRenderedFrom(rendered, value.file)) return []
+  return findDerivedOffsets(rendered, value).map(offset =>
+    redactLine(getLineText(rendered, offsetToPosition(rendered, offset).line).trim().replace(/^- /, '')),
   )
 }

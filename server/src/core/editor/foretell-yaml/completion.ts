@@ -1,68 +1,76 @@
 /** What may be written at the cursor of a foretell.yaml: keys by their place, and for each what it takes. */
-import { releaseLines } from '../../catalog/releases/release-lines.ts'
+import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { allRules } from '../../rules/all-rules.ts'
-import { spanOf } from '../../source/span.ts'
-import { endingOf } from '../../strings/text-ends.ts'
+import { createSpan } from '../../source/span.ts'
+import { takeSuffixWhile } from '../../strings/text-ends.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
-import { type ForetellCursor, foretellCursorAt } from './cursor.ts'
-import { isList, itemOf, type KeySchema, schemaAt, typeInWords, unitsOf } from './keys.ts'
-import { type ForetellName, nameAt, placeOf } from './names-by-place.ts'
-import { promiseOffers } from './promise-completion.ts'
-import { snippetOfKey } from './snippets.ts'
+import { type ConfigCompletionContext, findConfigCompletionContext } from './cursor.ts'
+import { describeKeyType, findKeySchema, getItemSchema, isListSchema, type KeySchema, listSchemaUnits } from './keys.ts'
+import { type ConfigNameKind, findNameKind, toKeyPattern } from './names-by-place.ts'
+import { suggestAssertionWords } from './promise-completion.ts'
+import { getConfigKeySnippet } from './snippets.ts'
 
-type Offer = Omit<CompletionItem, 'replace'>
+type Suggestion = Omit<CompletionItem, 'replace'>
 
 /** Total: where nothing fits, nothing is offered. */
-export function foretellCompletionsAt(
+export function getProjectConfigCompletions(
   snapshot: Snapshot,
   { file }: ParsedForetellYaml,
   offset: number,
 ): readonly CompletionItem[] {
-  const cursor = foretellCursorAt(file, offset)
+  const cursor = findConfigCompletionContext(file, offset)
   if (!cursor) return []
-  const clusters = snapshot.clusters.filter(({ declared }) => declared.file?.path === file.path)
-  const schema = schemaAt(cursor.keys)
+  const clusters = snapshot.clusters.filter(({ config }) => config.file?.path === file.path)
+  const schema = findKeySchema(cursor.keys)
   if (!schema) return []
-  const item = itemOf(schema)
+  const item = getItemSchema(schema)
   const hasKeys = item.properties !== undefined || typeof item.additionalProperties === 'object'
-  if (cursor.writes === 'key' && hasKeys)
-    return keysOf(clusters, cursor, item).map(offer => ({ ...offer, replace: cursor.word }))
+  if (cursor.target === 'key' && hasKeys)
+    return suggestKeys(clusters, cursor, item).map(suggestion => ({ ...suggestion, replace: cursor.word }))
   if (hasKeys) return []
-  const place = placeOf(cursor.keys)
-  if (place === 'assertions') {
-    const begun = endingOf(cursor.typed, sign => !/[\s,]/.test(sign))
-    const replace = spanOf(file, offset - begun.length, cursor.word.end)
-    const before = cursor.typed.slice(0, cursor.typed.length - begun.length)
-    return promiseOffers(clusters, before).map(offer => ({ ...offer, replace }))
+  const keyPattern = toKeyPattern(cursor.keys)
+  if (keyPattern === 'assertions') {
+    const currentWord = takeSuffixWhile(cursor.prefix, char => !/[\s,]/.test(char))
+    const replace = createSpan(file, offset - currentWord.length, cursor.word.end)
+    const before = cursor.prefix.slice(0, cursor.prefix.length - currentWord.length)
+    return suggestAssertionWords(clusters, before).map(suggestion => ({ ...suggestion, replace }))
   }
   // A word that is written already stands between, except in lists.
-  if (/\s/.test(cursor.typed.trim())) return []
-  return valuesOf(clusters, cursor, schema).map(offer => ({ ...offer, replace: cursor.word }))
+  if (/\s/.test(cursor.prefix.trim())) return []
+  return suggestValues(clusters, cursor, schema).map(suggestion => ({ ...suggestion, replace: cursor.word }))
 }
 
 /** Keys that are not there yet; of blocks that are named, names of the workspace. */
-function keysOf(clusters: readonly Cluster[], cursor: ForetellCursor, block: KeySchema): readonly Offer[] {
-  const { keys, present, hasColon, inFlow } = cursor
-  const named = nameAt(placeOf([...keys, '*']))
-  if (named && !block.properties) {
+function suggestKeys(
+  clusters: readonly Cluster[],
+  cursor: ConfigCompletionContext,
+  block: KeySchema,
+): readonly Suggestion[] {
+  const { keys, siblingKeys, hasColon, inFlow } = cursor
+  const nameKind = findNameKind(toKeyPattern([...keys, '*']))
+  if (nameKind && !block.properties) {
     const hasSettings = typeof block.additionalProperties === 'object' && block.additionalProperties.properties
-    const value = hasSettings ? ': { $0 }' : ': '
-    const after = hasColon ? '' : value
-    return namesFor(clusters, named, cursor)
-      .filter(({ label }) => !present.has(label))
-      .map(offer => ({ ...offer, insertText: `${offer.insertText}${after}`, snippet: after.includes('$0') }))
+    const separator = hasSettings ? ': { $0 }' : ': '
+    const suffix = hasColon ? '' : separator
+    return suggestNames(clusters, nameKind, cursor)
+      .filter(({ label }) => !siblingKeys.has(label))
+      .map(suggestion => ({
+        ...suggestion,
+        insertText: `${suggestion.insertText}${suffix}`,
+        snippet: suffix.includes('$0'),
+      }))
   }
-  return Object.entries(block.properties ?? {}).flatMap(([key, schema]): readonly Offer[] => {
-    if (present.has(key)) return []
-    const snippet = hasColon || inFlow ? undefined : snippetOfKey([...keys, key], clusters)
+  return Object.entries(block.properties ?? {}).flatMap(([key, schema]): readonly Suggestion[] => {
+    if (siblingKeys.has(key)) return []
+    const snippet = hasColon || inFlow ? undefined : getConfigKeySnippet([...keys, key], clusters)
     return [
       {
         label: key,
         kind: snippet === undefined ? 'key' : 'snippet',
-        detail: typeInWords([...keys, key], schema),
+        detail: describeKeyType([...keys, key], schema),
         ...(schema.description === undefined ? {} : { documentation: schema.description }),
         insertText: snippet ?? (hasColon ? key : `${key}: `),
         ...(snippet === undefined ? {} : { snippet: true }),
@@ -72,37 +80,47 @@ function keysOf(clusters: readonly Cluster[], cursor: ForetellCursor, block: Key
   })
 }
 
-function valuesOf(clusters: readonly Cluster[], cursor: ForetellCursor, schema: KeySchema): readonly Offer[] {
-  const { keys, typed, isQuoted, inFlow } = cursor
-  const item = itemOf(schema)
-  const named = nameAt(placeOf(keys))
-  if (named && !placeOf(keys).endsWith('.*')) {
-    const names = namesFor(clusters, named, cursor)
-    const isOpen = !isList(schema) || inFlow
-    return isOpen ? names : names.map(offer => ({ ...offer, insertText: `[${offer.insertText}]` }))
+function suggestValues(
+  clusters: readonly Cluster[],
+  cursor: ConfigCompletionContext,
+  schema: KeySchema,
+): readonly Suggestion[] {
+  const { keys, prefix, isQuoted, inFlow } = cursor
+  const item = getItemSchema(schema)
+  const nameKind = findNameKind(toKeyPattern(keys))
+  if (nameKind && !toKeyPattern(keys).endsWith('.*')) {
+    const names = suggestNames(clusters, nameKind, cursor)
+    const isBare = !isListSchema(schema) || inFlow
+    return isBare ? names : names.map(suggestion => ({ ...suggestion, insertText: `[${suggestion.insertText}]` }))
   }
   const key = keys.at(-1)!
   if (key === 'cassandra' || key === 'upgradeTo')
-    return releaseLines.map((line, at) => value(isQuoted ? line : `"${line}"`, line, releaseLines.length - at))
-  if (item.enum) return item.enum.map((word, at) => value(word === 'off' && !isQuoted ? '"off"' : word, word, at))
-  if (item.type === 'boolean') return ['true', 'false'].map((word, at) => value(word, word, at))
-  const number = /^\d+(?:\.\d+)?/.exec(typed)?.[0]
+    return allVersionSeries.map((series, index) =>
+      suggestValue(isQuoted ? series : `"${series}"`, series, allVersionSeries.length - index),
+    )
+  if (item.enum)
+    return item.enum.map((word, index) => suggestValue(word === 'off' && !isQuoted ? '"off"' : word, word, index))
+  if (item.type === 'boolean') return ['true', 'false'].map((word, index) => suggestValue(word, word, index))
+  const number = /^\d+(?:\.\d+)?/.exec(prefix)?.[0]
   if (number === undefined) return []
-  return unitsOf(item).map((unit, at) => ({ ...value(`${number}${unit}`, `${number}${unit}`, at), kind: 'unit' }))
+  return listSchemaUnits(item).map((unit, index) => ({
+    ...suggestValue(`${number}${unit}`, `${number}${unit}`, index),
+    kind: 'unit',
+  }))
 }
 
-function value(insertText: string, label: string, rank: number): Offer {
+function suggestValue(insertText: string, label: string, rank: number): Suggestion {
   return { label, kind: 'value', insertText, rank }
 }
 
-function namesFor(
+function suggestNames(
   clusters: readonly Cluster[],
-  kind: ForetellName,
-  { keys, isQuoted }: ForetellCursor,
-): readonly Offer[] {
+  kind: ConfigNameKind,
+  { keys, isQuoted }: ConfigCompletionContext,
+): readonly Suggestion[] {
   if (kind === 'rule')
     return allRules.map(({ id, title }) => ({ label: id, kind: 'name', detail: title, insertText: id, rank: 1 }))
-  const names = [...new Set(clusters.flatMap(cluster => namesIn(cluster, kind, keys)))]
+  const names = [...new Set(clusters.flatMap(cluster => listNames(cluster, kind, keys)))]
   return names.map(name => ({
     label: name,
     kind: 'name',
@@ -112,27 +130,29 @@ function namesFor(
   }))
 }
 
-function namesIn(cluster: Cluster, kind: ForetellName, keys: readonly string[]): readonly string[] {
+function listNames(cluster: Cluster, kind: ConfigNameKind, keys: readonly string[]): readonly string[] {
   const { name, datacenters, nodes, keyspaces } = cluster
   switch (kind) {
     case 'cluster':
       return [name]
     case 'datacenter':
-      return datacenters.map(one => one.name)
+      return datacenters.map(datacenter => datacenter.name)
     case 'rack': {
-      const node = nodes.find(one => one.name === keys[1])?.location.datacenter
-      const own = datacenters.filter(one => node?.kind !== 'known' || one.name === node.value)
-      return own.flatMap(({ racks }) => racks.map(rack => rack.name))
+      const nodeDatacenter = nodes.find(node => node.name === keys[1])?.location.datacenter
+      const candidates = datacenters.filter(
+        datacenter => nodeDatacenter?.kind !== 'known' || datacenter.name === nodeDatacenter.value,
+      )
+      return candidates.flatMap(({ racks }) => racks.map(rack => rack.name))
     }
     case 'node':
-      return nodes.map(one => one.name)
+      return nodes.map(node => node.name)
     case 'keyspace':
-      return keyspaces.map(one => one.name)
+      return keyspaces.map(keyspace => keyspace.name)
     case 'entity':
       return [
-        ...datacenters.map(one => `datacenter:${name}/${one.name}`),
-        ...nodes.map(one => `node:${name}/${one.name}`),
-        ...keyspaces.map(one => `keyspace:${name}/${one.name}`),
+        ...datacenters.map(datacenter => `datacenter:${name}/${datacenter.name}`),
+        ...nodes.map(node => `node:${name}/${node.name}`),
+        ...keyspaces.map(keyspace => `keyspace:${name}/${keyspace.name}`),
       ]
     default:
       return []

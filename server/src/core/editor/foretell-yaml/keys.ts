@@ -1,9 +1,9 @@
 /** Keys of foretell.yaml with what they mean and take: read off its own schema, by which files are accepted. */
 
-import { once } from '../../cache/memo.ts'
-import { foretellYamlJsonSchema } from '../../model/project-config/foretell-yaml-schema.ts'
+import { lazy } from '../../cache/memo.ts'
+import { createForetellJsonSchema } from '../../model/project-config/foretell-yaml-schema.ts'
 import { durationPattern, ratePattern, sizePattern } from '../../model/project-config/foretell-yaml-values.ts'
-import { placeOf } from './names-by-place.ts'
+import { toKeyPattern } from './names-by-place.ts'
 
 /** The part of JSON Schema that ours is made of. */
 export interface KeySchema {
@@ -17,56 +17,59 @@ export interface KeySchema {
   readonly prefixItems?: readonly KeySchema[]
 }
 
-const whole = once(() => foretellYamlJsonSchema() as KeySchema)
+const getRootSchema = lazy(() => createForetellJsonSchema() as KeySchema)
 
 /** What stands behind these keys; lists are passed through. Undefined for a key that there is not. */
-export function schemaAt(keys: readonly string[]): KeySchema | undefined {
-  let at: KeySchema | undefined = whole()
+export function findKeySchema(keys: readonly string[]): KeySchema | undefined {
+  let schema: KeySchema | undefined = getRootSchema()
   for (const key of keys) {
-    at = at && below(itemOf(at), key)
+    schema = schema && findChildSchema(getItemSchema(schema), key)
   }
-  return at
+  return schema
 }
 
-function below({ properties, additionalProperties }: KeySchema, key: string): KeySchema | undefined {
+function findChildSchema({ properties, additionalProperties }: KeySchema, key: string): KeySchema | undefined {
   if (properties && Object.hasOwn(properties, key)) return properties[key]
   return additionalProperties || undefined
 }
 
 /** An item of a list; anything else itself. */
-export function itemOf(schema: KeySchema): KeySchema {
+export function getItemSchema(schema: KeySchema): KeySchema {
   return schema.items ?? schema.prefixItems?.[0] ?? schema
 }
 
-export function isList({ type }: KeySchema): boolean {
+export function isListSchema({ type }: KeySchema): boolean {
   return type === 'array'
 }
 
-const quantities: readonly { readonly pattern: string; readonly words: string; readonly units: readonly string[] }[] = [
-  { pattern: durationPattern.source, words: 'duration', units: ['ms', 's', 'm', 'h', 'd', 'w'] },
-  { pattern: sizePattern.source, words: 'size', units: ['MiB', 'GiB', 'TiB', 'MB', 'GB', 'TB'] },
-  { pattern: ratePattern.source, words: 'rate', units: ['Mbit/s', 'Gbit/s', 'MB/s', 'GB/s'] },
+const quantities: readonly { readonly pattern: string; readonly name: string; readonly units: readonly string[] }[] = [
+  { pattern: durationPattern.source, name: 'duration', units: ['ms', 's', 'm', 'h', 'd', 'w'] },
+  { pattern: sizePattern.source, name: 'size', units: ['MiB', 'GiB', 'TiB', 'MB', 'GB', 'TB'] },
+  { pattern: ratePattern.source, name: 'rate', units: ['Mbit/s', 'Gbit/s', 'MB/s', 'GB/s'] },
 ]
 
 /** Units of what a key takes; none for what has none. */
-export function unitsOf(schema: KeySchema): readonly string[] {
+export function listSchemaUnits(schema: KeySchema): readonly string[] {
   return quantities.find(({ pattern }) => pattern === schema.pattern)?.units ?? []
 }
 
 /** What a key takes, in few words: `duration (ms, s, m, h, d, w)`. */
-export function typeInWords(keys: readonly string[], schema: KeySchema): string {
-  const item = itemOf(schema)
+export function describeKeyType(keys: readonly string[], schema: KeySchema): string {
+  const item = getItemSchema(schema)
   const quantity = quantities.find(({ pattern }) => pattern === item.pattern)
-  const one = quantity ? `${quantity.words} (${quantity.units.join(', ')})` : plainType(keys, item)
-  return isList(schema) ? `list of ${one}` : one
+  const itemType = quantity ? `${quantity.name} (${quantity.units.join(', ')})` : describePlainType(keys, item)
+  return isListSchema(schema) ? `list of ${itemType}` : itemType
 }
 
-function plainType(keys: readonly string[], { enum: words, type, properties, additionalProperties }: KeySchema) {
-  if (words) return words.length > 6 ? 'consistency level' : words.join(', ')
+function describePlainType(
+  keys: readonly string[],
+  { enum: constants, type, properties, additionalProperties }: KeySchema,
+) {
+  if (constants) return constants.length > 6 ? 'consistency level' : constants.join(', ')
   if (properties) return 'settings'
   if (additionalProperties) return 'names with their settings'
   if (type === 'integer') return 'whole number'
   if (type === 'number') return 'number'
   if (type === 'boolean') return 'true or false'
-  return placeOf(keys) === 'assertions' ? 'promises' : 'text'
+  return toKeyPattern(keys) === 'assertions' ? 'promises' : 'text'
 }

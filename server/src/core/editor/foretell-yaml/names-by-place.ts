@@ -3,10 +3,10 @@
  * renamed.
  */
 
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 
-export type ForetellName =
+export type ConfigNameKind =
   | 'cluster'
   | 'datacenter'
   | 'rack'
@@ -19,7 +19,7 @@ export type ForetellName =
   | 'entity'
 
 /** By keys from the top; a star is any key. Of keys with a star at the end the key itself is the name. */
-const names: Readonly<Record<string, ForetellName>> = {
+const nameKindsByPattern: Readonly<Record<string, ConfigNameKind>> = {
   'clusters.*': 'cluster',
   'datacenters.*': 'datacenter',
   'nodes.*': 'node',
@@ -36,59 +36,61 @@ const names: Readonly<Record<string, ForetellName>> = {
   'suppress.rule': 'rule',
   'suppress.entity': 'entity',
 }
-const blocksOfNames = new Set(Object.keys(names).flatMap(place => (place.endsWith('.*') ? [place.slice(0, -2)] : [])))
+const blocksKeyedByName = new Set(
+  Object.keys(nameKindsByPattern).flatMap(pattern => (pattern.endsWith('.*') ? [pattern.slice(0, -2)] : [])),
+)
 
 /** Keys from the top, lists passed through, with a star where any key may stand. */
-export function placeOf(keys: readonly string[]): string {
-  let place = ''
-  for (const key of keys) place = place === '' ? key : `${place}.${blocksOfNames.has(place) ? '*' : key}`
-  return place
+export function toKeyPattern(keys: readonly string[]): string {
+  let pattern = ''
+  for (const key of keys) pattern = pattern === '' ? key : `${pattern}.${blocksKeyedByName.has(pattern) ? '*' : key}`
+  return pattern
 }
 
 /** What is named at a place: by a key, or by the value behind it. */
-export function nameAt(place: string): ForetellName | undefined {
-  return Object.hasOwn(names, place) ? names[place] : undefined
+export function findNameKind(pattern: string): ConfigNameKind | undefined {
+  return Object.hasOwn(nameKindsByPattern, pattern) ? nameKindsByPattern[pattern] : undefined
 }
 
-export interface NameInYaml {
-  readonly kind: ForetellName
+export interface ConfigName {
+  readonly kind: ConfigNameKind
   readonly text: string
   /** Without quotes. */
   readonly span: Span
   /** The node whose settings it stands in, when there is one. */
-  readonly ofNode: string | undefined
+  readonly nodeName: string | undefined
 }
 
 /** Every name in a foretell.yaml, in order. */
-export function namesInYaml(root: YamlMapping | undefined): readonly NameInYaml[] {
-  const found: NameInYaml[] = []
-  if (root) visitMapping(root, [], found)
-  return found
+export function collectConfigNames(root: YamlMapping | undefined): readonly ConfigName[] {
+  const names: ConfigName[] = []
+  if (root) visitMapping(root, [], names)
+  return names
 }
 
-function visitMapping({ entries }: YamlMapping, above: readonly string[], found: NameInYaml[]): void {
+function visitMapping({ entries }: YamlMapping, parentKeys: readonly string[], names: ConfigName[]): void {
   for (const { key, value } of entries) {
-    const keys = [...above, key.text]
-    const place = placeOf(keys)
-    if (place.endsWith('.*')) add(key, keys, found)
-    if (value) visitNode(value, keys, found)
+    const keys = [...parentKeys, key.text]
+    const pattern = toKeyPattern(keys)
+    if (pattern.endsWith('.*')) addName(key, keys, names)
+    if (value) visitNode(value, keys, names)
   }
 }
 
-function visitNode(node: YamlNode, keys: readonly string[], found: NameInYaml[]): void {
-  if (node.kind === 'mapping') visitMapping(node, keys, found)
+function visitNode(node: YamlNode, keys: readonly string[], names: ConfigName[]): void {
+  if (node.kind === 'mapping') visitMapping(node, keys, names)
   else if (node.kind === 'sequence') {
-    for (const item of node.items) if (item) visitNode(item, keys, found)
-  } else if (!placeOf(keys).endsWith('.*')) add(node, keys, found)
+    for (const item of node.items) if (item) visitNode(item, keys, names)
+  } else if (!toKeyPattern(keys).endsWith('.*')) addName(node, keys, names)
 }
 
-function add(scalar: YamlScalar, keys: readonly string[], found: NameInYaml[]): void {
-  const kind = nameAt(placeOf(keys))
+function addName(scalar: YamlScalar, keys: readonly string[], names: ConfigName[]): void {
+  const kind = findNameKind(toKeyPattern(keys))
   if (!kind || scalar.placeholder) return
-  const ofNode = keys[0] === 'nodes' && keys.length > 2 ? keys[1] : undefined
-  found.push({ kind, text: scalar.text, span: withoutQuotes(scalar), ofNode })
+  const nodeName = keys[0] === 'nodes' && keys.length > 2 ? keys[1] : undefined
+  names.push({ kind, text: scalar.text, span: getUnquotedScalarSpan(scalar), nodeName })
 }
 
-export function withoutQuotes({ style, span: { file, start, end }, span }: YamlScalar): Span {
-  return style.endsWith('quoted') && end - start >= 2 ? spanOf(file, start + 1, end - 1) : span
+export function getUnquotedScalarSpan({ style, span: { file, start, end }, span }: YamlScalar): Span {
+  return style.endsWith('quoted') && end - start >= 2 ? createSpan(file, start + 1, end - 1) : span
 }

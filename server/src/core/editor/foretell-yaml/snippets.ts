@@ -2,20 +2,20 @@
 import type { Cluster } from '../../model/cluster/cluster.ts'
 
 /** What a key is written with; `$1` and `${2:word}` are tab stops. Undefined where the key alone is enough. */
-export function snippetOfKey(keys: readonly string[], clusters: readonly Cluster[]): string | undefined {
+export function getConfigKeySnippet(keys: readonly string[], clusters: readonly Cluster[]): string | undefined {
   const datacenters = clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string))
   const keyspace = clusters.flatMap(cluster => cluster.keyspaces).find(({ isSystem }) => !isSystem)?.name ?? 'shop'
-  const [first = 'dc1', second = 'dc2'] = datacenters.map(inSnippet)
+  const [first = 'dc1', second = 'dc2'] = datacenters.map(escapeSnippet)
   switch (keys.join('.')) {
     case 'workloads':
       return [
-        `workloads:\n  - { keyspace: \${1:${inSnippet(keyspace)}}`,
+        `workloads:\n  - { keyspace: \${1:${escapeSnippet(keyspace)}}`,
         'read: ${2:LOCAL_QUORUM}',
         'write: ${3:LOCAL_QUORUM}',
         `clients: [\${4:${first}}] }$0`,
       ].join(', ')
     case 'assertions':
-      return `assertions:\n  - \${1:${inSnippet(keyspace)}} survives any \${2:1} \${3:rack}$0`
+      return `assertions:\n  - \${1:${escapeSnippet(keyspace)}} survives any \${2:1} \${3:rack}$0`
     case 'network':
       return 'network:\n  underlayMtu: ${1:1500}$0'
     case 'network.links':
@@ -34,6 +34,6 @@ export function snippetOfKey(keys: readonly string[], clusters: readonly Cluster
   }
 }
 
-function inSnippet(name: string): string {
+function escapeSnippet(name: string): string {
   return name.replace(/[$}\\]/g, '\\$&')
 }

@@ -2,7 +2,7 @@
 
 import type { Cluster, Datacenter, Keyspace, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import type { Address, Missing } from '../../model/thing.ts'
+import type { AddressEntity, MissingEntity } from '../../model/thing.ts'
 
 /** The same object for the same thing; `missing` is a name that nothing has. */
-export type MentionedThing = Cluster | Datacenter | Rack | Keyspace | Address | Node | Missing
+export type NamedEntity = Cluster | Datacenter | Rack | Keyspace | AddressEntity | Node | MissingEntity

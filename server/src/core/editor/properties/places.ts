@@ -1,15 +1,15 @@
 /** Completion and hovers of the files that say where nodes are: cassandra-rackdc and cassandra-topology.properties. */
 import { rackdcKeys } from '../../catalog/rackdc-keys-prose.ts'
-import { count } from '../../format/words.ts'
+import { pluralize } from '../../format/words.ts'
 import { knownValue } from '../../source/fact.ts'
-import { lineText, positionAt } from '../../source/line-index.ts'
-import { spanOf } from '../../source/span.ts'
-import { entryFor, type ParsedProperties } from '../../syntax/properties/properties.ts'
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { createSpan } from '../../source/span.ts'
+import { findPropertyEntry, type ParsedProperties } from '../../syntax/properties/properties.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, Hover } from '../editor-types.ts'
 
 /** Of a key; names of datacenters and racks have their own page. */
-export function placeKeyHoverAt(parsed: ParsedProperties, offset: number): Hover | undefined {
+export function getSnitchPropertyHover(parsed: ParsedProperties, offset: number): Hover | undefined {
   const entry = parsed.entries.find(({ span }) => span.start <= offset && offset <= span.end)
   if (!entry) return undefined
   if (parsed.kind === 'topology')
@@ -17,61 +17,76 @@ export function placeKeyHoverAt(parsed: ParsedProperties, offset: number): Hover
       ? { span: entry.keySpan, markdown: '**default**\n\nWhere nodes are that have no line of their own here.' }
       : undefined
   const prose = rackdcKeys.find(({ key }) => key === entry.key)
-  return prose && { span: entry.keySpan, markdown: `**${prose.key}**\n\n${prose.meaning}\n\n_Source: ${prose.source}_` }
+  return (
+    prose && { span: entry.keySpan, markdown: `**${prose.key}**\n\n${prose.description}\n\n_Source: ${prose.source}_` }
+  )
 }
 
-type Offer = Omit<CompletionItem, 'replace'>
+type Suggestion = Omit<CompletionItem, 'replace'>
 
-export function placeCompletionsAt(
+export function getSnitchPropertyCompletions(
   snapshot: Snapshot,
   parsed: ParsedProperties,
   offset: number,
 ): readonly CompletionItem[] {
   const { file, kind, entries } = parsed
-  const { line, column } = positionAt(file, offset)
-  const before = lineText(file, line).slice(0, column).trimStart()
+  const { line, column } = offsetToPosition(file, offset)
+  const before = getLineText(file, line).slice(0, column).trimStart()
   if (/^[#!]/.test(before)) return []
   const entry = entries.find(({ span }) => span.start <= offset && offset <= span.end)
-  const value = entry && /[=:]/.test(file.text.slice(entry.keySpan.end, offset)) ? entry : undefined
-  const typed = value ? file.text.slice(Math.min(value.valueSpan.start, offset), offset) : before
-  const replace = spanOf(file, offset - typed.length, offset)
-  const inTopology = () => (value ? everyPlace(snapshot) : unplacedAddresses(snapshot, parsed))
-  const inRackdc = () => (value ? valuesOf(value.key, snapshot, parsed) : keysLeft(parsed))
-  const offers = kind === 'topology' ? inTopology() : inRackdc()
-  return offers.map(item => ({ ...item, replace }))
+  const valueEntry = entry && /[=:]/.test(file.text.slice(entry.keySpan.end, offset)) ? entry : undefined
+  const prefix = valueEntry ? file.text.slice(Math.min(valueEntry.valueSpan.start, offset), offset) : before
+  const replace = createSpan(file, offset - prefix.length, offset)
+  const suggestForTopology = () =>
+    valueEntry ? suggestLocations(snapshot) : suggestUnlistedAddresses(snapshot, parsed)
+  const suggestForRackDc = () =>
+    valueEntry ? suggestValues(valueEntry.key, snapshot, parsed) : suggestUnusedKeys(parsed)
+  const suggestions = kind === 'topology' ? suggestForTopology() : suggestForRackDc()
+  return suggestions.map(item => ({ ...item, replace }))
 }
 
-function keysLeft(parsed: ParsedProperties): readonly Offer[] {
+function suggestUnusedKeys(parsed: ParsedProperties): readonly Suggestion[] {
   return rackdcKeys
-    .filter(({ key }) => !entryFor(parsed, key))
-    .map(({ key, meaning }, rank) => ({ label: key, kind: 'key', documentation: meaning, insertText: `${key}=`, rank }))
+    .filter(({ key }) => !findPropertyEntry(parsed, key))
+    .map(({ key, description }, rank) => ({
+      label: key,
+      kind: 'key',
+      documentation: description,
+      insertText: `${key}=`,
+      rank,
+    }))
 }
 
-function valuesOf(key: string, { clusters }: Snapshot, parsed: ParsedProperties): readonly Offer[] {
+function suggestValues(key: string, { clusters }: Snapshot, parsed: ParsedProperties): readonly Suggestion[] {
   const datacenters = clusters.flatMap(cluster => cluster.datacenters)
-  if (key === 'dc') return unique(datacenters.map(({ name, nodes }) => named(name, count(nodes.length, 'node'))))
+  if (key === 'dc')
+    return dedupeByLabel(datacenters.map(({ name, nodes }) => suggestName(name, pluralize(nodes.length, 'node'))))
   if (key === 'prefer_local') return ['false', 'true'].map(label => ({ label, kind: 'value', insertText: label }))
   if (key !== 'rack') return []
-  const here = datacenters.filter(({ name }) => name === entryFor(parsed, 'dc')?.value.trim())
-  return unique(
-    (here.length > 0 ? here : datacenters)
+  const selected = datacenters.filter(({ name }) => name === findPropertyEntry(parsed, 'dc')?.value.trim())
+  return dedupeByLabel(
+    (selected.length > 0 ? selected : datacenters)
       .flatMap(({ racks }) => racks)
-      .map(({ name, nodes, datacenter }) => named(name, `${count(nodes.length, 'node')} of ${datacenter.name}`)),
+      .map(({ name, nodes, datacenter }) =>
+        suggestName(name, `${pluralize(nodes.length, 'node')} of ${datacenter.name}`),
+      ),
   )
 }
 
-const named = (label: string, detail: string): Offer => ({ label, kind: 'name', detail, insertText: label })
+const suggestName = (label: string, detail: string): Suggestion => ({ label, kind: 'name', detail, insertText: label })
 
 /** `dc1:r1` of every rack. */
-function everyPlace({ clusters }: Snapshot): readonly Offer[] {
+function suggestLocations({ clusters }: Snapshot): readonly Suggestion[] {
   const racks = clusters.flatMap(cluster => cluster.datacenters.flatMap(datacenter => datacenter.racks))
-  return unique(
-    racks.map(({ name, nodes, datacenter }) => named(`${datacenter.name}:${name}`, count(nodes.length, 'node'))),
+  return dedupeByLabel(
+    racks.map(({ name, nodes, datacenter }) =>
+      suggestName(`${datacenter.name}:${name}`, pluralize(nodes.length, 'node')),
+    ),
   )
 }
 
 /** Nodes without a line; a colon in an address is escaped, as Java reads it as the separator. */
-function unplacedAddresses({ clusters }: Snapshot, parsed: ParsedProperties): readonly Offer[] {
+function suggestUnlistedAddresses({ clusters }: Snapshot, parsed: ParsedProperties): readonly Suggestion[] {
   const listed = new Set(parsed.entries.map(({ key }) => key))
   const nodes = clusters.flatMap(cluster => cluster.nodes)
   return nodes.flatMap(({ name, addresses }) => {
@@ -81,6 +96,10 @@ function unplacedAddresses({ clusters }: Snapshot, parsed: ParsedProperties): re
   })
 }
 
-function unique(offers: readonly Offer[]): readonly Offer[] {
-  return [...new Map(offers.flatMap(offer => (offer.label === '' ? [] : [[offer.label, offer]]))).values()]
+function dedupeByLabel(suggestions: readonly Suggestion[]): readonly Suggestion[] {
+  return [
+    ...new Map(
+      suggestions.flatMap(suggestion => (suggestion.label === '' ? [] : [[suggestion.label, suggestion]])),
+    ).values(),
+  ]
 }

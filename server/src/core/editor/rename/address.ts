@@ -3,55 +3,65 @@
  * Networks are not renamed, so the new address has to lie in the same ones.
  */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { holds, type IpAddress, kindOfAddress, normaliseAddress, readAddress } from '../../ip/ip-network.ts'
-import { isInComment } from '../../source/comment-lines.ts'
-import { textAt } from '../../source/span.ts'
+import {
+  classifyIpAddress,
+  type IpAddress,
+  normalizeIpAddress,
+  parseIpAddress,
+  prefixContains,
+} from '../../ip/ip-network.ts'
+import { isOnCommentLine } from '../../source/comment-lines.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { endsByPath } from '../wireguard/place.ts'
-import { filesWith } from './files-of-clusters.ts'
-import { type LiteralAddress, literalAddresses, networkOf } from './literal-addresses.ts'
-import { placeInWords, type Renameable } from './renaming.ts'
+import { getInterfacesByPath } from '../wireguard/place.ts'
+import { listFilesInSameClusters } from './files-of-clusters.ts'
+import { type AddressLiteral, findAddressLiterals, getLiteralNetwork } from './literal-addresses.ts'
+import { formatFileAndLine, type RenameTarget } from './renaming.ts'
 
 /** Undefined where no address of a node or a tunnel stands. */
-export function addressAt(snapshot: Snapshot, path: string, offset: number): Result<Renameable> | undefined {
+export function prepareAddressRename(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+): Result<RenameTarget> | undefined {
   const parsed = snapshot.parsed.get(path)
-  const here = parsed && literalAt(parsed, offset)
-  if (!here) return undefined
-  const name = here.isKey ? here.address : textAt(here.span)
-  const shared = whyShared(here.address)
-  if (shared !== undefined) return err(`${name} is ${shared}: it is no address of one machine.`)
-  if (!addressesOfMachines(snapshot).has(here.address)) return undefined
-  const rename = (newName: string) => renameAddress(snapshot, path, here.address, newName)
-  return ok({ span: here.span, name, kind: 'address', within: undefined, rename })
+  const literal = parsed && findLiteralAtOffset(parsed, offset)
+  if (!literal) return undefined
+  const name = literal.isKey ? literal.address : getSpanText(literal.span)
+  const sharedUse = describeSharedAddress(literal.address)
+  if (sharedUse !== undefined) return err(`${name} is ${sharedUse}: it is no address of one machine.`)
+  if (!getHostAddresses(snapshot).has(literal.address)) return undefined
+  const rename = (newName: string) => renameAddress(snapshot, path, literal.address, newName)
+  return ok({ span: literal.span, name, kind: 'address', scope: undefined, rename })
 }
 
-function literalAt(parsed: ParsedFile, offset: number): LiteralAddress | undefined {
-  const isHere = ({ span }: LiteralAddress) => span.start <= offset && offset <= span.end
-  return literalAddresses(parsed, 4).find(isHere) ?? literalAddresses(parsed, 6).find(isHere)
+function findLiteralAtOffset(parsed: ParsedFile, offset: number): AddressLiteral | undefined {
+  const touchesOffset = ({ span }: AddressLiteral) => span.start <= offset && offset <= span.end
+  return findAddressLiterals(parsed, 4).find(touchesOffset) ?? findAddressLiterals(parsed, 6).find(touchesOffset)
 }
 
-const addressesOfMachines = memo((snapshot: Snapshot): ReadonlySet<string> => {
-  const known = new Set(snapshot.nodes.flatMap(node => node.knownAs))
-  for (const { end } of endsByPath(snapshot).values()) {
-    for (const address of end.underlayAddresses) known.add(address)
-    for (const { written } of end.addresses) {
-      const address = written && normaliseAddress(textAt(written.span).split('/')[0]!)
-      if (address !== undefined) known.add(address)
+const getHostAddresses = memoize((snapshot: Snapshot): ReadonlySet<string> => {
+  const addresses = new Set(snapshot.nodes.flatMap(node => node.knownAddresses))
+  for (const { iface } of getInterfacesByPath(snapshot).values()) {
+    for (const address of iface.underlayAddresses) addresses.add(address)
+    for (const { entry } of iface.addresses) {
+      const address = entry && normalizeIpAddress(getSpanText(entry.span).split('/')[0]!)
+      if (address !== undefined) addresses.add(address)
     }
-    for (const { endpoint } of end.peers) {
-      const address = endpoint?.address && normaliseAddress(endpoint.host)
-      if (address !== undefined) known.add(address)
+    for (const { endpoint } of iface.peers) {
+      const address = endpoint?.address && normalizeIpAddress(endpoint.host)
+      if (address !== undefined) addresses.add(address)
     }
   }
-  return known
+  return addresses
 })
 
-function whyShared(address: string): string | undefined {
-  switch (kindOfAddress(readAddress(address)!)) {
+function describeSharedAddress(address: string): string | undefined {
+  switch (classifyIpAddress(parseIpAddress(address)!)) {
     case 'unspecified':
       return 'every address of a machine'
     case 'loopback':
@@ -64,40 +74,47 @@ function whyShared(address: string): string | undefined {
   }
 }
 
-function renameAddress(snapshot: Snapshot, path: string, old: string, newName: string): Result<readonly TextEdit[]> {
+function renameAddress(
+  snapshot: Snapshot,
+  path: string,
+  oldAddress: string,
+  newName: string,
+): Result<readonly TextEdit[]> {
   const written = newName.trim().replace(/^\[(.*)\]$/, '$1')
-  const before = readAddress(old)!
-  const after = readAddress(written)
-  const address = normaliseAddress(written)
+  const before = parseIpAddress(oldAddress)!
+  const after = parseIpAddress(written)
+  const address = normalizeIpAddress(written)
   if (!after || address === undefined) return err(`${newName} is no IP address.`)
   if (after.family !== before.family)
-    return err(`${old} is an IPv${before.family} address: another IPv${before.family} address can take its place.`)
-  const shared = whyShared(address)
-  if (shared !== undefined) return err(`${address} is ${shared}: a node needs an address of its own.`)
-  const literals = filesWith(snapshot, path).flatMap(file => literalAddresses(file, before.family))
-  const why = address === old ? undefined : whyTaken(literals, { before, after, address })
-  if (why !== undefined) return err(why)
+    return err(
+      `${oldAddress} is an IPv${before.family} address: another IPv${before.family} address can take its place.`,
+    )
+  const sharedUse = describeSharedAddress(address)
+  if (sharedUse !== undefined) return err(`${address} is ${sharedUse}: a node needs an address of its own.`)
+  const literals = listFilesInSameClusters(snapshot, path).flatMap(file => findAddressLiterals(file, before.family))
+  const rejection = address === oldAddress ? undefined : findAddressConflict(literals, { before, after, address })
+  if (rejection !== undefined) return err(rejection)
   return ok(
     literals
-      .filter(literal => literal.address === old)
-      .map(({ span, isKey }) => ({ at: span, newText: isKey ? written.replaceAll(':', '\\:') : written })),
+      .filter(literal => literal.address === oldAddress)
+      .map(({ span, isKey }) => ({ span, newText: isKey ? written.replaceAll(':', '\\:') : written })),
   )
 }
 
 /** Comments speak of what was or may be. */
-function whyTaken(
-  literals: readonly LiteralAddress[],
+function findAddressConflict(
+  literals: readonly AddressLiteral[],
   { before, after, address }: { readonly before: IpAddress; readonly after: IpAddress; readonly address: string },
 ): string | undefined {
   for (const literal of literals) {
     if (literal.address !== address && literal.prefixLength === undefined) continue
-    if (isInComment(literal.span)) continue
-    if (literal.address === address) return `${address} is taken: it stands in ${placeInWords(literal.span)}.`
-    const network = networkOf(literal)
-    if (network && holds(network, before) !== holds(network, after)) {
+    if (isOnCommentLine(literal.span)) continue
+    if (literal.address === address) return `${address} is taken: it stands in ${formatFileAndLine(literal.span)}.`
+    const network = getLiteralNetwork(literal)
+    if (network && prefixContains(network, before) !== prefixContains(network, after)) {
       const text = `${literal.address}/${literal.prefixLength}`
-      const where = holds(network, before) ? 'outside' : 'inside'
-      return `${address} lies ${where} ${text} of ${placeInWords(literal.span)}, unlike the address of now.`
+      const relation = prefixContains(network, before) ? 'outside' : 'inside'
+      return `${address} lies ${relation} ${text} of ${formatFileAndLine(literal.span)}, unlike the address of now.`
     }
   }
   return undefined

@@ -3,82 +3,78 @@
  * of it under the new one; paths that are named lead to where the files went.
  */
 import type { Node } from '../../model/node/node.ts'
-import { folderOf, isInFolder } from '../../source/source-file.ts'
+import { dirName, isInFolder } from '../../source/source-file.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { placeOf, withoutQuotes } from '../foretell-yaml/names-by-place.ts'
-import { mentionsOf } from '../names/mentions.ts'
+import { getUnquotedScalarSpan, toKeyPattern } from '../foretell-yaml/names-by-place.ts'
+import { getOccurrences } from '../names/mentions.ts'
 
 /** A file or a folder, before and after. */
-export interface Move {
+export interface FileMove {
   readonly from: string
   readonly to: string
 }
 
 /** Edits of files as they are before the move; none where nothing of the workspace moves. */
-export function editsForMoves(snapshot: Snapshot, moves: readonly Move[]): readonly TextEdit[] {
-  const pathAfter = (path: string): string => {
+export function getFileMoveEdits(snapshot: Snapshot, moves: readonly FileMove[]): readonly TextEdit[] {
+  const toNewPath = (path: string): string => {
     const move = moves.find(({ from }) => isInFolder(path, from))
     return move ? move.to + path.slice(move.from.length) : path
   }
-  if (![...snapshot.parsed.keys()].some(path => pathAfter(path) !== path)) return []
-  const declarations = [...snapshot.parsed.values()].filter(parsed => parsed.kind === 'foretell-yaml')
-  if (declarations.length === 0) return []
+  if (![...snapshot.parsed.keys()].some(path => toNewPath(path) !== path)) return []
+  const configFiles = [...snapshot.parsed.values()].filter(parsed => parsed.kind === 'foretell-yaml')
+  if (configFiles.length === 0) return []
   return [
-    ...nodesWithOtherNames(snapshot, snapshot.withPaths(pathAfter), pathAfter),
-    ...declarations.flatMap(parsed => pathsIn(parsed, pathAfter)),
+    ...updateNodeNames(snapshot, snapshot.withPaths(toNewPath), toNewPath),
+    ...configFiles.flatMap(parsed => updatePaths(parsed, toNewPath)),
   ]
 }
 
-function nodesWithOtherNames(
-  before: Snapshot,
-  after: Snapshot,
-  pathAfter: (path: string) => string,
-): readonly TextEdit[] {
-  const nameByFiles = new Map(after.nodes.map(node => [ownFiles(after, node, path => path), node.name]))
-  return mentionsOf(before).flatMap(({ thing, name, span }): readonly TextEdit[] => {
-    if (thing.kind !== 'node' || before.parsed.get(span.file.path)?.kind !== 'foretell-yaml') return []
-    const newName = nameByFiles.get(ownFiles(before, thing, pathAfter))
-    return newName === undefined || newName === name ? [] : [{ at: span, newText: newName }]
+function updateNodeNames(before: Snapshot, after: Snapshot, toNewPath: (path: string) => string): readonly TextEdit[] {
+  const nameByFiles = new Map(after.nodes.map(node => [getNodeFilesKey(after, node, path => path), node.name]))
+  return getOccurrences(before).flatMap(({ entity, name, span }): readonly TextEdit[] => {
+    if (entity.kind !== 'node' || before.parsed.get(span.file.path)?.kind !== 'foretell-yaml') return []
+    const newName = nameByFiles.get(getNodeFilesKey(before, entity, toNewPath))
+    return newName === undefined || newName === name ? [] : [{ span, newText: newName }]
   })
 }
 
 /** A node by its files, without those that only foretell.yaml gives it under its name: of tokens. */
-function ownFiles({ parsed }: Snapshot, { files }: Node, pathAfter: (path: string) => string): string {
-  const own = files.filter(({ path }) => parsed.get(path)?.kind !== 'unrecognised')
-  return own
-    .map(({ path }) => pathAfter(path))
+function getNodeFilesKey({ parsed }: Snapshot, { files }: Node, toNewPath: (path: string) => string): string {
+  const recognized = files.filter(({ path }) => parsed.get(path)?.kind !== 'unrecognised')
+  return recognized
+    .map(({ path }) => toNewPath(path))
     .sort()
     .join('\n')
 }
 
 /** Keys whose values are paths or patterns of paths, relative to foretell.yaml. */
-const keysOfPaths = new Set(['baseline', 'exclude', 'layout', 'nodes.*.files', 'nodes.*.tokens'])
+const pathKeys = new Set(['baseline', 'exclude', 'layout', 'nodes.*.files', 'nodes.*.tokens'])
 
-function pathsIn({ file, root }: ParsedForetellYaml, pathAfter: (path: string) => string): readonly TextEdit[] {
-  const folder = folderOf(file.path)
-  const home = folderOf(pathAfter(file.path))
-  const whole = (path: string) => (folder === '' ? path : `${folder}/${path}`)
-  return [...scalarsOf(root, [])].flatMap(({ scalar, keys }): readonly TextEdit[] => {
-    if (!keysOfPaths.has(placeOf(keys))) return []
+function updatePaths({ file, root }: ParsedForetellYaml, toNewPath: (path: string) => string): readonly TextEdit[] {
+  const folder = dirName(file.path)
+  const newFolder = dirName(toNewPath(file.path))
+  const toWorkspacePath = (path: string) => (folder === '' ? path : `${folder}/${path}`)
+  return [...walkScalars(root, [])].flatMap(({ scalar, keys }): readonly TextEdit[] => {
+    if (!pathKeys.has(toKeyPattern(keys))) return []
     // What stands before the first sign of a pattern is a path.
     const parts = scalar.text.split('/')
-    const sign = parts.findIndex(part => /[*?{}]/.test(part))
-    const path = parts.slice(0, sign < 0 ? undefined : sign).join('/')
-    const moved = path === '' ? path : pathAfter(whole(path))
-    if (path === '' || moved === whole(path) || !isInFolder(moved, home)) return []
-    const relative = home === '' ? moved : moved.slice(home.length + 1)
-    return [{ at: withoutQuotes(scalar), newText: relative + scalar.text.slice(path.length) }]
+    const globIndex = parts.findIndex(part => /[*?{}]/.test(part))
+    const path = parts.slice(0, globIndex < 0 ? undefined : globIndex).join('/')
+    const moved = path === '' ? path : toNewPath(toWorkspacePath(path))
+    if (path === '' || moved === toWorkspacePath(path) || !isInFolder(moved, newFolder)) return []
+    const relative = newFolder === '' ? moved : moved.slice(newFolder.length + 1)
+    return [{ span: getUnquotedScalarSpan(scalar), newText: relative + scalar.text.slice(path.length) }]
   })
 }
 
-function* scalarsOf(
+function* walkScalars(
   node: YamlNode | undefined,
   keys: readonly string[],
 ): Generator<{ readonly scalar: YamlScalar; readonly keys: readonly string[] }> {
   if (node?.kind === 'scalar') yield { scalar: node, keys }
-  else if (node?.kind === 'sequence') for (const item of node.items) yield* scalarsOf(item, keys)
-  else for (const { key, value } of node?.entries ?? []) yield* scalarsOf(value, [...keys, key.text])
+  else if (node?.kind === 'sequence') for (const item of node.items) yield* walkScalars(item, keys)
+  else for (const { key, value } of node?.entries ?? []) yield* walkScalars(value, [...keys, key.text])
 }

@@ -3,37 +3,41 @@
  * from something else are refused with what they follow from.
  */
 
-import { longestKeyspaceName, systemKeyspaceOf } from '../../catalog/cql-replication.ts'
-import { nameInCql } from '../../catalog/cql-words.ts'
-import { newestLine } from '../../catalog/releases/release-lines.ts'
+import { findSystemKeyspace, maxKeyspaceNameLength } from '../../catalog/cql-replication.ts'
+import { formatCqlIdentifier } from '../../catalog/cql-words.ts'
+import { latestSeries } from '../../catalog/releases/release-lines.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { writtenAt } from '../../source/rendered-file.ts'
-import { type Span, spanOf, textAt } from '../../source/span.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { hostWordsAround, isHostByName } from '../names/declared-hosts.ts'
-import type { MentionedThing } from '../names/mentioned-thing.ts'
-import { type Mention, mentionAt, mentionsOf, namesInSchema } from '../names/mentions.ts'
-import { keyspaceQualifiers } from './keyspace-qualifiers.ts'
-import { placeInWords, type Renameable } from './renaming.ts'
+import { findHostNameInDeployment, isNamedHost } from '../names/declared-hosts.ts'
+import type { NamedEntity } from '../names/mentioned-thing.ts'
+import { createSchemaNameResolver, findOccurrenceAtOffset, getOccurrences, type Occurrence } from '../names/mentions.ts'
+import { findKeyspaceQualifiers } from './keyspace-qualifiers.ts'
+import { formatFileAndLine, type RenameTarget } from './renaming.ts'
 
 /** Undefined where no such name stands. */
-export function namedThingAt(snapshot: Snapshot, path: string, offset: number): Result<Renameable> | undefined {
-  const here = mentionAt(snapshot, path, offset)
-  if (!here || here.thing.kind === 'address') return undefined
-  const { thing, name, span } = here
-  const fixed = whyFixed(thing, name)
-  if (fixed !== undefined) return err(fixed)
-  const rename = (newName: string) => renameThing(snapshot, here, newName)
-  const warning = thing.kind === 'node' ? warningOf(thing) : undefined
-  const kind = kindOf(thing) as Renameable['kind']
-  return ok({ span, name, kind, within: withinOf(thing), ...(warning ? { warning } : {}), rename })
+export function prepareEntityRename(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+): Result<RenameTarget> | undefined {
+  const occurrence = findOccurrenceAtOffset(snapshot, path, offset)
+  if (!occurrence || occurrence.entity.kind === 'address') return undefined
+  const { entity, name, span } = occurrence
+  const reason = explainFixedName(entity, name)
+  if (reason !== undefined) return err(reason)
+  const rename = (newName: string) => renameEntity(snapshot, occurrence, newName)
+  const warning = entity.kind === 'node' ? getNodeRenameWarning(entity) : undefined
+  const kind = getEntityKind(entity) as RenameTarget['kind']
+  return ok({ span, name, kind, scope: getScope(entity), ...(warning ? { warning } : {}), rename })
 }
 
-function warningOf({ deployment }: Node): string | undefined {
-  switch (deployment?.form) {
+function getNodeRenameWarning({ deployment }: Node): string | undefined {
+  switch (deployment?.kind) {
     case 'compose':
       return 'Compose makes a new container: data in a volume without a name stays with the old one.'
     case 'ansible':
@@ -43,127 +47,133 @@ function warningOf({ deployment }: Node): string | undefined {
   }
 }
 
-function kindOf(thing: MentionedThing) {
-  return thing.kind === 'missing' ? thing.of : thing.kind
+function getEntityKind(entity: NamedEntity) {
+  return entity.kind === 'missing' ? entity.expectedKind : entity.kind
 }
 
-function withinOf(thing: MentionedThing): object | undefined {
-  if (thing.kind === 'rack') return thing.datacenter
-  return 'cluster' in thing ? thing.cluster : undefined
+function getScope(entity: NamedEntity): object | undefined {
+  if (entity.kind === 'rack') return entity.datacenter
+  return 'cluster' in entity ? entity.cluster : undefined
 }
 
-function nodesOf(thing: MentionedThing): readonly Node[] {
-  if (thing.kind === 'node') return [thing]
-  return 'nodes' in thing ? thing.nodes : []
+function listNodes(entity: NamedEntity): readonly Node[] {
+  if (entity.kind === 'node') return [entity]
+  return 'nodes' in entity ? entity.nodes : []
 }
 
-const operators = new Set<string>(['k8ssandra', 'cass-operator', 'casskop', 'instaclustr'])
+const kubernetesOperators = new Set<string>(['k8ssandra', 'cass-operator', 'casskop', 'instaclustr'])
 
 /** Names that no edit of these files changes. */
-function whyFixed(thing: MentionedThing, name: string): string | undefined {
-  if (kindOf(thing) === 'keyspace' && systemKeyspaceOf(name, newestLine))
+function explainFixedName(entity: NamedEntity, name: string): string | undefined {
+  if (getEntityKind(entity) === 'keyspace' && findSystemKeyspace(name, latestSeries))
     return `${name} is Cassandra's own keyspace and keeps its name.`
-  const nodes = nodesOf(thing)
-  const operated = nodes.find(({ deployment }) => deployment && operators.has(deployment.form))
-  if (operated) {
-    const place = `declared in ${operated.span.file.path} to an operator`
-    return `${name} is ${place}, which makes pods and services by that name: what runs keeps it.`
+  const nodes = listNodes(entity)
+  const managedNode = nodes.find(({ deployment }) => deployment && kubernetesOperators.has(deployment.kind))
+  if (managedNode) {
+    const origin = `declared in ${managedNode.span.file.path} to an operator`
+    return `${name} is ${origin}, which makes pods and services by that name: what runs keeps it.`
   }
-  if (thing.kind === 'datacenter' || thing.kind === 'rack') return whyPlaceIsFixed(thing.nodes, name)
-  if (thing.kind !== 'node') return undefined
-  const { deployed, declared, files } = thing
-  if (isHostByName(thing)) return whyHostIsFixed(thing)
-  if (deployed) return `${name} is declared in ${thing.span.file.path}, and others reach the node by that name.`
-  if (declared.files) return undefined
+  if (entity.kind === 'datacenter' || entity.kind === 'rack') return explainFixedLocationName(entity.nodes, name)
+  if (entity.kind !== 'node') return undefined
+  const { deployed, config, files } = entity
+  if (isNamedHost(entity)) return explainFixedHostName(entity)
+  if (deployed) return `${name} is declared in ${entity.span.file.path}, and others reach the node by that name.`
+  if (config.files) return undefined
   return `${name} has its name from the path ${files[0]?.path ?? ''}: rename the folder, and foretell.yaml follows.`
 }
 
 /** One line may make many hosts, and files may belong to a host by their own names. */
-function whyHostIsFixed(node: Node): string | undefined {
-  const place = writtenAt(node.span)
-  if (textAt(place) !== node.name) return `${placeInWords(place)}, makes the name ${node.name} from ${textAt(place)}.`
-  const own = node.deployment && [...node.deployment.uses].find(path => isVariablesOf(path, node.name))
-  return own && `${own} belongs to ${node.name} by its own name: rename both by hand.`
+function explainFixedHostName(node: Node): string | undefined {
+  const span = resolveOrigin(node.span)
+  if (getSpanText(span) !== node.name)
+    return `${formatFileAndLine(span)}, makes the name ${node.name} from ${getSpanText(span)}.`
+  const varsPath = node.deployment && [...node.deployment.usedPaths].find(path => isHostVarsPath(path, node.name))
+  return varsPath && `${varsPath} belongs to ${node.name} by its own name: rename both by hand.`
 }
 
-function isVariablesOf(path: string, host: string): boolean {
-  const of = /(?:^|\/)host_vars\/([^/]+)/.exec(path)?.[1]
-  return of === host || of?.replace(/\.(?:ya?ml|json)$/, '') === host
+function isHostVarsPath(path: string, host: string): boolean {
+  const segment = /(?:^|\/)host_vars\/([^/]+)/.exec(path)?.[1]
+  return segment === host || segment?.replace(/\.(?:ya?ml|json)$/, '') === host
 }
 
-function whyPlaceIsFixed(nodes: readonly Node[], name: string): string | undefined {
-  const from = new Set(nodes.map(({ location }) => location.from))
-  if (from.has('simple-snitch')) return `${name} is what SimpleSnitch calls it, whatever files say.`
-  if (from.has('rack-inferring'))
+function explainFixedLocationName(nodes: readonly Node[], name: string): string | undefined {
+  const sources = new Set(nodes.map(({ location }) => location.source))
+  if (sources.has('simple-snitch')) return `${name} is what SimpleSnitch calls it, whatever files say.`
+  if (sources.has('rack-inferring'))
     return `${name} follows from the addresses of its nodes: RackInferringSnitch reads it there.`
   return undefined
 }
 
-function renameThing(snapshot: Snapshot, { thing, name }: Mention, newName: string): Result<readonly TextEdit[]> {
-  const wrong = whyNoName(thing, newName) ?? (newName === name ? undefined : whyTaken(snapshot, thing, newName))
-  if (wrong !== undefined) return err(wrong)
-  const unclear = thing.kind === 'node' ? whyUnclear(snapshot, thing, newName) : undefined
-  if (unclear !== undefined) return err(unclear)
+function renameEntity(snapshot: Snapshot, { entity, name }: Occurrence, newName: string): Result<readonly TextEdit[]> {
+  const nameError =
+    validateNewName(entity, newName) ?? (newName === name ? undefined : checkNameConflict(snapshot, entity, newName))
+  if (nameError !== undefined) return err(nameError)
+  const hostError = entity.kind === 'node' ? checkHostNameConflicts(snapshot, entity, newName) : undefined
+  if (hostError !== undefined) return err(hostError)
   const edits: TextEdit[] = []
-  for (const span of placesOfThing(snapshot, thing, name)) {
-    const other = mentionsOf(snapshot).find(one => one.thing !== thing && isSamePlace(one.span, span))
-    if (other && kindOf(other.thing) === kindOf(thing))
+  for (const span of findEntityReferences(snapshot, entity, name)) {
+    const other = getOccurrences(snapshot).find(
+      candidate => candidate.entity !== entity && isSameSpan(candidate.span, span),
+    )
+    if (other && getEntityKind(other.entity) === getEntityKind(entity))
       return err(
-        `${placeInWords(span)}, names another ${kindOf(thing)} ${name}, too: give each a line of its own first.`,
+        `${formatFileAndLine(span)}, names another ${getEntityKind(entity)} ${name}, too: give each a line of its own first.`,
       )
-    if (textAt(span) !== name && textAt(span).toLowerCase() !== name)
-      return err(`${placeInWords(span)}, makes the name ${name} of something else.`)
-    edits.push(editOf(span, thing, newName))
+    if (getSpanText(span) !== name && getSpanText(span).toLowerCase() !== name)
+      return err(`${formatFileAndLine(span)}, makes the name ${name} of something else.`)
+    edits.push(createRenameEdit(span, entity, newName))
   }
   return ok(edits)
 }
 
 /** A host has its name where others call it, too, and a word may mean something else there. */
-function whyUnclear(snapshot: Snapshot, node: Node, newName: string): string | undefined {
-  const taken = hostWordsAround(snapshot, node, newName).find(({ means }) => means === 'host')
-  if (taken && newName !== node.name) return `${newName} is taken: it stands in ${placeInWords(taken.span)}.`
-  const places = mentionsOf(snapshot).flatMap(({ thing, span }) => (thing === node ? span : []))
-  const unclear = hostWordsAround(snapshot, node, node.name).find(
-    ({ means, span }) => means === 'unclear' && !places.some(place => isSamePlace(place, span)),
+function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string): string | undefined {
+  const conflict = findHostNameInDeployment(snapshot, node, newName).find(({ meaning }) => meaning === 'host')
+  if (conflict && newName !== node.name) return `${newName} is taken: it stands in ${formatFileAndLine(conflict.span)}.`
+  const spans = getOccurrences(snapshot).flatMap(({ entity, span }) => (entity === node ? span : []))
+  const ambiguous = findHostNameInDeployment(snapshot, node, node.name).find(
+    ({ meaning, span }) => meaning === 'unclear' && !spans.some(reference => isSameSpan(reference, span)),
   )
-  return unclear && `${node.name} may mean something else in ${placeInWords(unclear.span)}: rename it by hand.`
+  return ambiguous && `${node.name} may mean something else in ${formatFileAndLine(ambiguous.span)}: rename it by hand.`
 }
 
 /** Every place that names a thing. */
-export function placesOfThing(snapshot: Snapshot, thing: MentionedThing, name: string): readonly Span[] {
-  const places = mentionsOf(snapshot).flatMap(mention => (mention.thing === thing ? mention.span : []))
-  if (thing.kind === 'node' && isHostByName(thing)) {
-    const called = hostWordsAround(snapshot, thing, name).flatMap(({ means, span }) => (means === 'host' ? span : []))
+export function findEntityReferences(snapshot: Snapshot, entity: NamedEntity, name: string): readonly Span[] {
+  const spans = getOccurrences(snapshot).flatMap(occurrence => (occurrence.entity === entity ? occurrence.span : []))
+  if (entity.kind === 'node' && isNamedHost(entity)) {
+    const hostSpans = findHostNameInDeployment(snapshot, entity, name).flatMap(({ meaning, span }) =>
+      meaning === 'host' ? span : [],
+    )
     // Seeds may call it by another name, which it keeps.
-    return uniquePlaces([...places.filter(place => textAt(place) === name), ...called])
+    return dedupeSpans([...spans.filter(span => getSpanText(span) === name), ...hostSpans])
   }
-  if (kindOf(thing) !== 'keyspace') return places
+  if (getEntityKind(entity) !== 'keyspace') return spans
   const schemas = [...snapshot.parsed.values()].filter(parsed => parsed.kind === 'cql')
-  const carried = schemas
-    .filter(parsed => namesInSchema(snapshot, parsed)('keyspace', name) === thing)
-    .flatMap(parsed => keyspaceQualifiers(parsed, name))
-  return uniquePlaces([...places, ...carried])
+  const qualifiers = schemas
+    .filter(parsed => createSchemaNameResolver(snapshot, parsed)('keyspace', name) === entity)
+    .flatMap(parsed => findKeyspaceQualifiers(parsed, name))
+  return dedupeSpans([...spans, ...qualifiers])
 }
 
-function uniquePlaces(places: readonly Span[]): readonly Span[] {
+function dedupeSpans(spans: readonly Span[]): readonly Span[] {
   const seen = new Set<string>()
-  return places.filter(({ file, start, end }) => {
+  return spans.filter(({ file, start, end }) => {
     const key = `${start} ${end} ${file.path}`
     return !seen.has(key) && seen.add(key)
   })
 }
 
-export function isSamePlace(a: Span, b: Span): boolean {
+export function isSameSpan(a: Span, b: Span): boolean {
   return a.file.path === b.file.path && a.start === b.start && a.end === b.end
 }
 
-function whyNoName(thing: MentionedThing, name: string): string | undefined {
-  switch (kindOf(thing)) {
+function validateNewName(entity: NamedEntity, name: string): string | undefined {
+  switch (getEntityKind(entity)) {
     case 'keyspace':
-      if (systemKeyspaceOf(name, newestLine)) return `${name} is a keyspace of Cassandra itself.`
-      return /^\w+$/.test(name) && name.length <= longestKeyspaceName
+      if (findSystemKeyspace(name, latestSeries)) return `${name} is a keyspace of Cassandra itself.`
+      return /^\w+$/.test(name) && name.length <= maxKeyspaceNameLength
         ? undefined
-        : `Cassandra refuses the name: a keyspace has at most ${longestKeyspaceName} letters, digits and _.`
+        : `Cassandra refuses the name: a keyspace has at most ${maxKeyspaceNameLength} letters, digits and _.`
     case 'cluster':
       return /^[\w.-]+(?: [\w.-]+)*$/.test(name)
         ? undefined
@@ -176,22 +186,24 @@ function whyNoName(thing: MentionedThing, name: string): string | undefined {
 }
 
 /** A name that nothing has may become one that something has: so typing errors are mended. */
-function whyTaken({ clusters }: Snapshot, thing: MentionedThing, name: string): string | undefined {
-  const taken = (all: readonly { readonly name: string }[], what: string) =>
-    all.some(one => one.name === name) ? `There is a ${what} ${name} already: the two would become one.` : undefined
-  switch (thing.kind) {
+function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: string): string | undefined {
+  const checkUnused = (siblings: readonly { readonly name: string }[], kind: string) =>
+    siblings.some(sibling => sibling.name === name)
+      ? `There is a ${kind} ${name} already: the two would become one.`
+      : undefined
+  switch (entity.kind) {
     case 'datacenter':
-      return taken(thing.cluster.datacenters, 'datacenter')
+      return checkUnused(entity.cluster.datacenters, 'datacenter')
     case 'rack':
-      return taken(thing.datacenter.racks, 'rack')
+      return checkUnused(entity.datacenter.racks, 'rack')
     case 'keyspace':
-      return taken(thing.cluster?.keyspaces ?? [], 'keyspace')
+      return checkUnused(entity.cluster?.keyspaces ?? [], 'keyspace')
     case 'node':
-      return taken(clusters.find(({ nodes }) => nodes.includes(thing))?.nodes ?? [], 'node')
+      return checkUnused(clusters.find(({ nodes }) => nodes.includes(entity))?.nodes ?? [], 'node')
     case 'cluster': {
       const names = clusters.flatMap(({ nodes }) => nodes.flatMap(node => knownValue(node.clusterName) ?? []))
-      return taken(
-        names.map(one => ({ name: one })),
+      return checkUnused(
+        names.map(clusterName => ({ name: clusterName })),
         'cluster',
       )
     }
@@ -201,17 +213,17 @@ function whyTaken({ clusters }: Snapshot, thing: MentionedThing, name: string): 
 }
 
 /** The name as its place needs it. */
-function editOf(span: Span, thing: MentionedThing, name: string): TextEdit {
+function createRenameEdit(span: Span, entity: NamedEntity, name: string): TextEdit {
   const { file, start, end } = span
   const [before, after] = [file.text.charAt(start - 1), file.text.charAt(end)]
   const isQuoted = before === after && (before === '"' || before === "'")
   const isYaml = /\.ya?ml$/i.test(file.path)
-  if (kindOf(thing) === 'keyspace' && !isYaml) {
-    if (isQuoted) return { at: spanOf(file, start - 1, end + 1), newText: nameInCql(name) }
-    return { at: span, newText: nameInCql(name) }
+  if (getEntityKind(entity) === 'keyspace' && !isYaml) {
+    if (isQuoted) return { span: createSpan(file, start - 1, end + 1), newText: formatCqlIdentifier(name) }
+    return { span, newText: formatCqlIdentifier(name) }
   }
   // YAML takes these words for numbers, truths and nothing.
   const needsQuotes = isYaml && !isQuoted && /^(?:[-+.\d].*|true|false|null|yes|no|on|off|[yn])$/i.test(name)
   const isWholeWord = !/[\w./|:-]/.test(before) && !/[\w./|-]/.test(after)
-  return { at: span, newText: needsQuotes && isWholeWord ? `"${name}"` : name }
+  return { span, newText: needsQuotes && isWholeWord ? `"${name}"` : name }
 }

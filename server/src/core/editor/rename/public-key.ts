@@ -2,56 +2,62 @@
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Span, spanOf, textAt } from '../../source/span.ts'
-import { isKey } from '../../syntax/wireguard/values.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import { isWireGuardKey } from '../../syntax/wireguard/values.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { endsByPath } from '../wireguard/place.ts'
-import { filesWith } from './files-of-clusters.ts'
-import type { Renameable } from './renaming.ts'
+import { getInterfacesByPath } from '../wireguard/place.ts'
+import { listFilesInSameClusters } from './files-of-clusters.ts'
+import type { RenameTarget } from './renaming.ts'
 
 /** Undefined where no public key of a peer stands. */
-export function publicKeyAt(snapshot: Snapshot, path: string, offset: number): Result<Renameable> | undefined {
+export function preparePublicKeyRename(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+): Result<RenameTarget> | undefined {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return undefined
-  const span = wordAround(parsed.file, offset)
-  const name = textAt(span)
-  if (!isKey(name)) return undefined
-  const ends = [...endsByPath(snapshot).values()].map(({ end }) => end)
-  const keys = new Set(ends.flatMap(({ peers }) => peers.map(({ peer }) => peer.publicKey)).flatMap(knownText))
+  const span = getBase64Span(parsed.file, offset)
+  const name = getSpanText(span)
+  if (!isWireGuardKey(name)) return undefined
+  const interfaces = [...getInterfacesByPath(snapshot).values()].map(({ iface }) => iface)
+  const keys = new Set(
+    interfaces.flatMap(({ peers }) => peers.map(({ section }) => section.publicKey)).flatMap(listKnownValue),
+  )
   if (!keys.has(name)) return undefined
-  const owner = ends.find(end => end.publicKey === name)
+  const owner = interfaces.find(iface => iface.publicKey === name)
   if (owner)
     return err(
       `This key follows from the PrivateKey in ${owner.file.file.path}. Write the new private key there first.`,
     )
   const rename = (newName: string) => {
     const key = newName.trim()
-    if (!isKey(key)) return err('Write a public key as `wg pubkey` prints it.')
+    if (!isWireGuardKey(key)) return err('Write a public key as `wg pubkey` prints it.')
     if (key !== name && keys.has(key)) return err('Another peer has this key.')
     return ok(
-      filesWith(snapshot, path).flatMap(({ file }) =>
-        placesOf(file.text, name).map(at => ({ at: spanOf(file, at, at + 44), newText: key })),
+      listFilesInSameClusters(snapshot, path).flatMap(({ file }) =>
+        findOffsets(file.text, name).map(start => ({ span: createSpan(file, start, start + 44), newText: key })),
       ),
     )
   }
-  return ok({ span, name, kind: 'key', within: undefined, rename })
+  return ok({ span, name, kind: 'key', scope: undefined, rename })
 }
 
 /** Signs of base64 on both sides of an offset. */
-function wordAround(file: SourceFile, offset: number): Span {
-  const isSign = (at: number) => /[A-Za-z0-9+/=]/.test(file.text.charAt(at))
+function getBase64Span(file: SourceFile, offset: number): Span {
+  const isBase64Char = (index: number) => /[A-Za-z0-9+/=]/.test(file.text.charAt(index))
   let [start, end] = [offset, offset]
-  while (start > offset - 45 && isSign(start - 1)) start--
-  while (end < offset + 45 && isSign(end)) end++
-  return spanOf(file, start, end)
+  while (start > offset - 45 && isBase64Char(start - 1)) start--
+  while (end < offset + 45 && isBase64Char(end)) end++
+  return createSpan(file, start, end)
 }
 
-function knownText(fact: { readonly kind: string; readonly value?: string }): readonly string[] {
+function listKnownValue(fact: { readonly kind: string; readonly value?: string }): readonly string[] {
   return fact.kind === 'known' && fact.value !== undefined ? [fact.value] : []
 }
 
-function placesOf(text: string, word: string): readonly number[] {
-  const places: number[] = []
-  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) places.push(at)
-  return places
+function findOffsets(text: string, word: string): readonly number[] {
+  const offsets: number[] = []
+  for (let offset = text.indexOf(word); offset >= 0; offset = text.indexOf(word, offset + 1)) offsets.push(offset)
+  return offsets
 }

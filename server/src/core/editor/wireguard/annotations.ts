@@ -2,32 +2,32 @@
  * What an editor draws into a WireGuard file: names behind blocks, lenses above them, the outline, and what words are.
  */
 
-import { nameOfEnd, pairName } from '../../model/mesh/mesh-facts.ts'
-import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { formatHostPair, formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isSecretValue } from '../../source/hidden-secret.ts'
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardSetting } from '../../syntax/wireguard/file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CodeLens, DocumentSymbol, InlayHint, SemanticToken } from '../editor-types.ts'
-import { endsByPath } from './place.ts'
+import { getInterfacesByPath } from './place.ts'
 
 /** Behind `[Peer]`: which host it is; nothing where a comment on the line says it. */
-export function wireguardInlayHintsOf(snapshot: Snapshot, path: string): readonly InlayHint[] {
-  const found = endsByPath(snapshot).get(path)
-  if (!found) return []
-  return found.end.peers.flatMap(({ to, by, peer }): InlayHint[] => {
-    if (!to || to.host.name === peer.name) return []
-    const { file, end } = peer.header
+export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readonly InlayHint[] {
+  const entry = getInterfacesByPath(snapshot).get(path)
+  if (!entry) return []
+  return entry.iface.peers.flatMap(({ remote, matchedBy, section }): InlayHint[] => {
+    if (!remote || remote.host.name === section.name) return []
+    const { file, end } = section.header
     return [
       {
-        at: spanOf(file, end, end),
+        span: createSpan(file, end, end),
         side: 'after',
-        text: `${nameOfEnd(to)}${by === 'likely' ? '?' : ''}`,
+        text: `${formatInterfaceName(remote)}${matchedBy === 'likely' ? '?' : ''}`,
         tooltip:
-          by === 'likely'
+          matchedBy === 'likely'
             ? 'Likely: its address is in AllowedIPs'
-            : `Its key is the public half of ${to.file.file.path}`,
+            : `Its key is the public half of ${remote.file.file.path}`,
       },
     ]
   })
@@ -37,61 +37,64 @@ export function wireguardInlayHintsOf(snapshot: Snapshot, path: string): readonl
  * *Simulate outage of this tunnel…* on blocks for another Cassandra node, *this gateway…* on files of hosts without
  * one.
  */
-export function wireguardLensesOf(snapshot: Snapshot, path: string): readonly CodeLens[] {
-  const found = endsByPath(snapshot).get(path)
-  if (!found) return []
-  const { end, mesh } = found
-  const cluster = snapshot.clusters.find(each => each.mesh === mesh)
+export function getWireGuardCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
+  const entry = getInterfacesByPath(snapshot).get(path)
+  if (!entry) return []
+  const { iface, mesh } = entry
+  const cluster = snapshot.clusters.find(candidate => candidate.mesh === mesh)
   if (!cluster || cluster.nodes.length < 2) return []
-  const lose = (id: string) => ({
+  const createSimulateCommand = (id: string) => ({
     name: 'foretell.simulate' as const,
     arguments: [{ lose: [id], cluster: cluster.name }],
   })
   const lenses: CodeLens[] = []
-  if (end.node)
+  if (iface.node)
     lenses.push({
-      span: end.span,
-      title: `Simulate outage of ${end.node.name}…`,
-      command: lose(`node:${end.node.name}`),
+      span: iface.span,
+      title: `Simulate outage of ${iface.node.name}…`,
+      command: createSimulateCommand(`node:${iface.node.name}`),
     })
   else
     lenses.push({
-      span: end.span,
-      title: `Simulate outage of gateway ${end.host.name}…`,
-      command: lose(`gateway:${end.host.name}`),
+      span: iface.span,
+      title: `Simulate outage of gateway ${iface.host.name}…`,
+      command: createSimulateCommand(`gateway:${iface.host.name}`),
     })
-  for (const { to, back, peer } of end.peers)
-    if (to && back && to.host !== end.host)
+  for (const { remote, reverse, section } of iface.peers)
+    if (remote && reverse && remote.host !== iface.host)
       lenses.push({
-        span: peer.header,
+        span: section.header,
         title: 'Simulate outage of this tunnel…',
-        command: lose(`tunnel:${pairName(end, to)}`),
+        command: createSimulateCommand(`tunnel:${formatHostPair(iface, remote)}`),
       })
   return lenses
 }
 
-export function wireguardSymbolsOf(parsed: ParsedWireGuard, snapshot: Snapshot | undefined): readonly DocumentSymbol[] {
-  const end = snapshot && endsByPath(snapshot).get(parsed.file.path)?.end
+export function getWireGuardSymbols(
+  parsed: ParsedWireGuard,
+  snapshot: Snapshot | undefined,
+): readonly DocumentSymbol[] {
+  const iface = snapshot && getInterfacesByPath(snapshot).get(parsed.file.path)?.iface
   const symbols: DocumentSymbol[] = []
   const header = parsed.interface.headers[0]
   if (header) {
-    const last = parsed.interface.insertAt.end
-    const span = spanOf(parsed.file, header.start, Math.max(header.end, last))
-    const inside = parsed.interface.settings.filter(
+    const sectionEnd = parsed.interface.insertAt.end
+    const span = createSpan(parsed.file, header.start, Math.max(header.end, sectionEnd))
+    const settings = parsed.interface.settings.filter(
       ({ lineSpan }) => lineSpan.start >= span.start && lineSpan.end <= span.end,
     )
     symbols.push({
-      name: end ? `Interface of ${end.host.name}` : 'Interface',
+      name: iface ? `Interface of ${iface.host.name}` : 'Interface',
       kind: 'interface',
       span,
       nameSpan: header,
-      children: inside.map(settingSymbol),
+      children: settings.map(createSettingSymbol),
     })
   }
   parsed.peers.forEach((peer, index) => {
-    const to = end?.peers[index]?.to
+    const remote = iface?.peers[index]?.remote
     symbols.push({
-      name: to ? nameOfEnd(to) : nameOfPeer(peer, index),
+      name: remote ? formatInterfaceName(remote) : formatPeerName(peer, index),
       kind: 'peer',
       span: peer.block,
       nameSpan: peer.header,
@@ -99,13 +102,13 @@ export function wireguardSymbolsOf(parsed: ParsedWireGuard, snapshot: Snapshot |
         .slice(0, 4)
         .map(({ text }) => text)
         .join(', '),
-      children: peer.settings.filter(({ lineSpan }) => lineSpan.end <= peer.block.end).map(settingSymbol),
+      children: peer.settings.filter(({ lineSpan }) => lineSpan.end <= peer.block.end).map(createSettingSymbol),
     })
   })
   return symbols
 }
 
-function settingSymbol({ key, lineSpan, keySpan, value }: WireGuardSetting): DocumentSymbol {
+function createSettingSymbol({ key, lineSpan, keySpan, value }: WireGuardSetting): DocumentSymbol {
   return {
     name: key,
     kind: 'setting',
@@ -116,20 +119,20 @@ function settingSymbol({ key, lineSpan, keySpan, value }: WireGuardSetting): Doc
   }
 }
 
-function nameOfPeer(peer: WireGuardPeer, index: number): string {
+function formatPeerName(peer: WireGuardPeer, index: number): string {
   const key = knownValue(peer.publicKey)
-  return peer.name ?? (key === undefined ? `Peer ${index + 1}` : showPublicKey(key))
+  return peer.name ?? (key === undefined ? `Peer ${index + 1}` : formatPublicKey(key))
 }
 
 /** In the order of the file. */
-export function wireguardSemanticTokens(parsed: ParsedWireGuard): readonly SemanticToken[] {
+export function getWireGuardSemanticTokens(parsed: ParsedWireGuard): readonly SemanticToken[] {
   const tokens: SemanticToken[] = parsed.headers.map(({ span }) => ({ span, kind: 'namespace' }))
   const add = (span: Span, kind: SemanticToken['kind']) => {
     if (span.end > span.start) tokens.push({ span, kind })
   }
   for (const setting of parsed.settings) {
     add(setting.keySpan, 'property')
-    const kind = kindOfValue(setting)
+    const kind = classifyValue(setting)
     if (kind) add(setting.valueSpan, kind)
   }
   for (const { allowedIps, endpoint } of parsed.peers) {
@@ -144,7 +147,7 @@ export function wireguardSemanticTokens(parsed: ParsedWireGuard): readonly Seman
 }
 
 /** Addresses have places of their own; of other values nothing is known. */
-function kindOfValue({ key, value, empty, placeholder }: WireGuardSetting): SemanticToken['kind'] | undefined {
+function classifyValue({ key, value, empty, placeholder }: WireGuardSetting): SemanticToken['kind'] | undefined {
   if (empty || placeholder) return undefined
   switch (key) {
     case 'MTU':

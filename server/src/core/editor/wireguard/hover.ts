@@ -3,121 +3,134 @@
  * comes up. Never a secret.
  */
 
-import { tunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
-import { wireguardKeys } from '../../catalog/wireguard-keys-prose.ts'
-import { boldName, markdownWords } from '../../format/names-as-data.ts'
-import { count, listFirst } from '../../format/words.ts'
-import { showAddress, showPrefix } from '../../ip/ip-network.ts'
-import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd, outerFamilyOf, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
+import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
+import { wireguardKeyDocs } from '../../catalog/wireguard-keys-prose.ts'
+import { escapeMarkdownText, formatBold } from '../../format/names-as-data.ts'
+import { formatTruncatedList, pluralize } from '../../format/words.ts'
+import { formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { findUncoveredAddresses, formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-facts.ts'
 import {
-  declaredUnderlay,
-  effectiveMtu,
-  smallestLinkWins,
-  usualUnderlay,
-  writtenMtu,
+  defaultUnderlayMtu,
+  findConfiguredUnderlayMtu,
+  findExplicitMtu,
+  getEffectiveMtu,
+  usesSmallestLinkMtu,
 } from '../../model/mesh/mesh-mtu.ts'
-import { tunnelComesUp } from '../../model/mesh/mesh-routes.ts'
-import { presharedKeysAgree, showPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { whereabouts } from '../../reports/losable-things.ts'
+import { canTunnelComeUp } from '../../model/mesh/mesh-routes.ts'
+import { doPresharedKeysMatch, formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { describeNodeLocation } from '../../reports/losable-things.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { wireGuardPlaceAt } from './place.ts'
+import { findWireGuardContext } from './place.ts'
 
-export function wireguardHoverAt(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
-  const place = wireGuardPlaceAt(snapshot, path, offset)
-  if (!place) return undefined
-  const { parsed, mesh, end, peer, setting } = place
+export function getWireGuardHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
+  const context = findWireGuardContext(snapshot, path, offset)
+  if (!context) return undefined
+  const { parsed, mesh, iface, peer, setting } = context
   const header = parsed.headers.find(({ span }) => span.start <= offset && offset <= span.end)
   if (header) {
-    if (header.section === 'peer' && mesh && peer) return { span: header.span, markdown: peerMarkdown(mesh, peer) }
-    if (header.section === 'interface' && mesh && end) return { span: header.span, markdown: endMarkdown(mesh, end) }
+    if (header.section === 'peer' && mesh && peer) return { span: header.span, markdown: renderPeerHover(mesh, peer) }
+    if (header.section === 'interface' && mesh && iface)
+      return { span: header.span, markdown: renderInterfaceHover(mesh, iface) }
     return undefined
   }
   if (!setting) return undefined
   const onKey = offset <= setting.keySpan.end
-  const prose = wireguardKeys.find(({ key }) => key === setting.key)!
-  const meaning = `**${prose.key}** (${prose.tool}) ${prose.meaning}`
+  const prose = wireguardKeyDocs.find(({ key }) => key === setting.key)!
+  const description = `**${prose.key}** (${prose.tool}) ${prose.description}`
   if (!onKey && mesh && peer && ['PublicKey', 'Endpoint', 'AllowedIPs'].includes(setting.key))
-    return { span: setting.valueSpan, markdown: peerMarkdown(mesh, peer) }
-  const more = mesh && end && whatItIsHere(setting.key, mesh, end)
-  return { span: onKey ? setting.keySpan : setting.lineSpan, markdown: more ? `${meaning}\n\n${more}` : meaning }
+    return { span: setting.valueSpan, markdown: renderPeerHover(mesh, peer) }
+  const details = mesh && iface && describeEffectiveValue(setting.key, mesh, iface)
+  return {
+    span: onKey ? setting.keySpan : setting.lineSpan,
+    markdown: details ? `${description}\n\n${details}` : description,
+  }
 }
 
 /** What a key of [Interface] comes to on this host, for those of which that is known. */
-function whatItIsHere(key: string, mesh: Mesh, end: MeshEnd): string | undefined {
-  if (key === 'MTU') return mtuMarkdown(mesh, end)
-  return key === 'PrivateKey' ? ownKeyMarkdown(mesh, end) : undefined
+function describeEffectiveValue(key: string, mesh: Mesh, iface: MeshInterface): string | undefined {
+  if (key === 'MTU') return describeMtu(mesh, iface)
+  return key === 'PrivateKey' ? describePublicKey(mesh, iface) : undefined
 }
 
-function peerMarkdown(mesh: Mesh, peer: MeshPeer): string {
-  const { to, by, back } = peer
-  const key = knownValue(peer.peer.publicKey)
+function renderPeerHover(mesh: Mesh, peer: MeshPeer): string {
+  const { remote, matchedBy, reverse } = peer
+  const key = knownValue(peer.section.publicKey)
   const lines: string[] = []
-  if (!to) {
-    const name = peer.peer.name ?? (key === undefined ? 'Peer' : showPublicKey(key))
-    lines.push(`${boldName(name)}: no file of this workspace has the private half of this key.`)
+  if (!remote) {
+    const name = peer.section.name ?? (key === undefined ? 'Peer' : formatPublicKey(key))
+    lines.push(`${formatBold(name)}: no file of this workspace has the private half of this key.`)
   } else {
-    lines.push(`${boldName(nameOfEnd(to))}${by === 'likely' ? ' (likely, by its address)' : ''}${placeOfEnd(to)}`)
-    const addresses = to.addresses.map(({ address }) => showAddress(address)).join(', ')
+    lines.push(
+      `${formatBold(formatInterfaceName(remote))}${matchedBy === 'likely' ? ' (likely, by its address)' : ''}${formatNodeLocation(remote)}`,
+    )
+    const addresses = remote.addresses.map(({ address }) => formatIpAddress(address)).join(', ')
     if (addresses) lines.push(`in the tunnel: ${addresses}`)
   }
-  const routes = peer.prefixes.map(({ prefix, lost }) => (lost ? `~~${showPrefix(prefix)}~~` : showPrefix(prefix)))
-  if (routes.length > 0) lines.push(`carries: ${listFirst(routes, 12)}`)
-  if (to) {
-    lines.push(healthOf(peer, back), tunnelMtuWords(mesh, peer, to))
+  const routes = peer.prefixes.map(({ prefix, isOverridden }) =>
+    isOverridden ? `~~${formatIpPrefix(prefix)}~~` : formatIpPrefix(prefix),
+  )
+  if (routes.length > 0) lines.push(`carries: ${formatTruncatedList(routes, 12)}`)
+  if (remote) {
+    lines.push(describeTunnelStatus(peer, reverse), describeTunnelMtu(mesh, peer, remote))
   }
   return lines.join('  \n')
 }
 
 /** What both ends have, and what the network below leaves. */
-function tunnelMtuWords(mesh: Mesh, peer: MeshPeer, to: MeshEnd): string {
-  const overhead = tunnelOverhead(outerFamilyOf(peer))
-  const declared = declaredUnderlay(mesh.declared, peer)
-  const underlay = declared ?? usualUnderlay
-  const [mine, theirs] = [effectiveMtu(mesh, peer.end), effectiveMtu(mesh, to)]
-  const both = mine === theirs ? mine : `${mine} here, ${theirs} there`
-  const below = `${declared === undefined ? 'the internet’s' : 'the declared'} ${underlay}`
-  return `MTU ${both}; ${below} less ${overhead} leaves ${underlay - overhead}`
+function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): string {
+  const overhead = getTunnelOverhead(getOuterFamily(peer))
+  const configured = findConfiguredUnderlayMtu(mesh.config, peer)
+  const underlay = configured ?? defaultUnderlayMtu
+  const [localMtu, remoteMtu] = [getEffectiveMtu(mesh, peer.iface), getEffectiveMtu(mesh, remote)]
+  const mtuText = localMtu === remoteMtu ? localMtu : `${localMtu} here, ${remoteMtu} there`
+  const underlayText = `${configured === undefined ? 'the internet’s' : 'the declared'} ${underlay}`
+  return `MTU ${mtuText}; ${underlayText} less ${overhead} leaves ${underlay - overhead}`
 }
 
-function healthOf(peer: MeshPeer, back: MeshPeer | undefined): string {
-  const there = markdownWords(nameOfEnd(peer.to!))
-  if (!back)
-    return peer.by === 'key' && peer.end.publicKey !== undefined
-      ? `no tunnel: ${there} does not list this host`
-      : `whether ${there} lists this host is not known`
-  if (presharedKeysAgree(peer.peer, back.peer) === false) return 'no tunnel: the preshared keys differ'
-  if (!tunnelComesUp(peer)) return 'no tunnel: neither side has an Endpoint'
-  const missing = [...uncoveredAddresses(peer), ...uncoveredAddresses(back)].map(({ address }) => showAddress(address))
+function describeTunnelStatus(peer: MeshPeer, reversePeer: MeshPeer | undefined): string {
+  const remoteName = escapeMarkdownText(formatInterfaceName(peer.remote!))
+  if (!reversePeer)
+    return peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
+      ? `no tunnel: ${remoteName} does not list this host`
+      : `whether ${remoteName} lists this host is not known`
+  if (doPresharedKeysMatch(peer.section, reversePeer.section) === false) return 'no tunnel: the preshared keys differ'
+  if (!canTunnelComeUp(peer)) return 'no tunnel: neither side has an Endpoint'
+  const missing = [...findUncoveredAddresses(peer), ...findUncoveredAddresses(reversePeer)].map(({ address }) =>
+    formatIpAddress(address),
+  )
   if (missing.length > 0) return `handshakes, but drops the traffic of ${missing.join(' and ')}`
-  const calls = [peer.endpoint && 'this side', back.endpoint && there].filter(Boolean).join(' and ')
-  return `tunnel comes up; ${calls || 'somebody'} can call`
+  const initiators = [peer.endpoint && 'this side', reversePeer.endpoint && remoteName].filter(Boolean).join(' and ')
+  return `tunnel comes up; ${initiators || 'somebody'} can call`
 }
 
-const placeOfEnd = ({ node }: MeshEnd) => (node ? ` · ${markdownWords(whereabouts(node))}` : '')
+const formatNodeLocation = ({ node }: MeshInterface) =>
+  node ? ` · ${escapeMarkdownText(describeNodeLocation(node))}` : ''
 
-function endMarkdown(mesh: Mesh, end: MeshEnd): string {
-  const peers = end.peers.length
-  const known = end.peers.filter(({ to }) => to).length
-  const mutual = end.peers.filter(({ back }) => back).length
+function renderInterfaceHover(mesh: Mesh, iface: MeshInterface): string {
+  const peers = iface.peers.length
+  const resolved = iface.peers.filter(({ remote }) => remote).length
+  const mutual = iface.peers.filter(({ reverse }) => reverse).length
   return [
-    `${boldName(nameOfEnd(end))} ${markdownWords(end.interfaceName)}${placeOfEnd(end)}`,
-    `${count(peers, 'peer')}: ${known} with a file here, ${mutual} that list this host, too`,
-    mtuMarkdown(mesh, end),
+    `${formatBold(formatInterfaceName(iface))} ${escapeMarkdownText(iface.interfaceName)}${formatNodeLocation(iface)}`,
+    `${pluralize(peers, 'peer')}: ${resolved} with a file here, ${mutual} that list this host, too`,
+    describeMtu(mesh, iface),
   ].join('  \n')
 }
 
-function mtuMarkdown(mesh: Mesh, end: MeshEnd): string {
-  const written = writtenMtu(end)
-  if (written !== undefined)
-    return `MTU ${written}: packets of up to ${written + 60} bytes outside over IPv4, ${written + 80} over IPv6`
-  return `MTU by wg-quick: ${effectiveMtu(mesh, end)}, the ${smallestLinkWins(mesh, end) ? 'smallest' : 'largest'} local link less 80`
+function describeMtu(mesh: Mesh, iface: MeshInterface): string {
+  const configured = findExplicitMtu(iface)
+  if (configured !== undefined)
+    return `MTU ${configured}: packets of up to ${configured + 60} bytes outside over IPv4, ${configured + 80} over IPv6`
+  return `MTU by wg-quick: ${getEffectiveMtu(mesh, iface)}, the ${usesSmallestLinkMtu(mesh, iface) ? 'smallest' : 'largest'} local link less 80`
 }
 
-function ownKeyMarkdown(mesh: Mesh, end: MeshEnd): string | undefined {
-  if (end.publicKey === undefined) return undefined
-  const users = mesh.ends.filter(other => other.peers.some(({ to, by }) => to === end && by === 'key')).length
-  return `Its public half is \`${showPublicKey(end.publicKey)}\`, listed by ${count(users, 'other file')} here.`
+function describePublicKey(mesh: Mesh, iface: MeshInterface): string | undefined {
+  if (iface.publicKey === undefined) return undefined
+  const listingCount = mesh.interfaces.filter(other =>
+    other.peers.some(({ remote, matchedBy }) => remote === iface && matchedBy === 'key'),
+  ).length
+  return `Its public half is \`${formatPublicKey(iface.publicKey)}\`, listed by ${pluralize(listingCount, 'other file')} here.`
 }

@@ -1,21 +1,21 @@
 /** A cluster from its nodes: name, datacenters, racks, keyspaces, and whether it may have nodes elsewhere. */
 
-import { addTo } from '../../collections/groups.ts'
-import { holds, type IpPrefix, isLoopback, readAddress, widthOf } from '../../ip/ip-network.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { getAddressWidth, type IpPrefix, isLoopback, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { nameWithoutKeys } from '../../source/hidden-secret.ts'
-import { commonFolder } from '../../source/source-file.ts'
+import { redactKeysInName } from '../../source/hidden-secret.ts'
+import { getCommonFolder } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import type { Declared } from '../project-config/declared.ts'
+import type { ProjectConfig } from '../project-config/declared.ts'
 import type { Cluster, Datacenter, Keyspace, Rack } from './cluster.ts'
-import { stockClusterName } from './cluster-name.ts'
-import { commonDepth, nodePath } from './node-layout.ts'
-import { nodesByAddress, nodesByHostName } from './seed-targets.ts'
+import { defaultClusterName } from './cluster-name.ts'
+import { countCommonFolders, getNodePath } from './node-layout.ts'
+import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
 export interface ClusterParts {
   readonly name: string
@@ -23,8 +23,8 @@ export interface ClusterParts {
   readonly templates: readonly Node[]
   readonly schemas: readonly ParsedCql[]
   readonly meshes: readonly Mesh[]
-  readonly declared: Declared
-  readonly isOnlyOne: boolean
+  readonly config: ProjectConfig
+  readonly isOnlyCluster: boolean
 }
 
 export function assembleCluster({
@@ -33,10 +33,10 @@ export function assembleCluster({
   templates,
   schemas,
   meshes,
-  declared,
-  isOnlyOne,
+  config,
+  isOnlyCluster,
 }: ClusterParts): Cluster {
-  const own = new Set(nodes)
+  const members = new Set(nodes)
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
   const cluster: Cluster = {
@@ -46,50 +46,52 @@ export function assembleCluster({
     datacenters,
     nodesWithoutDatacenter: nodes.filter(node => node.location.datacenter.kind !== 'known'),
     templates,
-    mayHaveNodesElsewhere: mayHaveNodesElsewhere(nodes),
-    isOnlyOne,
+    mayHaveExternalNodes: mayHaveExternalNodes(nodes),
+    isOnlyCluster,
     keyspaces,
     mesh:
-      meshes.find(mesh => mesh.ends.some(end => end.node !== undefined && own.has(end.node))) ??
-      meshOfGateways(meshes, nodes),
-    release: nodes.find(node => !node.declared.release)?.release ?? nodes[0]!.release,
-    declared,
+      meshes.find(mesh => mesh.interfaces.some(iface => iface.node !== undefined && members.has(iface.node))) ??
+      findGatewayMesh(meshes, nodes),
+    version: nodes.find(node => !node.config.release)?.version ?? nodes[0]!.version,
+    config,
   }
-  for (const datacenter of datacentersOf(cluster)) datacenters.push(datacenter)
-  for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.release)) keyspaces.push(keyspace)
+  for (const datacenter of buildDatacenters(cluster)) datacenters.push(datacenter)
+  for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version)) keyspaces.push(keyspace)
   return cluster
 }
 
 /** The one mesh whose gateways carry the nodes' addresses, where no node has an end of its own. */
-function meshOfGateways(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh | undefined {
-  const addresses = nodes.flatMap(({ addresses }) => readAddress(knownValue(addresses.effectiveBroadcast) ?? '') ?? [])
-  const carrying = meshes.filter(mesh => {
+function findGatewayMesh(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh | undefined {
+  const addresses = nodes.flatMap(
+    ({ addresses }) => parseIpAddress(knownValue(addresses.effectiveBroadcast) ?? '') ?? [],
+  )
+  const routingMeshes = meshes.filter(mesh => {
     const networks = new Map<string, IpPrefix>()
-    for (const { peers } of mesh.ends)
-      for (const { to, prefixes } of peers)
-        for (const { prefix } of to ? prefixes : [])
-          if (prefix.length > 0 && prefix.length < widthOf(prefix.family))
+    for (const { peers } of mesh.interfaces)
+      for (const { remote, prefixes } of peers)
+        for (const { prefix } of remote ? prefixes : [])
+          if (prefix.length > 0 && prefix.length < getAddressWidth(prefix.family))
             networks.set(`${prefix.bits}/${prefix.length}`, prefix)
-    const all = [...networks.values()]
-    return addresses.some(address => all.some(prefix => holds(prefix, address)))
+    const routedPrefixes = [...networks.values()]
+    return addresses.some(address => routedPrefixes.some(prefix => prefixContains(prefix, address)))
   })
-  return carrying.length === 1 ? carrying[0] : undefined
+  return routingMeshes.length === 1 ? routingMeshes[0] : undefined
 }
 
 /** The first node's cluster_name. Duplicates get their folder, or the name of their first node, in parentheses. */
-export function nameClusters(parts: readonly (readonly Node[])[]): readonly string[] {
-  const plain = parts
+export function nameClusters(groups: readonly (readonly Node[])[]): readonly string[] {
+  const plainNames = groups
     .map(
-      part =>
-        part.find(node => node.declared.cluster)?.declared.cluster ??
-        knownValue(part[0]!.clusterName) ??
-        stockClusterName,
+      group =>
+        group.find(node => node.config.cluster)?.config.cluster ??
+        knownValue(group[0]!.clusterName) ??
+        defaultClusterName,
     )
-    .map(nameWithoutKeys)
-  const withFirstNode = (i: number) => `${plain[i]} (${parts[i]![0]!.name})`
-  const withFolder = replaceDuplicates(plain, i => {
-    const folder = commonFolder(parts[i]!.map(nodePath))
-    return folder === '' ? withFirstNode(i) : `${plain[i]} (${folder})`
+    .map(redactKeysInName)
+  const withFirstNode = (i: number) => `${plainNames[i]} (${groups[i]![0]!.name})`
+  const withFolder = replaceDuplicates(plainNames, i => {
+    const folder = getCommonFolder(groups[i]!.map(getNodePath))
+    return folder === '' ? withFirstNode(i) : `${plainNames[i]} (${folder})`
   })
   return replaceDuplicates(withFolder, withFirstNode)
 }
@@ -101,27 +103,30 @@ function replaceDuplicates(names: readonly string[], rename: (index: number) => 
 }
 
 /** The index of the cluster that shares the most leading folders with the file. Empty if several do. */
-export function clustersOfFile(file: ParsedFile | undefined, parts: readonly (readonly Node[])[]): readonly number[] {
-  if (!file || parts.length === 0) return []
-  const all = parts.map((_, i) => i)
-  if (parts.length === 1) return all
-  const depths = parts.map(part =>
-    part.reduce((deepest, node) => Math.max(deepest, commonDepth(file.file.path, nodePath(node))), 0),
+export function findNearestClusterIndexes(
+  file: ParsedFile | undefined,
+  groups: readonly (readonly Node[])[],
+): readonly number[] {
+  if (!file || groups.length === 0) return []
+  const indexes = groups.map((_, i) => i)
+  if (groups.length === 1) return indexes
+  const depths = groups.map(group =>
+    group.reduce((max, node) => Math.max(max, countCommonFolders(file.file.path, getNodePath(node))), 0),
   )
-  const best = Math.max(...depths)
-  const nearest = all.filter(i => depths[i] === best)
+  const maxDepth = Math.max(...depths)
+  const nearest = indexes.filter(i => depths[i] === maxDepth)
   return nearest.length === 1 ? nearest : []
 }
 
-function datacentersOf(cluster: Cluster): Datacenter[] {
+function buildDatacenters(cluster: Cluster): Datacenter[] {
   const byName = new Map<DatacenterName, Node[]>()
   for (const node of cluster.nodes) {
     const name = knownValue(node.location.datacenter)
     if (name === undefined) continue
-    addTo(byName, name, node)
+    addToGroup(byName, name, node)
   }
   return [...byName].map(([name, nodes]) => {
-    const first = nodes[0]!.location.datacenter
+    const firstFact = nodes[0]!.location.datacenter
     const racks: Rack[] = []
     const datacenter: Datacenter = {
       kind: 'datacenter',
@@ -130,26 +135,26 @@ function datacentersOf(cluster: Cluster): Datacenter[] {
       nodes,
       racks,
       racksUnknown: nodes.some(node => node.location.rack.kind !== 'known'),
-      declared: cluster.declared.datacenters.get(name),
-      span: (first.kind === 'known' && first.span) || nodes[0]!.span,
+      config: cluster.config.datacenters.get(name),
+      span: (firstFact.kind === 'known' && firstFact.span) || nodes[0]!.span,
     }
-    for (const rack of racksOf(datacenter)) racks.push(rack)
+    for (const rack of buildRacks(datacenter)) racks.push(rack)
     return datacenter
   })
 }
 
-function racksOf(datacenter: Datacenter): Rack[] {
+function buildRacks(datacenter: Datacenter): Rack[] {
   const racks = new Map<RackName, Node[]>()
   for (const node of datacenter.nodes) {
     const rack = knownValue(node.location.rack)
     if (rack === undefined) continue
-    addTo(racks, rack, node)
+    addToGroup(racks, rack, node)
   }
   return [...racks].map(([name, members]) => ({ kind: 'rack', datacenter, name, nodes: members }))
 }
 
 /** Such as 127.0.0.2, where a second node of this machine listens; 127.0.0.1 is in every shipped file. */
-function isOtherLoopback(address: string, nodes: readonly Node[]): boolean {
+function isOtherLocalNode(address: string, nodes: readonly Node[]): boolean {
   if (address === '127.0.0.1' || address === '::1') return false
   return !nodes.some(node => knownValue(node.addresses.effectiveBroadcast) === address)
 }
@@ -158,15 +163,15 @@ function isOtherLoopback(address: string, nodes: readonly Node[]): boolean {
  * Some seed belongs to no node of the cluster. Lists that a container's entry point writes say nothing when the cluster
  * has several nodes.
  */
-export function mayHaveNodesElsewhere(nodes: readonly Node[]): boolean {
-  const byAddress = nodesByAddress(nodes)
-  const byHostName = nodesByHostName(nodes)
+export function mayHaveExternalNodes(nodes: readonly Node[]): boolean {
+  const byAddress = indexNodesByAddress(nodes)
+  const resolveHostName = createHostNameResolver(nodes)
   return nodes.some(node => {
     if (node.seeds.kind === 'unknown') return true
     return (knownValue(node.seeds) ?? []).some(({ value }) => {
       if (value.text === '' || value.host === 'localhost') return false
-      if (value.address === undefined) return byHostName(node, value.host).length === 0
-      return isLoopback(value.address) ? isOtherLoopback(value.address, nodes) : !byAddress.has(value.address)
+      if (value.address === undefined) return resolveHostName(node, value.host).length === 0
+      return isLoopback(value.address) ? isOtherLocalNode(value.address, nodes) : !byAddress.has(value.address)
     })
   })
 }

@@ -2,10 +2,10 @@
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 
-export const stockClusterName = 'Test Cluster'
+export const defaultClusterName = 'Test Cluster'
 
 /** Undefined if the name is the default or unknown. */
-export function customClusterName({ clusterName }: Node): string | undefined {
+export function findCustomClusterName({ clusterName }: Node): string | undefined {
   const name = knownValue(clusterName)
-  return name === stockClusterName ? undefined : name
+  return name === defaultClusterName ? undefined : name
 }

@@ -1,15 +1,15 @@
 /** The cluster and its datacenters, racks and keyspaces. They refer to each other, so they are declared together. */
 
-import type { Release } from '../../catalog/release.ts'
+import type { CassandraVersion } from '../../catalog/release.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement } from '../../syntax/cql/file.ts'
 import type { Replication } from '../../validation/cql/replication.ts'
-import type { FeatureUse } from '../../validation/cql/switched-feature.ts'
+import type { GatedFeatureUse } from '../../validation/cql/switched-feature.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import type { Declared, DeclaredDatacenter } from '../project-config/declared.ts'
+import type { DatacenterConfig, ProjectConfig } from '../project-config/declared.ts'
 
 export interface Cluster {
   readonly kind: 'cluster'
@@ -26,18 +26,18 @@ export interface Cluster {
    * Some seed, peer or topology entry belongs to no node here: the cluster may have nodes elsewhere, so "nobody has X"
    * is unknown.
    */
-  readonly mayHaveNodesElsewhere: boolean
+  readonly mayHaveExternalNodes: boolean
   /** No other cluster is in the workspace: what foretell.yaml names is meant to be here. */
-  readonly isOnlyOne: boolean
+  readonly isOnlyCluster: boolean
   readonly keyspaces: readonly Keyspace[]
   readonly mesh: Mesh | undefined
-  readonly release: Release
-  readonly declared: Declared
+  readonly version: CassandraVersion
+  readonly config: ProjectConfig
 }
 
 /** No node of the cluster is left out: counts of nodes and racks are what they seem. */
-export function isComplete(cluster: Cluster): boolean {
-  return !cluster.mayHaveNodesElsewhere && cluster.templates.length === 0 && cluster.nodesWithoutDatacenter.length === 0
+export function isClusterComplete(cluster: Cluster): boolean {
+  return !cluster.mayHaveExternalNodes && cluster.templates.length === 0 && cluster.nodesWithoutDatacenter.length === 0
 }
 
 export interface Rack {
@@ -55,7 +55,7 @@ export interface Datacenter {
   readonly racks: readonly Rack[]
   /** Some node of it has an unknown rack: counts of racks are unknown. */
   readonly racksUnknown: boolean
-  readonly declared: DeclaredDatacenter | undefined
+  readonly config: DatacenterConfig | undefined
   /** Where its name stands first, in path order. */
   readonly span: Span
 }
@@ -91,12 +91,12 @@ export interface Keyspace {
   readonly tables: readonly Table[]
   readonly isSystem: boolean
   /** Statements in it that need a switch of cassandra.yaml, in order. */
-  readonly features: readonly FeatureUse[]
+  readonly features: readonly GatedFeatureUse[]
   /** Every CREATE and ALTER KEYSPACE that names it, in the order in which they run; refused ones too. */
   readonly statements: readonly RunStatement[]
   /** DROP KEYSPACE of one of Cassandra's own keyspaces, which the server refuses. */
   readonly refusedDrops: readonly Span[]
   /** Undefined when isolated or when no cluster is its own. */
   readonly cluster: Cluster | undefined
-  readonly release: Release
+  readonly version: CassandraVersion
 }

@@ -3,21 +3,21 @@
  * deployment, seed lists, and finally the cluster name. docs/clusters.md describes the rules.
  */
 
-import { addTo } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 import { mergeByName } from './merge-by-name.ts'
 import { type Grouping, mergeBySeeds } from './merge-by-seeds.ts'
 import { createNodeGroups } from './node-groups.ts'
-import { commonDepth, locateNodes, nodePath } from './node-layout.ts'
+import { computeNodePositions, countCommonFolders, getNodePath } from './node-layout.ts'
 
-export { commonDepth, nodePath }
+export { countCommonFolders, getNodePath }
 
 /** Partitions the nodes. Clusters and their nodes keep the given order. */
 export function gatherClusters(nodes: readonly Node[]): readonly (readonly Node[])[] {
   const groups = createNodeGroups(nodes)
-  const grouping: Grouping = { nodes, groups, positions: locateNodes(nodes) }
-  mergeByKey(grouping, node => node.declared.cluster)
+  const grouping: Grouping = { nodes, groups, positions: computeNodePositions(nodes) }
+  mergeByKey(grouping, node => node.config.cluster)
   mergeByKey(grouping, node => (node.yamlIsShared ? node.yaml : undefined))
   const unresolvedSeeds = mergeBySeeds(grouping)
   mergeByDeployment(grouping, unresolvedSeeds)
@@ -47,11 +47,11 @@ function mergeByDeployment(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node
   const { nodes, positions } = grouping
   const getScopedName = ({ deployment, clusterName }: Node) =>
     deployment && clusterName.kind !== 'absent' ? `${deployment.scope}\n${knownValue(clusterName) ?? ''}` : undefined
-  const hasOpenSeeds = (node: Node) => node.seeds.kind !== 'known' || unresolvedSeeds.has(node)
-  const openNames = new Set(nodes.filter(hasOpenSeeds).map(getScopedName))
+  const hasUnresolvedSeeds = (node: Node) => node.seeds.kind !== 'known' || unresolvedSeeds.has(node)
+  const unresolvedNames = new Set(nodes.filter(hasUnresolvedSeeds).map(getScopedName))
   mergeByKey(grouping, node => {
     const name = getScopedName(node)
-    const isPerFolder = name !== undefined && node.deployment?.form === 'kubernetes' && !openNames.has(name)
+    const isPerFolder = name !== undefined && node.deployment?.kind === 'kubernetes' && !unresolvedNames.has(name)
     return isPerFolder ? `${name}\n${positions.get(node)!.project}` : name
   })
 }
@@ -61,7 +61,7 @@ function mergeEncrypted({ nodes, groups }: Grouping): void {
   const encrypted = nodes.filter(({ yaml }) => yaml?.encryption)
   if (encrypted.length === 0) return
   const listFolders = (node: Node) => {
-    const segments = nodePath(node).split('/')
+    const segments = getNodePath(node).split('/')
     return segments.map((_, depth) => segments.slice(0, depth).join('/'))
   }
   const readableBelow = new Map<string, Node[]>()
@@ -69,13 +69,13 @@ function mergeEncrypted({ nodes, groups }: Grouping): void {
     const seen = new Set<string>()
     for (const node of group.filter(({ yaml }) => yaml && !yaml.encryption))
       for (const folder of listFolders(node)) {
-        if (!seen.has(folder)) addTo(readableBelow, folder, node)
+        if (!seen.has(folder)) addToGroup(readableBelow, folder, node)
         seen.add(folder)
       }
   }
   for (const node of encrypted) {
     const nearest = listFolders(node).findLast(folder => readableBelow.has(folder))
-    const onePerCluster = nearest === undefined ? [] : readableBelow.get(nearest)!
-    if (onePerCluster.length === 1) groups.merge(onePerCluster[0]!, node)
+    const representatives = nearest === undefined ? [] : readableBelow.get(nearest)!
+    if (representatives.length === 1) groups.merge(representatives[0]!, node)
   }
 }

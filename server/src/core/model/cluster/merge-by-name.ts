@@ -3,12 +3,12 @@
  * in the workspace. Showing it as several healthy clusters would hide that.
  */
 
-import { addTo } from '../../collections/groups.ts'
-import { isLoopback, normaliseAddress } from '../../ip/ip-network.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { hasNetworkEndpoint, hasOnlyLoopbackSeeds, isLocalOnly } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
-import { customClusterName, stockClusterName } from './cluster-name.ts'
+import { defaultClusterName, findCustomClusterName } from './cluster-name.ts'
 import type { Grouping } from './merge-by-seeds.ts'
 import type { Claim } from './node-groups.ts'
 import { isNamedAfterDatacenter } from './node-layout.ts'
@@ -25,8 +25,9 @@ function bucketNodes({ nodes, positions }: Grouping, getKeys: (node: Node) => re
   const buckets = new Map<string, Node[]>()
   for (const node of nodes) {
     const name = knownValue(node.clusterName)
-    if (name === undefined || node.declared.cluster) continue
-    for (const key of new Set(getKeys(node))) addTo(buckets, `${name}\n${positions.get(node)!.variant}\n${key}`, node)
+    if (name === undefined || node.config.cluster) continue
+    for (const key of new Set(getKeys(node)))
+      addToGroup(buckets, `${name}\n${positions.get(node)!.variant}\n${key}`, node)
   }
   return buckets.values()
 }
@@ -43,7 +44,7 @@ function mergeBySharedSeed(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node
   const buckets = bucketNodes(grouping, node => {
     const seeds = (unresolvedSeeds.get(node) ?? []).filter(seed => isSharedSeed(node, seed))
     const isLocal = isLocalOnly(node)
-    if (customClusterName(node) !== undefined && !isLocal) return seeds
+    if (findCustomClusterName(node) !== undefined && !isLocal) return seeds
     const { siblingKeys } = grouping.positions.get(node)!
     return seeds.flatMap(seed => siblingKeys.map(key => `${seed}\n${isLocal}\n${key}`))
   })
@@ -52,23 +53,23 @@ function mergeBySharedSeed(grouping: Grouping, unresolvedSeeds: ReadonlyMap<Node
 
 /** Whether a seed means the same thing to nodes in other files. */
 function isSharedSeed(node: Node, seed: string): boolean {
-  const form = node.deployment?.form
+  const form = node.deployment?.kind
   // Inventories share role defaults, and Kubernetes names exist once in each Kubernetes cluster.
   if (form !== undefined && form !== 'compose') return false
   if (isLoopback(seed)) return isLocalOnly(node) ? !form : hasOnlyLoopbackSeeds(node) && hasNetworkEndpoint(node)
   // In a compose file, a name without a domain is a service of that project.
-  return !form || normaliseAddress(seed) !== undefined || (seed.includes('.') && !seed.startsWith('tasks.'))
+  return !form || normalizeIpAddress(seed) !== undefined || (seed.includes('.') && !seed.startsWith('tasks.'))
 }
 
 /** Files side by side that have one custom cluster name. */
 function mergeSiblings(grouping: Grouping): void {
   const buckets = bucketNodes(grouping, node => {
-    if (node.deployed || customClusterName(node) === undefined) return []
+    if (node.deployed || findCustomClusterName(node) === undefined) return []
     const { siblingKeys, hostSegment } = grouping.positions.get(node)!
     const keys = siblingKeys.map(key => `${isLocalOnly(node)}\n${key}`)
     // A node on localhost belongs to its siblings on the network only if it is numbered like them.
-    const series = hostSegment.replace(/\d+/g, '#')
-    return series === hostSegment ? keys : [...keys, `${series}\n${siblingKeys.at(-1)}`]
+    const namePattern = hostSegment.replace(/\d+/g, '#')
+    return namePattern === hostSegment ? keys : [...keys, `${namePattern}\n${siblingKeys.at(-1)}`]
   })
   mergeBuckets(grouping, buckets, ['endpoints'])
 }
@@ -76,7 +77,8 @@ function mergeSiblings(grouping: Grouping): void {
 /** The default cluster name proves little, but a node on the network with the default seed cannot run alone. */
 function mergeDefaultSeedSiblings(grouping: Grouping): void {
   const buckets = bucketNodes(grouping, node => {
-    const isCandidate = !node.deployed && knownValue(node.clusterName) === stockClusterName && hasNetworkEndpoint(node)
+    const isCandidate =
+      !node.deployed && knownValue(node.clusterName) === defaultClusterName && hasNetworkEndpoint(node)
     return isCandidate ? grouping.positions.get(node)!.siblingKeys : []
   })
   for (const bucket of buckets) {
@@ -90,23 +92,23 @@ function mergeDefaultSeedSiblings(grouping: Grouping): void {
 function mergeDatacenters(grouping: Grouping): void {
   const { nodes, groups, positions } = grouping
   // An operator's resources list all datacenters of their cluster, unless one of them has additional seeds.
-  const openClusters = new Set(nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(customClusterName))
+  const openClusters = new Set(nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(findCustomClusterName))
   const getKeys = (node: Node) => {
-    const name = customClusterName(node)
+    const name = findCustomClusterName(node)
     if (name === undefined || node.location.datacenter.kind !== 'known' || isLocalOnly(node)) return []
-    return isOperated(node) && !openClusters.has(name) ? [] : positions.get(node)!.cousinKeys
+    return isOperatorManaged(node) && !openClusters.has(name) ? [] : positions.get(node)!.cousinKeys
   }
-  const named = bucketNodes(grouping, node => (isNamedAfterDatacenter(node) ? getKeys(node) : []))
-  mergeBuckets(grouping, named, ['endpoints', 'datacenters'])
+  const namedBuckets = bucketNodes(grouping, node => (isNamedAfterDatacenter(node) ? getKeys(node) : []))
+  mergeBuckets(grouping, namedBuckets, ['endpoints', 'datacenters'])
   // Without a hint in the path, a group that has several datacenters or uses SimpleSnitch is complete by itself.
-  const partial = bucketNodes(grouping, node => {
-    const isOneDatacenter = groups.groupOf(node).datacenters.size === 1 && node.location.from !== 'simple-snitch'
-    return isOneDatacenter || isOperated(node) || isNamedAfterDatacenter(node) ? getKeys(node) : []
+  const partialBuckets = bucketNodes(grouping, node => {
+    const isOneDatacenter = groups.getGroup(node).datacenters.size === 1 && node.location.source !== 'simple-snitch'
+    return isOneDatacenter || isOperatorManaged(node) || isNamedAfterDatacenter(node) ? getKeys(node) : []
   })
-  mergeBuckets(grouping, partial, ['endpoints', 'datacenters', 'services'])
+  mergeBuckets(grouping, partialBuckets, ['endpoints', 'datacenters', 'services'])
 }
 
-function isOperated({ deployment }: Node): boolean {
-  const form = deployment?.form
+function isOperatorManaged({ deployment }: Node): boolean {
+  const form = deployment?.kind
   return form === 'k8ssandra' || form === 'cass-operator' || form === 'casskop' || form === 'instaclustr'
 }

@@ -1,14 +1,14 @@
 /** Puts each node into the same cluster as the nodes that its seed list names. */
 
-import { addTo } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { folderOf } from '../../source/source-file.ts'
-import { seedHost } from '../node/loopback-seeds.ts'
+import { dirName } from '../../source/source-file.ts'
+import { getSeedHost } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
-import { customClusterName } from './cluster-name.ts'
-import { intersects, type NodeGroups, serviceIdentity } from './node-groups.ts'
-import { declaringPath, type NodePosition, splitWords } from './node-layout.ts'
+import { findCustomClusterName } from './cluster-name.ts'
+import { findServiceIdentity, intersects, type NodeGroups } from './node-groups.ts'
+import { getDeclaringPath, type NodePosition, splitWords } from './node-layout.ts'
 import { listHostNames } from './seed-targets.ts'
 
 export interface Grouping {
@@ -42,9 +42,9 @@ export function mergeBySeeds(grouping: Grouping): ReadonlyMap<Node, readonly str
   }
   for (const node of nodes)
     for (const { value: seed } of knownValue(node.seeds) ?? []) {
-      const host = seedHost(seed)
+      const host = getSeedHost(seed)
       const targets = isLoopback(host) ? [] : findTargets(node, host, seed.address !== undefined, index)
-      if (targets.length === 0 && host !== '') addTo(unresolved, node, host)
+      if (targets.length === 0 && host !== '') addToGroup(unresolved, node, host)
       mergeWith(node, targets)
     }
   return unresolved
@@ -54,32 +54,32 @@ function buildSeedIndex({ nodes, positions }: Grouping): SeedIndex {
   const inScope = new Map<string, Node[]>()
   const belowFolder = new Map<string, Node[]>()
   const servicesByScope = new Map<string, Set<string>>()
-  const seeds = new Set(nodes.flatMap(node => (knownValue(node.seeds) ?? []).map(({ value }) => seedHost(value))))
+  const seeds = new Set(nodes.flatMap(node => (knownValue(node.seeds) ?? []).map(({ value }) => getSeedHost(value))))
   for (const node of nodes) {
     const scope = node.deployment?.scope
-    for (const host of [...node.knownAs, ...listHostNames(node)]) {
+    for (const host of [...node.knownAddresses, ...listHostNames(node)]) {
       if (!seeds.has(host)) continue
-      if (scope !== undefined) addTo(inScope, `${scope}\n${host}`, node)
-      for (const folder of ancestorFolders(node)) addTo(belowFolder, `${folder}\n${host}`, node)
+      if (scope !== undefined) addToGroup(inScope, `${scope}\n${host}`, node)
+      for (const folder of iterateAncestorFolders(node)) addToGroup(belowFolder, `${folder}\n${host}`, node)
     }
     if (scope !== undefined)
-      servicesByScope.set(scope, (servicesByScope.get(scope) ?? new Set<string>()).add(serviceIdentity(node) ?? ''))
+      servicesByScope.set(scope, (servicesByScope.get(scope) ?? new Set<string>()).add(findServiceIdentity(node) ?? ''))
   }
   return { positions, inScope, belowFolder, servicesByScope }
 }
 
 /** Innermost first. */
-function* ancestorFolders(node: Node): Generator<string> {
-  for (let folder = folderOf(declaringPath(node)); folder !== ''; folder = folderOf(folder)) yield folder
+function* iterateAncestorFolders(node: Node): Generator<string> {
+  for (let folder = dirName(getDeclaringPath(node)); folder !== ''; folder = dirName(folder)) yield folder
   yield ''
 }
 
 /** A node of the same deployment if there is one, else the node itself, else the nearest nodes that fit. */
 function findTargets(node: Node, host: string, isAddress: boolean, index: SeedIndex): readonly Node[] {
-  const own = node.deployment && index.inScope.get(`${node.deployment.scope}\n${host}`)
-  if (own) return own
-  if (node.knownAs.includes(host) || node.broadcastHostName === host) return [node]
-  for (const folder of ancestorFolders(node)) {
+  const inDeployment = node.deployment && index.inScope.get(`${node.deployment.scope}\n${host}`)
+  if (inDeployment) return inDeployment
+  if (node.knownAddresses.includes(host) || node.broadcastHostName === host) return [node]
+  for (const folder of iterateAncestorFolders(node)) {
     const candidates = (index.belowFolder.get(`${folder}\n${host}`) ?? [])
       .slice(0, maxCandidates)
       .filter(other => !areUnrelated(node, other, index) && (isAddress || canResolve(node, host, other, index)))
@@ -94,7 +94,7 @@ function findTargets(node: Node, host: string, isAddress: boolean, index: SeedIn
  */
 function areUnrelated(a: Node, b: Node, { positions }: SeedIndex): boolean {
   const [nameA, nameB] = [knownValue(a.clusterName), knownValue(b.clusterName)]
-  if (nameA === undefined || nameB === undefined || a.declared.cluster || b.declared.cluster) return false
+  if (nameA === undefined || nameB === undefined || a.config.cluster || b.config.cluster) return false
   if (nameA.toLowerCase() === nameB.toLowerCase()) return false
   const [first, second] = [positions.get(a)!, positions.get(b)!]
   if (first.variant !== second.variant) return true
@@ -104,13 +104,18 @@ function areUnrelated(a: Node, b: Node, { positions }: SeedIndex): boolean {
 
 /** Whether a host name in a node's seed list can mean a node outside of its own deployment. */
 function canResolve(node: Node, host: string, other: Node, { positions, servicesByScope }: SeedIndex): boolean {
-  const [mine, theirs] = [node.deployment, other.deployment]
-  if (mine && theirs && intersects(servicesByScope.get(mine.scope)!, servicesByScope.get(theirs.scope)!)) return false
+  const [deployment, otherDeployment] = [node.deployment, other.deployment]
+  if (
+    deployment &&
+    otherDeployment &&
+    intersects(servicesByScope.get(deployment.scope)!, servicesByScope.get(otherDeployment.scope)!)
+  )
+    return false
   if (host.includes('.') && host === other.broadcastHostName) return true
   const [first, second] = [positions.get(node)!, positions.get(other)!]
-  if (mine?.form !== theirs?.form || first.variant !== second.variant) return false
-  const name = customClusterName(node)
-  return (name !== undefined && name === customClusterName(other)) || shareKey(first.cousinKeys, second.cousinKeys)
+  if (deployment?.kind !== otherDeployment?.kind || first.variant !== second.variant) return false
+  const name = findCustomClusterName(node)
+  return (name !== undefined && name === findCustomClusterName(other)) || shareKey(first.cousinKeys, second.cousinKeys)
 }
 
 /**
@@ -123,9 +128,9 @@ function pickClosest(node: Node, candidates: readonly Node[], { positions }: See
   const sameVariant = candidates.filter(other => positions.get(other)!.variant === variant)
   const remaining = sameVariant.length > 0 ? sameVariant : candidates
   if (!node.deployed) return remaining
-  const words = new Set(splitWords(declaringPath(node)))
+  const words = new Set(splitWords(getDeclaringPath(node)))
   const distances = remaining.map(other => {
-    const otherWords = new Set(splitWords(declaringPath(other)))
+    const otherWords = new Set(splitWords(getDeclaringPath(other)))
     return otherWords.size - 2 * [...otherWords].filter(word => words.has(word)).length
   })
   const minDistance = Math.min(...distances)
@@ -138,7 +143,7 @@ function shareKey(a: readonly string[], b: readonly string[]): boolean {
 
 function formatSeeds({ seeds }: Node): string {
   return (knownValue(seeds) ?? [])
-    .map(({ value }) => seedHost(value))
+    .map(({ value }) => getSeedHost(value))
     .sort()
     .join()
 }

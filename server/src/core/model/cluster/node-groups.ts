@@ -1,6 +1,6 @@
 /** A union-find structure over nodes that knows what would make two groups contradict each other. */
 
-import { addTo } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isLocalOnly } from '../node/loopback-seeds.ts'
@@ -11,11 +11,11 @@ export type Claim = 'endpoints' | 'services' | 'datacenters'
 
 export interface NodeGroup extends Record<Claim, Set<string>> {
   readonly nodes: Node[]
-  declaredCluster: string | undefined
+  configuredCluster: string | undefined
 }
 
 export interface NodeGroups {
-  groupOf(node: Node): NodeGroup
+  getGroup(node: Node): NodeGroup
   /**
    * Merges the groups of two nodes, unless they share one of the `exclusive` claims or foretell.yaml puts them into
    * different clusters. Returns whether the nodes are in one group afterward.
@@ -27,15 +27,15 @@ export interface NodeGroups {
 
 export function createNodeGroups(nodes: readonly Node[]): NodeGroups {
   const groups = new Map(nodes.map(node => [node, createGroup(node)]))
-  const groupOf = (node: Node) => groups.get(node)!
+  const getGroup = (node: Node) => groups.get(node)!
   return {
-    groupOf,
+    getGroup,
     merge(a, b, exclusive = []) {
-      const [first, second] = [groupOf(a), groupOf(b)]
+      const [first, second] = [getGroup(a), getGroup(b)]
       if (first === second) return true
       // Moving the smaller group keeps the total cost at O(n log n).
       const [small, large] = first.nodes.length < second.nodes.length ? [first, second] : [second, first]
-      if (small.declaredCluster && large.declaredCluster && small.declaredCluster !== large.declaredCluster)
+      if (small.configuredCluster && large.configuredCluster && small.configuredCluster !== large.configuredCluster)
         return false
       if (exclusive.some(claim => intersects(small[claim], large[claim]))) return false
       for (const node of small.nodes) {
@@ -43,12 +43,12 @@ export function createNodeGroups(nodes: readonly Node[]): NodeGroups {
         groups.set(node, large)
       }
       for (const claim of claims) for (const value of small[claim]) large[claim].add(value)
-      large.declaredCluster ??= small.declaredCluster
+      large.configuredCluster ??= small.configuredCluster
       return true
     },
     list() {
       const members = new Map<NodeGroup, Node[]>()
-      for (const node of nodes) addTo(members, groupOf(node), node)
+      for (const node of nodes) addToGroup(members, getGroup(node), node)
       return [...members.values()]
     },
   }
@@ -61,19 +61,19 @@ function createGroup(node: Node): NodeGroup {
   // Nodes of a real cluster may all announce localhost by mistake. Only development nodes compete for it.
   const endpoint = address !== undefined && isLoopback(address) && !isLocalOnly(node) ? undefined : address
   // With one compose file per host, the only service usually has the same name everywhere.
-  const service = (node.deployment?.nodes.length ?? 0) > 1 ? serviceIdentity(node) : undefined
-  const setOf = (value: string | undefined) => new Set(value === undefined ? [] : [value])
+  const service = (node.deployment?.nodes.length ?? 0) > 1 ? findServiceIdentity(node) : undefined
+  const toSet = (value: string | undefined) => new Set(value === undefined ? [] : [value])
   return {
     nodes: [node],
-    declaredCluster: node.declared.cluster,
-    endpoints: setOf(endpoint ?? node.broadcastHostName),
-    services: setOf(service),
-    datacenters: setOf(knownValue(node.location.datacenter)?.toLowerCase()),
+    configuredCluster: node.config.cluster,
+    endpoints: toSet(endpoint ?? node.broadcastHostName),
+    services: toSet(service),
+    datacenters: toSet(knownValue(node.location.datacenter)?.toLowerCase()),
   }
 }
 
 /** Equal for the same service or pod in two alternative stacks. Undefined for a node that has its own files. */
-export function serviceIdentity({ deployed, broadcastHostName, addresses }: Node): string | undefined {
+export function findServiceIdentity({ deployed, broadcastHostName, addresses }: Node): string | undefined {
   if (!deployed) return undefined
   const endpoint = broadcastHostName ?? knownValue(addresses.effectiveBroadcast)
   return [deployed.name, endpoint, ...(deployed.hostNames ?? [])].join(' ')

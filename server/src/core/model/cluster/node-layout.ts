@@ -5,29 +5,35 @@
  * subfolder changes none of them.
  */
 import { knownValue } from '../../source/fact.ts'
-import { writtenAt } from '../../source/rendered-file.ts'
-import { baseName, folderOf } from '../../source/source-file.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
-import { hostInFileName, isGenericFolder } from '../node/node-draft.ts'
+import { findHostInFileName, isGenericFolder } from '../node/node-draft.ts'
 
 /** The path that stands for a node: its own cassandra.yaml, which may be a rendered one. */
-export function nodePath(node: Node): string {
+export function getNodePath(node: Node): string {
   return (
     (node.yamlIsShared ? node.rackdc?.file.path : undefined) ?? node.yaml?.file.path ?? node.files[0]?.path ?? node.name
   )
 }
 
 /** The workspace file that declares a node. */
-export function declaringPath(node: Node): string {
-  return node.deployed ? writtenAt(node.deployed.span).file.path : nodePath(node)
+export function getDeclaringPath(node: Node): string {
+  return node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodePath(node)
 }
 
 /** Number of leading folders that two paths share. */
-export function commonDepth(a: string, b: string): number {
-  const x = folderOf(a).split('/')
-  const y = folderOf(b).split('/')
+export function countCommonFolders(a: string, b: string): number {
+  const foldersA = dirName(a).split('/')
+  const foldersB = dirName(b).split('/')
   let depth = 0
-  while (depth < x.length && depth < y.length && x[depth] === y[depth] && x[depth] !== '') depth++
+  while (
+    depth < foldersA.length &&
+    depth < foldersB.length &&
+    foldersA[depth] === foldersB[depth] &&
+    foldersA[depth] !== ''
+  )
+    depth++
   return depth
 }
 
@@ -40,10 +46,10 @@ const variantWords: ReadonlySet<string> = new Set(
   `prod production prd preprod stage staging stg dev development test testing qa uat ci local sandbox demo perf
   example examples sample samples old older legacy backup bak orig`.split(/\s+/),
 )
-const versionSuffix = /(?:^|[-_.])(v[2-6]|v?[2-6]\.\d{1,2}(?:\.\d{1,2})?)(?:\.ya?ml)?$/
-const ipv4Address = /\d\.\d{1,3}\.\d{1,3}\.\d/
-const numberedLocation = /^(?:dc|datacenter|rack?|az|zone|region)[-_]?(?:\d+|[a-z])$/i
-const defaultComposeFile = /^(?:docker-)?compose\.ya?ml$/i
+const versionSuffixPattern = /(?:^|[-_.])(v[2-6]|v?[2-6]\.\d{1,2}(?:\.\d{1,2})?)(?:\.ya?ml)?$/
+const ipv4Pattern = /\d\.\d{1,3}\.\d{1,3}\.\d/
+const numberedLocationPattern = /^(?:dc|datacenter|rack?|az|zone|region)[-_]?(?:\d+|[a-z])$/i
+const defaultComposeFilePattern = /^(?:docker-)?compose\.ya?ml$/i
 
 export interface NodePosition {
   /** The environments and versions that the path names, such as `staging 4.1`. */
@@ -59,21 +65,21 @@ export interface NodePosition {
 }
 
 /** Positions of nodes. Folders named after any datacenter or rack of these nodes do not separate them. */
-export function locateNodes(nodes: readonly Node[]): ReadonlyMap<Node, NodePosition> {
+export function computeNodePositions(nodes: readonly Node[]): ReadonlyMap<Node, NodePosition> {
   const locations = new Set<string | undefined>()
   for (const { location } of nodes)
     locations.add(knownValue(location.datacenter)?.toLowerCase()).add(knownValue(location.rack)?.toLowerCase())
-  const isLocation = (segment: string) => locations.has(segment.toLowerCase()) || numberedLocation.test(segment)
-  return new Map(nodes.map(node => [node, locateNode(node, isLocation)]))
+  const isLocation = (segment: string) => locations.has(segment.toLowerCase()) || numberedLocationPattern.test(segment)
+  return new Map(nodes.map(node => [node, computeNodePosition(node, isLocation)]))
 }
 
-function locateNode(node: Node, isLocation: (segment: string) => boolean): NodePosition {
-  const path = declaringPath(node)
+function computeNodePosition(node: Node, isLocation: (segment: string) => boolean): NodePosition {
+  const path = getDeclaringPath(node)
   const folders = path
     .split('/')
     .slice(0, -1)
     .filter(folder => !isLocation(folder) && !isGenericFolder(folder))
-  const fileSegment = defaultComposeFile.test(baseName(path)) ? undefined : hostInFileName(path)
+  const fileSegment = defaultComposeFilePattern.test(baseName(path)) ? undefined : findHostInFileName(path)
   const segments = fileSegment === undefined ? folders : [...folders, fileSegment]
   const ancestors = [0, 1, 2].map(levels => segments.slice(0, Math.max(0, segments.length - levels)).join('/'))
   return {
@@ -86,7 +92,7 @@ function locateNode(node: Node, isLocation: (segment: string) => boolean): NodeP
 }
 
 function findVariants(segment: string): readonly string[] {
-  const version = ipv4Address.test(segment) ? undefined : versionSuffix.exec(segment)?.[1]
+  const version = ipv4Pattern.test(segment) ? undefined : versionSuffixPattern.exec(segment)?.[1]
   return [...splitWords(segment).filter(word => variantWords.has(word)), ...(version === undefined ? [] : [version])]
 }
 
@@ -96,7 +102,7 @@ export function isNamedAfterDatacenter(node: Node): boolean {
   if (datacenter === undefined) return false
   const parts = new Set(datacenter.toLowerCase().match(/[a-z]{2,99}\d{0,9}/g))
   parts.delete('dc')
-  const pathParts = declaringPath(node)
+  const pathParts = getDeclaringPath(node)
     .toLowerCase()
     .split(/[-_./]/)
   return pathParts.some(part => parts.has(part) || part === datacenter.toLowerCase())

@@ -1,15 +1,15 @@
 /** Seed lists of a cluster, resolved: which node each entry names, and which entries nobody here carries. */
 
-import { memo } from '../../cache/memo.ts'
-import { addTo } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memo.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { isShipped } from '../../source/rendered-file.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
-import { nodesByAddress, nodesByHostName } from './seed-targets.ts'
+import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
 export interface ResolvedSeed {
   readonly entry: Located<SeedEntry>
@@ -19,73 +19,75 @@ export interface ResolvedSeed {
 
 export interface SeedMap {
   /** Of the nodes whose list is known, and somebody writes. */
-  readonly listOf: ReadonlyMap<Node, readonly ResolvedSeed[]>
+  readonly editableLists: ReadonlyMap<Node, readonly ResolvedSeed[]>
   /** Those as well that a program keeps up to date by itself, which nobody can write otherwise. */
-  readonly resolved: ReadonlyMap<Node, readonly ResolvedSeed[]>
+  readonly allLists: ReadonlyMap<Node, readonly ResolvedSeed[]>
   /** Every node's list is known and every entry names a node here. */
-  readonly complete: boolean
+  readonly isComplete: boolean
 }
 
-export const seedMap: (cluster: Cluster) => SeedMap = memo(cluster => {
-  const byAddress = nodesByAddress(cluster.nodes)
+export const getSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster => {
+  const byAddress = indexNodesByAddress(cluster.nodes)
   const loopbacks = new Map<string, Node[]>()
   for (const node of cluster.nodes) {
     const address = knownValue(node.addresses.effectiveBroadcast)
-    if (address !== undefined && isLoopback(address)) addTo(loopbacks, address, node)
+    if (address !== undefined && isLoopback(address)) addToGroup(loopbacks, address, node)
   }
-  const listOf = new Map<Node, readonly ResolvedSeed[]>()
-  const resolved = new Map<Node, readonly ResolvedSeed[]>()
-  let complete = true
-  const byHostName = nodesByHostName(cluster.nodes)
+  const editableLists = new Map<Node, readonly ResolvedSeed[]>()
+  const allLists = new Map<Node, readonly ResolvedSeed[]>()
+  let isComplete = true
+  const resolveHostName = createHostNameResolver(cluster.nodes)
   const resolve = (node: Node, seeds: readonly Located<SeedEntry>[]) => {
-    const list: ResolvedSeed[] = []
+    const seedList: ResolvedSeed[] = []
     for (const entry of seeds) {
-      const named = entry.value.address === undefined ? byHostName(node, entry.value.host) : undefined
-      if (named?.length) for (const target of named) list.push({ entry, target })
-      else list.push({ entry, target: targetOf(node, entry) })
+      const namedNodes = entry.value.address === undefined ? resolveHostName(node, entry.value.host) : undefined
+      if (namedNodes?.length) for (const target of namedNodes) seedList.push({ entry, target })
+      else seedList.push({ entry, target: resolveTarget(node, entry) })
     }
-    return list
+    return seedList
   }
-  const targetOf = (node: Node, { value }: Located<SeedEntry>): ResolvedSeed['target'] => {
+  const resolveTarget = (node: Node, { value }: Located<SeedEntry>): ResolvedSeed['target'] => {
     if (value.text === '') return 'empty'
     if (value.host === 'localhost') return node
     if (value.address === undefined) return 'name'
     if (isLoopback(value.address)) {
-      const there = loopbacks.get(value.address)
-      return there?.length === 1 ? there[0]! : node
+      const listeners = loopbacks.get(value.address)
+      return listeners?.length === 1 ? listeners[0]! : node
     }
-    const carriers = byAddress.get(value.address)
-    if (!carriers) return 'stranger'
-    return carriers.find(one => knownValue(one.addresses.effectiveBroadcast) === value.address) ?? carriers[0]!
+    const owners = byAddress.get(value.address)
+    if (!owners) return 'stranger'
+    return owners.find(owner => knownValue(owner.addresses.effectiveBroadcast) === value.address) ?? owners[0]!
   }
   for (const node of cluster.nodes) {
     const seeds = knownValue(node.seeds)
     if (!seeds) {
-      complete = false
+      isComplete = false
       continue
     }
-    const list = resolve(node, seeds)
-    resolved.set(node, list)
-    const isKept = node.seeds.kind === 'known' && node.seeds.span !== undefined && isShipped(node.seeds.span)
-    if (isKept || list.some(seed => typeof seed.target === 'string' && seed.target !== 'empty')) complete = false
-    if (!isKept) listOf.set(node, list)
+    const seedList = resolve(node, seeds)
+    allLists.set(node, seedList)
+    const isGenerated =
+      node.seeds.kind === 'known' && node.seeds.span !== undefined && isDeploymentDefault(node.seeds.span)
+    if (isGenerated || seedList.some(seed => typeof seed.target === 'string' && seed.target !== 'empty'))
+      isComplete = false
+    if (!isGenerated) editableLists.set(node, seedList)
   }
-  return { listOf, resolved, complete }
+  return { editableLists, allLists, isComplete }
 })
 
 /** The nodes that a list names, without repeats. */
-export function seedNodes(list: readonly ResolvedSeed[]): ReadonlySet<Node> {
-  return new Set(list.map(({ target }) => target).filter(target => typeof target !== 'string'))
+export function getSeedNodes(seedList: readonly ResolvedSeed[]): ReadonlySet<Node> {
+  return new Set(seedList.map(({ target }) => target).filter(target => typeof target !== 'string'))
 }
 
 /** The nodes that the lists of some nodes name; undefined when a list is unknown or names somebody who is not here. */
-export function seedsOfNodes(cluster: Cluster, nodes: readonly Node[]): ReadonlySet<Node> | undefined {
-  const map = seedMap(cluster)
+export function collectSeedNodes(cluster: Cluster, nodes: readonly Node[]): ReadonlySet<Node> | undefined {
+  const seedMap = getSeedMap(cluster)
   const seeds = new Set<Node>()
   for (const node of nodes) {
-    const list = map.listOf.get(node)
-    if (!list) return undefined
-    for (const { target } of list) {
+    const seedList = seedMap.editableLists.get(node)
+    if (!seedList) return undefined
+    for (const { target } of seedList) {
       if (target === 'stranger' || target === 'name') return undefined
       if (target !== 'empty') seeds.add(target)
     }
@@ -97,7 +99,7 @@ export function seedsOfNodes(cluster: Cluster, nodes: readonly Node[]): Readonly
  * Spelled the same way whatever order, blanks, case or default port: address or host name, with the port unless it is
  * the usual one.
  */
-export function seedSpelling({ value }: Located<SeedEntry>): string {
+export function normalizeSeed({ value }: Located<SeedEntry>): string {
   const host = value.address ?? value.host.toLowerCase()
   return value.port === undefined || value.port === 7000 ? host : `${host} port ${value.port}`
 }
@@ -105,23 +107,23 @@ export function seedSpelling({ value }: Located<SeedEntry>): string {
 /**
  * Writes lists anew, each file once: `change` gets the addresses of a list in order and answers those it should have.
  */
-export function rewriteLists(
+export function rewriteSeedLists(
   nodes: readonly Node[],
   change: (addresses: readonly string[]) => readonly string[],
 ): readonly TextEdit[] {
   const edits = new Map<string, TextEdit>()
   for (const { seeds } of nodes) {
     if (seeds.kind !== 'known' || !seeds.span) continue
-    const written = seeds.value.map(seed => seed.value.text).filter(text => text !== '')
-    const wanted = change(written)
-    if (wanted.join(',') === written.join(',')) continue
-    edits.set(`${seeds.span.file.path} ${seeds.span.start}`, { at: seeds.span, newText: `"${wanted.join(',')}"` })
+    const current = seeds.value.map(seed => seed.value.text).filter(text => text !== '')
+    const updated = change(current)
+    if (updated.join(',') === current.join(',')) continue
+    edits.set(`${seeds.span.file.path} ${seeds.span.start}`, { span: seeds.span, newText: `"${updated.join(',')}"` })
   }
   return [...edits.values()]
 }
 
 /** What a list would name a node by: its broadcast address, with the port where that is not the usual one. */
-export function seedTextOf(node: Node): string | undefined {
+export function formatSeedAddress(node: Node): string | undefined {
   const address = knownValue(node.addresses.effectiveBroadcast)
   const port = knownValue(node.storagePort)
   if (address === undefined || isLoopback(address) || port === undefined) return undefined
@@ -130,16 +132,16 @@ export function seedTextOf(node: Node): string | undefined {
 }
 
 /** Nodes that would do as seeds of a datacenter: the first of each rack, in path order, those of `taken` racks last. */
-export function seedCandidates(datacenter: Datacenter, seeds: ReadonlySet<Node>): readonly Node[] {
-  const taken = new Set(
+export function listSeedCandidates(datacenter: Datacenter, seeds: ReadonlySet<Node>): readonly Node[] {
+  const racksWithSeed = new Set(
     [...seeds].filter(seed => datacenter.nodes.includes(seed)).map(seed => knownValue(seed.location.rack)),
   )
-  const firsts = datacenter.racks
-    .map(rack => rack.nodes.find(node => !seeds.has(node) && seedTextOf(node) !== undefined))
+  const firstPerRack = datacenter.racks
+    .map(rack => rack.nodes.find(node => !seeds.has(node) && formatSeedAddress(node) !== undefined))
     .filter(node => node !== undefined)
-  const others = datacenter.nodes.filter(
-    node => !seeds.has(node) && !firsts.includes(node) && seedTextOf(node) !== undefined,
+  const remaining = datacenter.nodes.filter(
+    node => !seeds.has(node) && !firstPerRack.includes(node) && formatSeedAddress(node) !== undefined,
   )
-  const fresh = firsts.filter(node => !taken.has(knownValue(node.location.rack)))
-  return [...fresh, ...firsts.filter(node => !fresh.includes(node)), ...others]
+  const inRacksWithoutSeed = firstPerRack.filter(node => !racksWithSeed.has(knownValue(node.location.rack)))
+  return [...inRacksWithoutSeed, ...firstPerRack.filter(node => !inRacksWithoutSeed.includes(node)), ...remaining]
 }

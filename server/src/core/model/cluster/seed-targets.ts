@@ -1,11 +1,11 @@
 /** Indexes from the entries of a seed list to the nodes that they name. */
-import { addTo } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import type { Node } from '../node/node.ts'
 
 /** The nodes that have each address. Loopback addresses are not indexed. */
-export function nodesByAddress(nodes: readonly Node[]): ReadonlyMap<string, readonly Node[]> {
+export function indexNodesByAddress(nodes: readonly Node[]): ReadonlyMap<string, readonly Node[]> {
   const byAddress = new Map<string, Node[]>()
-  for (const node of nodes) for (const address of node.knownAs) addTo(byAddress, address, node)
+  for (const node of nodes) for (const address of node.knownAddresses) addToGroup(byAddress, address, node)
   return byAddress
 }
 
@@ -19,7 +19,7 @@ export function listHostNames({ deployed, broadcastHostName }: Node): ReadonlySe
  * Resolves host names among the nodes of one cluster. A name means a node of the same deployment if there is one, and
  * otherwise the nodes of the only other deployment that has the name.
  */
-export function nodesByHostName(nodes: readonly Node[]): (from: Node, host: string) => readonly Node[] {
+export function createHostNameResolver(nodes: readonly Node[]): (from: Node, host: string) => readonly Node[] {
   const byName = new Map<string, Map<string | undefined, Node[]>>()
   for (const node of nodes) {
     // A single file with a host name is often copied to several containers, so it does not prove a one-node cluster.
@@ -27,7 +27,7 @@ export function nodesByHostName(nodes: readonly Node[]): (from: Node, host: stri
     for (const name of listHostNames(node)) {
       const byScope = byName.get(name) ?? new Map<string | undefined, Node[]>()
       byName.set(name, byScope)
-      addTo(byScope, node.deployment?.scope, node)
+      addToGroup(byScope, node.deployment?.scope, node)
     }
   }
   return ({ deployment }, host) => {

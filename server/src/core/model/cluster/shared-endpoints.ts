@@ -1,13 +1,13 @@
 /** Nodes of one cluster that announce one address: only one of them can join. */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Span } from '../../source/span.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 
-export interface SharedEndpoint {
+export interface DuplicateEndpoint {
   readonly address: string
   readonly span: Span | undefined
   /** The later one in path order, and the first that has the address. */
@@ -15,27 +15,27 @@ export interface SharedEndpoint {
   readonly first: Node
 }
 
-export const sharedEndpoints: (cluster: Cluster) => readonly SharedEndpoint[] = memo(cluster => {
-  const firsts = new Map<string, Node>()
-  const found: SharedEndpoint[] = []
+export const findDuplicateEndpoints: (cluster: Cluster) => readonly DuplicateEndpoint[] = memoize(cluster => {
+  const firstByEndpoint = new Map<string, Node>()
+  const duplicates: DuplicateEndpoint[] = []
   for (const node of cluster.nodes) {
     const address = node.addresses.effectiveBroadcast
     if (address.kind !== 'known' || isLoopback(address.value)) continue
-    const key = endpointOf(node, address.value)
+    const key = findEndpointKey(node, address.value)
     if (key === undefined) continue
-    const first = firsts.get(key)
-    if (!first) firsts.set(key, node)
+    const first = firstByEndpoint.get(key)
+    if (!first) firstByEndpoint.set(key, node)
     // One file for several hosts: what each host makes of it is not written here.
-    else if (first.yaml !== node.yaml) found.push({ address: address.value, span: address.span, node, first })
+    else if (first.yaml !== node.yaml) duplicates.push({ address: address.value, span: address.span, node, first })
   }
-  return found
+  return duplicates
 })
 
 /** From 4.0 the storage port belongs to the endpoint; undefined when it depends on what is not known. */
-function endpointOf(node: Node, address: string): string | undefined {
-  if (isCertainlyBefore(node.release, '4.0')) return address
+function findEndpointKey(node: Node, address: string): string | undefined {
+  if (isCertainlyBefore(node.version, '4.0')) return address
   if (node.storagePort.kind !== 'known') return undefined
-  return !isCertainlySince(node.release, '4.0') && node.storagePort.value !== 7000
+  return !isCertainlySince(node.version, '4.0') && node.storagePort.value !== 7000
     ? undefined
     : `${address} ${node.storagePort.value}`
 }

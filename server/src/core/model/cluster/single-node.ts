@@ -2,22 +2,22 @@
 
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { isShipped } from '../../source/rendered-file.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
-import { writtenSetting } from '../node/setting.ts'
+import { getRawNodeSetting } from '../node/setting.ts'
 import type { Cluster } from './cluster.ts'
 
 /** The cluster has one node, and nothing suggests that the workspace shows only a part of it. */
 export function isSingleNodeCluster(cluster: Cluster): boolean {
-  const { nodes, templates, declared, isOnlyOne } = cluster
+  const { nodes, templates, config, isOnlyCluster } = cluster
   const [node] = nodes
   if (!node || nodes.length > 1 || templates.length > 0 || node.wireguard.length > 0) return false
-  if (isOnlyOne && (declared.nodes.size > 1 || declared.datacenters.size > 1)) return false
+  if (isOnlyCluster && (config.nodes.size > 1 || config.datacenters.size > 1)) return false
   if (node.deployment?.mayHaveOtherNodes || node.deployment?.otherDatacenters?.length) return false
-  if (!cluster.mayHaveNodesElsewhere) return true
+  if (!cluster.mayHaveExternalNodes) return true
   if (node.seeds.kind === 'known') return node.seeds.value.every(({ value }) => isOwnHostName(node, value))
   // An unknown image hides the seeds, but if the deployment passes none, they cannot name other nodes.
-  return node.seeds.kind === 'unknown' && node.seeds.span !== undefined && isShipped(node.seeds.span)
+  return node.seeds.kind === 'unknown' && node.seeds.span !== undefined && isDeploymentDefault(node.seeds.span)
 }
 
 /**
@@ -27,11 +27,11 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
 export function isDevelopmentCluster(cluster: Cluster): boolean {
   if (!isSingleNodeCluster(cluster)) return false
   const { deployment, addresses } = cluster.nodes[0]!
-  const isContainer = deployment !== undefined && deployment.form !== 'ansible'
+  const isContainer = deployment !== undefined && deployment.kind !== 'ansible'
   return isContainer || isLoopback(knownValue(addresses.effectiveBroadcast) ?? '')
 }
 
 function isOwnHostName(node: Node, { host }: SeedEntry): boolean {
-  const ownNames = ['listen_address', 'broadcast_address'].map(name => knownValue(writtenSetting(node, name)))
+  const ownNames = ['listen_address', 'broadcast_address'].map(name => knownValue(getRawNodeSetting(node, name)))
   return ownNames.includes(host)
 }

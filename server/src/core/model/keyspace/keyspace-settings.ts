@@ -3,25 +3,25 @@
  * they differ.
  */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
-import { booleanSetting, classSetting, numberSetting } from '../node/setting.ts'
+import { getBooleanSetting, getClassSetting, getNumberSetting } from '../node/setting.ts'
 
 export interface KeyspaceSettings {
   /** `default_keyspace_rf`; 1 when nobody sets it. */
-  readonly defaultFactor: Fact<number>
+  readonly defaultRf: Fact<number>
   readonly transientReplication: Fact<boolean>
-  readonly minimumFactorFail: Fact<number>
-  readonly maximumFactorFail: Fact<number>
+  readonly minRfGuardrail: Fact<number>
+  readonly maxRfGuardrail: Fact<number>
   readonly simpleStrategyEnabled: Fact<boolean>
   /** A login is required. */
-  readonly loginRequired: Fact<boolean>
+  readonly authEnabled: Fact<boolean>
 }
 
 /** The fact where it is the same on all nodes, else unknown. */
-function shared<T>(name: string, facts: readonly Fact<T>[]): Fact<T> {
+function mergeFacts<T>(name: string, facts: readonly Fact<T>[]): Fact<T> {
   let agreed: Fact<T> | undefined
   for (const fact of facts) {
     if (fact.kind === 'unknown') return fact
@@ -31,69 +31,69 @@ function shared<T>(name: string, facts: readonly Fact<T>[]): Fact<T> {
   return agreed ?? unknown('no node is known')
 }
 
-export const keyspaceSettingsOfNode: (node: Node) => KeyspaceSettings = memo(node => ({
-  defaultFactor: numberSetting(node, 'default_keyspace_rf', 1),
-  transientReplication: booleanSetting(node, 'transient_replication_enabled', false),
-  minimumFactorFail: numberSetting(node, 'minimum_replication_factor_fail_threshold', -1),
-  maximumFactorFail: numberSetting(node, 'maximum_replication_factor_fail_threshold', -1),
-  simpleStrategyEnabled: booleanSetting(node, 'simplestrategy_enabled', true),
-  loginRequired: loginRequiredBy(classSetting(node, 'authenticator')),
+export const getNodeKeyspaceSettings: (node: Node) => KeyspaceSettings = memoize(node => ({
+  defaultRf: getNumberSetting(node, 'default_keyspace_rf', 1),
+  transientReplication: getBooleanSetting(node, 'transient_replication_enabled', false),
+  minRfGuardrail: getNumberSetting(node, 'minimum_replication_factor_fail_threshold', -1),
+  maxRfGuardrail: getNumberSetting(node, 'maximum_replication_factor_fail_threshold', -1),
+  simpleStrategyEnabled: getBooleanSetting(node, 'simplestrategy_enabled', true),
+  authEnabled: isAuthEnabled(getClassSetting(node, 'authenticator')),
 }))
 
 /** Alone, a statement is taken to run where default_keyspace_rf is 1, as it is shipped. */
-const withoutCluster: KeyspaceSettings = { ...allUnknown('no cluster is known'), defaultFactor: known(1) }
+const standaloneSettings: KeyspaceSettings = { ...createUnknownSettings('no cluster is known'), defaultRf: known(1) }
 
 /** Remembered by cluster: every keyspace asks. */
-const settingsOfCluster = memo((cluster: Cluster) => readSettings(cluster))
+const getClusterSettings = memoize((cluster: Cluster) => readSettings(cluster))
 
-export function keyspaceSettings(cluster: Cluster | undefined): KeyspaceSettings {
-  return cluster ? settingsOfCluster(cluster) : withoutCluster
+export function getKeyspaceSettings(cluster: Cluster | undefined): KeyspaceSettings {
+  return cluster ? getClusterSettings(cluster) : standaloneSettings
 }
 
 function readSettings(cluster: Cluster): KeyspaceSettings {
-  const without = cluster.nodes.find(node => !node.yaml?.root)
-  if (without) return allUnknown(`no cassandra.yaml of ${without.name} is here`)
-  const own = cluster.nodes.map(keyspaceSettingsOfNode)
+  const nodeWithoutYaml = cluster.nodes.find(node => !node.yaml?.root)
+  if (nodeWithoutYaml) return createUnknownSettings(`no cassandra.yaml of ${nodeWithoutYaml.name} is here`)
+  const perNode = cluster.nodes.map(getNodeKeyspaceSettings)
   return {
-    defaultFactor: shared(
+    defaultRf: mergeFacts(
       'default_keyspace_rf',
-      own.map(each => each.defaultFactor),
+      perNode.map(settings => settings.defaultRf),
     ),
-    transientReplication: shared(
+    transientReplication: mergeFacts(
       'transient_replication_enabled',
-      own.map(each => each.transientReplication),
+      perNode.map(settings => settings.transientReplication),
     ),
-    minimumFactorFail: shared(
+    minRfGuardrail: mergeFacts(
       'minimum_replication_factor_fail_threshold',
-      own.map(each => each.minimumFactorFail),
+      perNode.map(settings => settings.minRfGuardrail),
     ),
-    maximumFactorFail: shared(
+    maxRfGuardrail: mergeFacts(
       'maximum_replication_factor_fail_threshold',
-      own.map(each => each.maximumFactorFail),
+      perNode.map(settings => settings.maxRfGuardrail),
     ),
-    simpleStrategyEnabled: shared(
+    simpleStrategyEnabled: mergeFacts(
       'simplestrategy_enabled',
-      own.map(each => each.simpleStrategyEnabled),
+      perNode.map(settings => settings.simpleStrategyEnabled),
     ),
-    loginRequired: shared(
+    authEnabled: mergeFacts(
       'authenticator',
-      own.map(each => each.loginRequired),
+      perNode.map(settings => settings.authEnabled),
     ),
   }
 }
 
-function allUnknown(why: string): KeyspaceSettings {
-  const fact = unknown(why)
+function createUnknownSettings(reason: string): KeyspaceSettings {
+  const fact = unknown(reason)
   return {
-    defaultFactor: fact,
+    defaultRf: fact,
     transientReplication: fact,
-    minimumFactorFail: fact,
-    maximumFactorFail: fact,
+    minRfGuardrail: fact,
+    maxRfGuardrail: fact,
     simpleStrategyEnabled: fact,
-    loginRequired: fact,
+    authEnabled: fact,
   }
 }
 
-function loginRequiredBy(authenticator: Fact<string>): Fact<boolean> {
+function isAuthEnabled(authenticator: Fact<string>): Fact<boolean> {
   return authenticator.kind === 'known' ? known(!/AllowAllAuthenticator$/.test(authenticator.value)) : authenticator
 }

@@ -2,48 +2,48 @@
  * What is known of a keyspace's cluster when its statements run; verdicts that hold in every release that it may be.
  */
 
-import { memo } from '../../cache/memo.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { memoize } from '../../cache/memo.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/file.ts'
-import { judgeKeyspaceStatement } from '../../validation/cql/keyspace-statement.ts'
-import type { Refusal } from '../../validation/cql/keyspace-verdict.ts'
-import { bareServerState, type ServerState } from '../../validation/cql/server-state.ts'
+import { validateKeyspaceStatement } from '../../validation/cql/keyspace-statement.ts'
+import type { KeyspaceError } from '../../validation/cql/keyspace-verdict.ts'
+import { createUnknownServerState, type ServerState } from '../../validation/cql/server-state.ts'
 import type { Cluster, Keyspace, RunStatement } from '../cluster/cluster.ts'
-import { keyspaceSettings } from './keyspace-settings.ts'
+import { getKeyspaceSettings } from './keyspace-settings.ts'
 
 /** Counted nodes by datacenter; undefined when there may be nodes or datacenters that no file here tells of. */
-export function knownDatacenters(cluster: Cluster | undefined): ReadonlyMap<string, number> | undefined {
-  return cluster && datacentersOf(cluster)
+export function countNodesByDatacenter(cluster: Cluster | undefined): ReadonlyMap<string, number> | undefined {
+  return cluster && computeNodeCounts(cluster)
 }
 
 /** Remembered by cluster, as the number of tokens is: every keyspace asks. */
-const datacentersOf = memo((cluster: Cluster): ReadonlyMap<string, number> | undefined => {
-  if (cluster.mayHaveNodesElsewhere || cluster.nodesWithoutDatacenter.length > 0 || cluster.templates.length > 0)
+const computeNodeCounts = memoize((cluster: Cluster): ReadonlyMap<string, number> | undefined => {
+  if (cluster.mayHaveExternalNodes || cluster.nodesWithoutDatacenter.length > 0 || cluster.templates.length > 0)
     return undefined
   return new Map(cluster.datacenters.map(({ name, nodes }) => [name as string, nodes.length]))
 })
 
-const tokensPerNode = memo((cluster: Cluster): Fact<number> => {
+const getMinTokenCount = memoize((cluster: Cluster): Fact<number> => {
   if (cluster.nodes.length === 0) return unknown('no nodes are known')
-  let fewest = Number.POSITIVE_INFINITY
+  let min = Number.POSITIVE_INFINITY
   for (const { tokenCount } of cluster.nodes) {
     if (tokenCount.kind !== 'known') return unknown('the number of tokens is not known everywhere')
-    fewest = Math.min(fewest, tokenCount.value)
+    min = Math.min(min, tokenCount.value)
   }
-  return known(fewest)
+  return known(min)
 })
 
 /** What is known when a statement of the keyspace runs. */
-export function situationOf(keyspace: Keyspace, run: RunStatement, line: ReleaseLine): ServerState {
+export function getServerState(keyspace: Keyspace, execution: RunStatement, series: VersionSeries): ServerState {
   const { cluster } = keyspace
-  if (!cluster) return { ...bareServerState(line), before: run.before }
-  const settings = keyspaceSettings(cluster)
+  if (!cluster) return { ...createUnknownServerState(series), previous: execution.before }
+  const settings = getKeyspaceSettings(cluster)
   return {
-    line,
-    datacenters: knownDatacenters(cluster),
-    before: run.before,
-    tokensPerNode: tokensPerNode(cluster),
+    series,
+    datacenters: countNodesByDatacenter(cluster),
+    previous: execution.before,
+    tokensPerNode: getMinTokenCount(cluster),
     ...settings,
   }
 }
@@ -51,37 +51,40 @@ export function situationOf(keyspace: Keyspace, run: RunStatement, line: Release
 /**
  * Refusals of a statement that hold in every release that the keyspace's cluster may run; those of the shown release.
  */
-export function refusalsOf(keyspace: Keyspace, run: RunStatement): readonly Refusal[] {
-  const { release } = keyspace
-  const judged = (line: ReleaseLine) => judgeKeyspaceStatement(run.statement, situationOf(keyspace, run, line)).refusals
-  const nameOf = ({ kind, at }: Refusal) => `${kind} ${at.start}`
-  const others = release.candidates.filter(line => line !== release.line).map(line => new Set(judged(line).map(nameOf)))
-  return judged(release.line).filter(
-    refusal => !ranBefore(refusal, keyspace.cluster) && others.every(refusals => refusals.has(nameOf(refusal))),
+export function findKeyspaceErrors(keyspace: Keyspace, execution: RunStatement): readonly KeyspaceError[] {
+  const { version } = keyspace
+  const validate = (series: VersionSeries) =>
+    validateKeyspaceStatement(execution.statement, getServerState(keyspace, execution, series)).errors
+  const getErrorKey = ({ kind, span }: KeyspaceError) => `${kind} ${span.start}`
+  const otherErrorKeys = version.candidates
+    .filter(series => series !== version.series)
+    .map(series => new Set(validate(series).map(getErrorKey)))
+  return validate(version.series).filter(
+    error => !predatesDatacenter(error, keyspace.cluster) && otherErrorKeys.every(keys => keys.has(getErrorKey(error))),
   )
 }
 
 /** The statement of a file ran before a datacenter came that is only joining: nothing was missing from it then. */
-function ranBefore({ kind, what }: Refusal, cluster: Cluster | undefined): boolean {
-  const datacenter = cluster?.datacenters.find(({ name }) => name === what)
+function predatesDatacenter({ kind, text }: KeyspaceError, cluster: Cluster | undefined): boolean {
+  const datacenter = cluster?.datacenters.find(({ name }) => name === text)
   return (
     kind === 'system-auth-without-datacenter' &&
     datacenter !== undefined &&
-    (datacenter.declared?.state !== undefined || datacenter.nodes.every(({ declared }) => declared.state !== undefined))
+    (datacenter.config?.state !== undefined || datacenter.nodes.every(({ config }) => config.state !== undefined))
   )
 }
 
 /** The statement that made the final replication. */
-export function lastStatement(keyspace: Keyspace): CqlKeyspaceStatement | undefined {
+export function findReplicationStatement(keyspace: Keyspace): CqlKeyspaceStatement | undefined {
   return keyspace.statements.find(({ statement }) => statement.span === keyspace.statement)?.statement
 }
 
 /** Whether the final replication is what the server has: its statement was taken. */
-export function stands(keyspace: Keyspace): boolean {
+export function isReplicationApplied(keyspace: Keyspace): boolean {
   return keyspace.statements.some(({ statement, applied }) => applied && statement.span === keyspace.statement)
 }
 
 /** Names of the datacenters of the keyspace's cluster, when all are known. */
-export function datacenterNames(keyspace: Keyspace): readonly string[] {
-  return [...(knownDatacenters(keyspace.cluster)?.keys() ?? [])]
+export function listKnownDatacenterNames(keyspace: Keyspace): readonly string[] {
+  return [...(countNodesByDatacenter(keyspace.cluster)?.keys() ?? [])]
 }

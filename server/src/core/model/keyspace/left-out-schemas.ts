@@ -1,6 +1,6 @@
 /** Keyspace statements that were found and are not used, for the list that `foretell nodes` prints. */
 import { extractStatements } from '../../deployments/cql-inside/embedded-schemas.ts'
-import { folderOf } from '../../source/source-file.ts'
+import { dirName } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { classifySource, isVendored } from '../../syntax/source-code/source-role.ts'
@@ -8,15 +8,15 @@ import type { Model } from '../build-model.ts'
 import { findCompetingFiles } from './competing-definitions.ts'
 import type { SchemaAssignment } from './schemas-of-clusters.ts'
 
-export function listLeftOutSchemas(
-  { leftOutSchemas, keyspaces, declared }: Pick<Model, 'leftOutSchemas' | 'keyspaces' | 'declared'>,
+export function listOmittedSchemas(
+  { omittedSchemas, keyspaces, configs }: Pick<Model, 'omittedSchemas' | 'keyspaces' | 'configs'>,
   files: readonly ParsedFile[],
-): SchemaAssignment['leftOut'] {
+): SchemaAssignment['omitted'] {
   const outsideApplication = files.flatMap(({ kind, file }) => {
     if (kind !== 'unrecognised') return []
     const isVendoredScript = isSqlOrText(file.path) && isVendored(file.path) && mentionsKeyspaceStatement(file.text)
     if (!isVendoredScript && extractStatements(file).length === 0) return []
-    const role = classifySource(file, folderOf(declared.declaredFor(file.path).file?.path ?? ''))
+    const role = classifySource(file, dirName(configs.getConfig(file.path).file?.path ?? ''))
     return role === 'application' ? [] : { file: file.path, why: `the keyspace statement is in ${role} code` }
   })
   const competing = keyspaces.flatMap(({ name, statements, statement }) =>
@@ -25,6 +25,6 @@ export function listLeftOutSchemas(
       why: `the replication of keyspace \`${name}\` is unknown because another statement sets it differently`,
     })),
   )
-  const all = [...leftOutSchemas, ...outsideApplication, ...competing]
-  return [...new Map(all.map(entry => [`${entry.file} ${entry.why}`, entry])).values()]
+  const entries = [...omittedSchemas, ...outsideApplication, ...competing]
+  return [...new Map(entries.map(entry => [`${entry.file} ${entry.why}`, entry])).values()]
 }

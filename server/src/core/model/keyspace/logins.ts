@@ -3,15 +3,15 @@
  * only as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
  */
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { isBefore, isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
-import { jvmFacts } from '../node/jvm-facts.ts'
+import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'
-import { textSetting } from '../node/setting.ts'
-import { keyspaceSettingsOfNode } from './keyspace-settings.ts'
+import { getStringSetting } from '../node/setting.ts'
+import { getNodeKeyspaceSettings } from './keyspace-settings.ts'
 
 export const authKeyspaceName = 'system_auth'
 
@@ -26,26 +26,26 @@ export interface Logins {
   /** `system_auth` as the files leave it; undefined if no statement sets its replication. */
   readonly keyspace: Keyspace | undefined
   /** The SimpleStrategy replication factor that Cassandra creates `system_auth` with. */
-  readonly defaultFactor: number
+  readonly defaultRf: number
 }
 
 /** Undefined unless some node is known to require a login. */
-export const findLogins: (cluster: Cluster) => Logins | undefined = memo(cluster => {
-  const nodes = cluster.nodes.filter(node => node.yaml?.root && knownValue(keyspaceSettingsOfNode(node).loginRequired))
+export const findLogins: (cluster: Cluster) => Logins | undefined = memoize(cluster => {
+  const nodes = cluster.nodes.filter(node => node.yaml?.root && knownValue(getNodeKeyspaceSettings(node).authEnabled))
   if (nodes.length === 0) return undefined
   const levels = nodes.map(readAuthLevel)
   return {
-    level: strictestFirst.find(level => levels.some(each => each.level === level))!,
+    level: levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
     isLevelAssumed: levels.some(({ isAssumed }) => isAssumed),
     keyspace: cluster.keyspaces.find(
       ({ name, statements }) => name === authKeyspaceName && statements.some(({ applied }) => applied),
     ),
-    defaultFactor: nodes.reduce((min, node) => Math.min(min, readDefaultFactor(node)), Number.POSITIVE_INFINITY),
+    defaultRf: nodes.reduce((min, node) => Math.min(min, readDefaultRf(node)), Number.POSITIVE_INFINITY),
   }
 })
 
 /** Where nodes differ, clients meet the strictest level sooner or later. */
-const strictestFirst: readonly ConsistencyLevel[] = [
+const levelsByStrictness: readonly ConsistencyLevel[] = [
   'ALL',
   'EACH_QUORUM',
   'SERIAL',
@@ -60,19 +60,19 @@ const strictestFirst: readonly ConsistencyLevel[] = [
 
 /** Before 4.1 the level is fixed at LOCAL_ONE. Since then it is `auth_read_consistency_level`. */
 function readAuthLevel(node: Node): { readonly level: ConsistencyLevel; readonly isAssumed: boolean } {
-  const { release } = node
-  if (isBefore(release.line, '4.1')) return { level: 'LOCAL_ONE', isAssumed: !isCertainlyBefore(release, '4.1') }
-  const level = knownValue(textSetting(node, 'auth_read_consistency_level'))
+  const { version } = node
+  if (isBefore(version.series, '4.1')) return { level: 'LOCAL_ONE', isAssumed: !isCertainlyBefore(version, '4.1') }
+  const level = knownValue(getStringSetting(node, 'auth_read_consistency_level'))
   if (level === undefined || !isConsistencyLevel(level) || level === 'ANY')
     return { level: 'LOCAL_QUORUM', isAssumed: true }
-  return { level, isAssumed: !isCertainlySince(release, '4.1') }
+  return { level, isAssumed: !isCertainlySince(version, '4.1') }
 }
 
 /** AuthKeyspace.metadata: since 4.1, the larger of `default_keyspace_rf` and -Dcassandra.system_auth.default_rf. */
-function readDefaultFactor(node: Node): number {
-  const builtIn = systemKeyspaces[authKeyspaceName]!.defaultFactor!
-  if (isBefore(node.release.line, '4.1')) return builtIn
-  const property = Number(jvmFacts(node).properties.get('cassandra.system_auth.default_rf')?.value)
-  const setting = knownValue(keyspaceSettingsOfNode(node).defaultFactor) ?? builtIn
+function readDefaultRf(node: Node): number {
+  const builtIn = systemKeyspaces[authKeyspaceName]!.defaultRf!
+  if (isBefore(node.version.series, '4.1')) return builtIn
+  const property = Number(getJvmFacts(node).properties.get('cassandra.system_auth.default_rf')?.value)
+  const setting = knownValue(getNodeKeyspaceSettings(node).defaultRf) ?? builtIn
   return Math.max(Number.isInteger(property) ? property : builtIn, setting)
 }

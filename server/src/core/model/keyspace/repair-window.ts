@@ -3,11 +3,11 @@
  * 01:00-03:00`.
  */
 
-const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun']
-const week = 7 * 1440
+const dayNames = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun']
+const minutesPerWeek = 7 * 1440
 
 /** Minutes from Monday 00:00; a window over the end of the week is split. Empty when the text is none of these. */
-export function weeklyWindows(text: string): readonly { readonly from: number; readonly to: number }[] {
+export function parseWeeklyWindows(text: string): readonly { readonly from: number; readonly to: number }[] {
   const match =
     /^\s*(?:(daily|[A-Za-z]{3,9}(?:\s*[-,]\s*[A-Za-z]{3,9}){0,7})\s+)?(\d{1,2}):(\d\d)\s*-\s*(\d{1,2}):(\d\d)\s*$/i.exec(
       text,
@@ -16,25 +16,25 @@ export function weeklyWindows(text: string): readonly { readonly from: number; r
   const from = Number(match[2]) * 60 + Number(match[3])
   const until = Number(match[4]) * 60 + Number(match[5])
   const length = until > from ? until - from : until + 1440 - from
-  const chosen = !match[1] || /^daily$/i.test(match[1]) ? days.map((_, index) => index) : daysIn(match[1])
-  return chosen.flatMap(day => {
+  const days = !match[1] || /^daily$/i.test(match[1]) ? dayNames.map((_, index) => index) : parseDays(match[1])
+  return days.flatMap(day => {
     const start = day * 1440 + from
     const end = start + length
-    return end <= week
+    return end <= minutesPerWeek
       ? [{ from: start, to: end }]
       : [
-          { from: start, to: week },
-          { from: 0, to: end - week },
+          { from: start, to: minutesPerWeek },
+          { from: 0, to: end - minutesPerWeek },
         ]
   })
 }
 
-function daysIn(text: string): number[] {
+function parseDays(text: string): number[] {
   return text.split(',').flatMap(part => {
-    const [first, last] = part.split('-').map(name => days.indexOf(name.trim().slice(0, 3).toLowerCase()))
+    const [first, last] = part.split('-').map(name => dayNames.indexOf(name.trim().slice(0, 3).toLowerCase()))
     if (first === undefined || first < 0) return []
     if (last === undefined || last < 0) return [first]
-    const span = (last - first + 7) % 7
-    return Array.from({ length: span + 1 }, (_, index) => (first + index) % 7)
+    const dayCount = (last - first + 7) % 7
+    return Array.from({ length: dayCount + 1 }, (_, index) => (first + index) % 7)
   })
 }

@@ -3,10 +3,10 @@
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/file.ts'
-import { propertyOf, readReplication } from '../../validation/cql/replication-map.ts'
-import { commonDepth, nodePath } from '../cluster/gather-clusters.ts'
+import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
+import { countCommonFolders, getNodePath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
-import { datacentersNamedIn } from './gather-keyspaces.ts'
+import { listSchemaDatacenters } from './gather-keyspaces.ts'
 
 type Environment = 'development' | 'staging' | 'production'
 
@@ -29,14 +29,14 @@ export interface SchemaFit {
 
 export function profileCluster(nodes: readonly Node[], index: number, mayHaveOtherNodes: boolean): ClusterProfile {
   const datacenters = nodes.map(node => knownValue(node.location.datacenter))
-  const named = detectEnvironment(`${nodePath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`)
+  const namedEnvironment = detectEnvironment(`${getNodePath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`)
   return {
     index,
     nodes,
     datacenters: new Set(datacenters.filter(name => name !== undefined)),
     hasUnknownDatacenter: datacenters.includes(undefined),
     mayHaveOtherNodes,
-    environment: named ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
+    environment: namedEnvironment ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
   }
 }
 
@@ -50,28 +50,31 @@ function detectEnvironment(name: string): Environment | undefined {
 /** No clusters if the schema fits none. */
 export function fitSchema(schema: ParsedCql, clusters: readonly ClusterProfile[]): SchemaFit {
   const nearest = findNearest(schema, clusters)
-  const [obvious] = nearest.length === 1 ? nearest : []
+  const [onlyNearest] = nearest.length === 1 ? nearest : []
   // A wrong datacenter is a finding in a script or a program, but notes may well describe some other cluster.
-  if (obvious && getEmbedding(schema.file) !== 'notes') return { clusters: [obvious], isGuess: false }
+  if (onlyNearest && getEmbedding(schema.file) !== 'notes') return { clusters: [onlyNearest], isGuess: false }
   const fittingNearby = filterByDatacenters(schema, nearest)
   const fitting = fittingNearby.length > 0 ? fittingNearby : filterByDatacenters(schema, clusters)
   const environment = detectEnvironment(schema.file.path)
   const sameEnvironment = fitting.filter(cluster => environment && cluster.environment === environment)
   if (sameEnvironment.length > 0) return { clusters: sameEnvironment, isGuess: false }
   const unlabeled = fitting.filter(cluster => environment && cluster.environment === undefined)
-  const isIdentified = fitting.length === 1 && (obvious !== undefined || datacentersNamedIn(schema).length > 0)
-  return { clusters: unlabeled.length > 0 ? unlabeled : fitting, isGuess: !isIdentified && !namesOwnDatacenter(schema) }
+  const isIdentified = fitting.length === 1 && (onlyNearest !== undefined || listSchemaDatacenters(schema).length > 0)
+  return {
+    clusters: unlabeled.length > 0 ? unlabeled : fitting,
+    isGuess: !isIdentified && !namesCustomDatacenter(schema),
+  }
 }
 
 /** Every cluster without a configured datacenter has `datacenter1`, so that name identifies none of them. */
-export function namesOwnDatacenter(schema: ParsedCql): boolean {
-  return datacentersNamedIn(schema).some(name => name !== 'datacenter1')
+export function namesCustomDatacenter(schema: ParsedCql): boolean {
+  return listSchemaDatacenters(schema).some(name => name !== 'datacenter1')
 }
 
 /** The clusters that share the most leading folders with the schema; all of them if none shares any. */
 function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
   const depths = clusters.map(({ nodes }) =>
-    nodes.reduce((max, node) => Math.max(max, commonDepth(file.path, nodePath(node))), 0),
+    nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodePath(node))), 0),
   )
   const maxDepth = Math.max(...depths)
   return clusters.filter((_, i) => depths[i] === maxDepth)
@@ -79,7 +82,7 @@ function findNearest({ file }: ParsedCql, clusters: readonly ClusterProfile[]): 
 
 /** A cluster that has none of the named datacenters, but may have other nodes, is only a last resort. */
 export function filterByDatacenters(schema: ParsedCql, clusters: readonly ClusterProfile[]): readonly ClusterProfile[] {
-  const names = datacentersNamedIn(schema)
+  const names = listSchemaDatacenters(schema)
   const matching = clusters.filter(
     ({ datacenters, hasUnknownDatacenter, mayHaveOtherNodes }) =>
       hasUnknownDatacenter ||
@@ -95,10 +98,10 @@ export function filterByDatacenters(schema: ParsedCql, clusters: readonly Cluste
 export function needsSeveralNodes({ statements }: ParsedCql): boolean {
   return statements.some(statement => {
     if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') return false
-    const replication = readReplication(propertyOf(statement.properties, 'replication'), '4.0')
-    if (replication?.kind === 'simple') return (knownValue(replication.factor)?.total ?? 0) > 1
+    const replication = readReplication(findCqlProperty(statement.properties, 'replication'), '4.0')
+    if (replication?.kind === 'simple') return (knownValue(replication.rf)?.total ?? 0) > 1
     if (replication?.kind !== 'network-topology') return false
-    const factors = [replication.otherDatacenters, ...replication.factors.map(({ factor }) => factor)]
-    return factors.reduce((sum, factor) => sum + (knownValue(factor)?.total ?? 0), 0) > 1
+    const factors = [replication.otherDatacenters, ...replication.factors.map(({ rf }) => rf)]
+    return factors.reduce((sum, rf) => sum + (knownValue(rf)?.total ?? 0), 0) > 1
   })
 }

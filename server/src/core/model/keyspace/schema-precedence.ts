@@ -3,9 +3,9 @@
  * effect. A script is assumed to run before the application, whose `IF NOT EXISTS` is then a fallback for development.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { nameWithoutKeys } from '../../source/hidden-secret.ts'
-import { filesBehind, getEmbedding } from '../../source/rendered-file.ts'
+import { memoize } from '../../cache/memo.ts'
+import { redactKeysInName } from '../../source/hidden-secret.ts'
+import { getEmbedding, listOriginFiles } from '../../source/rendered-file.ts'
 import type { CqlName, ParsedCql } from '../../syntax/cql/file.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-record.ts'
 
@@ -15,7 +15,7 @@ export interface SchemaCandidate {
 }
 
 /** The keyspaces that a file creates, without Cassandra's own. */
-export const listCreatedKeyspaces = memo(({ statements }: ParsedCql): readonly CqlName[] =>
+export const listCreatedKeyspaces = memoize(({ statements }: ParsedCql): readonly CqlName[] =>
   statements.flatMap(statement =>
     statement.kind === 'create-keyspace' && statement.name && !isInternalKeyspace(statement.name.text)
       ? statement.name
@@ -28,12 +28,12 @@ export function listAlteredKeyspaces({ statements }: ParsedCql): readonly CqlNam
 }
 
 /** The path of the workspace file in which a schema is written. */
-export function getSourcePath({ file }: ParsedCql): string {
-  return filesBehind(file)[0]!.path
+export function getSchemaPath({ file }: ParsedCql): string {
+  return listOriginFiles(file)[0]!.path
 }
 
 /** Scripts, then `.txt` scripts, then programs, then notes. */
-export function rankSource({ file }: ParsedCql): number {
+export function rankSchemaSource({ file }: ParsedCql): number {
   const embedding = getEmbedding(file)
   if (embedding) return embedding === 'program' ? 2 : 3
   return file.path.toLowerCase().endsWith('.txt') ? 1 : 0
@@ -41,11 +41,11 @@ export function rankSource({ file }: ParsedCql): number {
 
 function rank({ schema, isGuess }: SchemaCandidate): number {
   const isEmbedded = getEmbedding(schema.file) !== undefined
-  return 2 * rankSource(schema) + Number(isGuess && !isEmbedded)
+  return 2 * rankSchemaSource(schema) + Number(isGuess && !isEmbedded)
 }
 
 /** The schemas of one cluster that another one supersedes, each with the reason. */
-export function findSuperseded(candidates: readonly SchemaCandidate[]): ReadonlyMap<ParsedCql, string> {
+export function findSupersededSchemas(candidates: readonly SchemaCandidate[]): ReadonlyMap<ParsedCql, string> {
   const superseded = new Map<ParsedCql, string>()
   const creators = new Map<string, SchemaCandidate>()
   const altersLast = (candidate: SchemaCandidate) => Number(listCreatedKeyspaces(candidate.schema).length === 0)
@@ -69,13 +69,13 @@ function explainSupersession(
   for (const { text, placeholder } of listCreatedKeyspaces(schema)) {
     const creator = creators.get(text)
     if (outranks(creator))
-      return `${getSourcePath(creator.schema)} also creates keyspace \`${nameWithoutKeys(text)}\` and takes precedence`
+      return `${getSchemaPath(creator.schema)} also creates keyspace \`${redactKeysInName(text)}\` and takes precedence`
     const [best] = creators.values()
     if (placeholder && isEmbedded && outranks(best))
-      return `the keyspace name is not a literal, and is assumed to be one that ${getSourcePath(best.schema)} creates`
+      return `the keyspace name is not a literal, and is assumed to be one that ${getSchemaPath(best.schema)} creates`
   }
   // An ALTER next to the CREATE makes the replication unknown (see gatherKeyspaces). Any other may never be executed.
   const [altered] = isEmbedded ? listAlteredKeyspaces(schema) : []
   if (!altered || (creators.has(altered.text) && !outranks(creators.get(altered.text)))) return undefined
-  return `ALTER KEYSPACE \`${nameWithoutKeys(altered.text)}\` is not in a script, so it may never be executed`
+  return `ALTER KEYSPACE \`${redactKeysInName(altered.text)}\` is not in a script, so it may never be executed`
 }

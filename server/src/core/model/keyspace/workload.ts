@@ -4,19 +4,19 @@
  */
 
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { type PlacedReplication, replicationKey } from '../../analysis/ring/cluster-shape.ts'
-import { memo } from '../../cache/memo.ts'
+import { getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-shape.ts'
+import { memoize } from '../../cache/memo.ts'
 import type { Span } from '../../source/span.ts'
-import { effectiveFactors } from '../../validation/cql/replication-map.ts'
+import { getEffectiveFactors } from '../../validation/cql/replication-map.ts'
 import type { Keyspace } from '../cluster/cluster.ts'
-import type { DeclaredWorkload } from '../project-config/declared.ts'
+import type { WorkloadConfig } from '../project-config/declared.ts'
 
-export type UseKind = 'read' | 'write' | 'serial'
+export type WorkloadOperation = 'read' | 'write' | 'serial'
 
 /** One level and what is done at it: a read and a write at one level are one use. */
 export interface WorkloadUse {
   readonly level: ConsistencyLevel
-  readonly kinds: readonly UseKind[]
+  readonly kinds: readonly WorkloadOperation[]
   /** The level in foretell.yaml; undefined when it is assumed. */
   readonly span: Span | undefined
 }
@@ -24,7 +24,7 @@ export interface WorkloadUse {
 export interface Workload {
   readonly keyspace: Keyspace
   /** Undefined: nobody declares how the keyspace is used. */
-  readonly declared: DeclaredWorkload | undefined
+  readonly config: WorkloadConfig | undefined
   readonly uses: readonly WorkloadUse[]
   /** The levels are not said. */
   readonly levelsAssumed: boolean
@@ -37,77 +37,77 @@ export interface Workload {
  * The keyspace's workloads in the order declared; none for a system keyspace or a strategy whose placement is not
  * known, unless declared.
  */
-export const workloadsOf: (keyspace: Keyspace) => readonly Workload[] = memo(keyspace => {
+export const getWorkloads: (keyspace: Keyspace) => readonly Workload[] = memoize(keyspace => {
   const { cluster } = keyspace
-  const declared = cluster?.declared.workloads.filter(workload => workload.keyspace === keyspace.name) ?? []
-  if (declared.length > 0) return declared.map(workload => declaredWorkload(keyspace, workload))
-  const replication = placedReplication(keyspace)
+  const configured = cluster?.config.workloads.filter(workload => workload.keyspace === keyspace.name) ?? []
+  if (configured.length > 0) return configured.map(workload => createWorkload(keyspace, workload))
+  const replication = getRingReplication(keyspace)
   if (!cluster || keyspace.isSystem || !replication) return []
   const clients = cluster.datacenters
     .map(({ name }) => name as string)
-    .filter(name => replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0)
+    .filter(name => replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0)
   const use: WorkloadUse = { level: 'LOCAL_QUORUM', kinds: ['read', 'write'], span: undefined }
-  return [{ keyspace, declared: undefined, uses: [use], levelsAssumed: true, clients, failover: [] }]
+  return [{ keyspace, config: undefined, uses: [use], levelsAssumed: true, clients, failover: [] }]
 })
 
 /** The consistency levels that foretell.yaml declares for the keyspace. */
-export function levelsInUse(keyspace: Keyspace): readonly ConsistencyLevel[] {
-  return workloadsOf(keyspace).flatMap(({ declared, uses }) => (declared ? uses.map(({ level }) => level) : []))
+export function listConfiguredLevels(keyspace: Keyspace): readonly ConsistencyLevel[] {
+  return getWorkloads(keyspace).flatMap(({ config, uses }) => (config ? uses.map(({ level }) => level) : []))
 }
 
-function declaredWorkload(keyspace: Keyspace, declared: DeclaredWorkload): Workload {
-  const byLevel = new Map<ConsistencyLevel, { readonly kinds: UseKind[]; readonly span: Span | undefined }>()
+function createWorkload(keyspace: Keyspace, config: WorkloadConfig): Workload {
+  const byLevel = new Map<ConsistencyLevel, { readonly kinds: WorkloadOperation[]; readonly span: Span | undefined }>()
   for (const kind of ['read', 'write', 'serial'] as const) {
-    const level = declared[kind]
-    if (level === undefined || !isConsistencyLevel(level) || isRefused(kind, level)) continue
-    const there = byLevel.get(level)
-    if (there) there.kinds.push(kind)
-    else byLevel.set(level, { kinds: [kind], span: declared.places.get(kind) })
+    const level = config[kind]
+    if (level === undefined || !isConsistencyLevel(level) || isLevelRejected(kind, level)) continue
+    const existing = byLevel.get(level)
+    if (existing) existing.kinds.push(kind)
+    else byLevel.set(level, { kinds: [kind], span: config.spans.get(kind) })
   }
-  const said = declared.read ?? declared.write ?? declared.serial
-  if (said === undefined) byLevel.set('LOCAL_QUORUM', { kinds: ['read', 'write'], span: undefined })
+  const configuredLevel = config.read ?? config.write ?? config.serial
+  if (configuredLevel === undefined) byLevel.set('LOCAL_QUORUM', { kinds: ['read', 'write'], span: undefined })
   return {
     keyspace,
-    declared,
+    config,
     uses: [...byLevel].map(([level, use]) => ({ level, ...use })),
-    levelsAssumed: said === undefined,
-    clients: [...new Set(declared.clients)],
-    failover: declared.failover,
+    levelsAssumed: configuredLevel === undefined,
+    clients: [...new Set(config.clients)],
+    failover: config.failover,
   }
 }
 
 /** Levels that the server refuses for reads, plain writes or conditional updates, whatever is lost. */
-export function isRefused(kind: UseKind, level: string): boolean {
+export function isLevelRejected(kind: WorkloadOperation, level: string): boolean {
   if (kind === 'read') return level === 'ANY'
-  const serial = level === 'SERIAL' || level === 'LOCAL_SERIAL'
-  return kind === 'write' ? serial : !serial
+  const isSerial = level === 'SERIAL' || level === 'LOCAL_SERIAL'
+  return kind === 'write' ? isSerial : !isSerial
 }
 
 /**
  * Replication with the factors of its own cluster; undefined when they are unknown, or differ between the releases that
  * it may be.
  */
-export const placedReplication: (keyspace: Keyspace) => PlacedReplication | undefined = memo(keyspace => {
-  const { replication, release } = keyspace
+export const getRingReplication: (keyspace: Keyspace) => RingReplication | undefined = memoize(keyspace => {
+  const { replication, version } = keyspace
   if (replication.kind === 'simple') {
-    if (replication.factor.kind !== 'known') return undefined
-    const { total, transient } = replication.factor.value
-    return { kind: 'simple', factor: { all: total, transient } }
+    if (replication.rf.kind !== 'known') return undefined
+    const { total, transient } = replication.rf.value
+    return { kind: 'simple', rf: { total, transient } }
   }
   if (replication.kind !== 'network-topology') return undefined
   if (replication.otherDatacenters.kind !== 'absent' && !keyspace.cluster) return undefined
   const names = keyspace.cluster?.datacenters.map(({ name }) => name as string) ?? []
-  const readings = release.candidates.map((line): PlacedReplication | undefined => {
-    const factors = effectiveFactors(replication, names, line)
+  const perSeries = version.candidates.map((series): RingReplication | undefined => {
+    const factors = getEffectiveFactors(replication, names, series)
     return (
       factors && {
         kind: 'networkTopology',
-        factors: new Map([...factors].map(([name, { total, transient }]) => [name, { all: total, transient }])),
+        rfByDatacenter: new Map([...factors].map(([name, { total, transient }]) => [name, { total, transient }])),
       }
     )
   })
-  const [first] = readings
-  if (!first || readings.some(reading => !reading || replicationKey(reading) !== replicationKey(first)))
+  const [first] = perSeries
+  if (!first || perSeries.some(candidate => !candidate || getReplicationKey(candidate) !== getReplicationKey(first)))
     return undefined
   return first
 })

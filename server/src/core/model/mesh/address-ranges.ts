@@ -3,52 +3,55 @@
  * filling ranges, not by asking every prefix for every address.
  */
 
-import { type IpAddress, type IpPrefix, prefixKey, prefixOf, widthOf } from '../../ip/ip-network.ts'
+import { getAddressWidth, getPrefixKey, type IpAddress, type IpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 
-export interface AddressRanges {
+export interface AddressIndex {
   /** Number of different addresses. */
   readonly size: number
   /** The number of an address; -1 when it is none of these. */
-  numberOf(address: IpAddress | undefined): number
+  indexOf(address: IpAddress | undefined): number
   /** Writes a value at every address that the prefix holds. */
   fill(row: Int32Array, prefix: IpPrefix, value: number): void
 }
 
-export function addressRanges(addresses: readonly (IpAddress | undefined)[]): AddressRanges {
-  const numbers = new Map<string | number, number>()
+export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]): AddressIndex {
+  const indexByKey = new Map<string | number, number>()
   const sorted = { 4: [] as bigint[], 6: [] as bigint[] }
-  const known = addresses.filter(address => address !== undefined)
+  const defined = addresses.filter(address => address !== undefined)
   for (const family of [4, 6] as const)
-    sorted[family] = [...new Set(known.filter(each => each.family === family).map(({ bits }) => bits))].sort(ascending)
-  const first = { 4: 0, 6: sorted[4].length }
-  const keyOf = (address: IpAddress) => prefixKey(prefixOf(address, widthOf(address.family)))
+    sorted[family] = [...new Set(defined.filter(address => address.family === family).map(({ bits }) => bits))].sort(
+      compareBigInts,
+    )
+  const familyOffset = { 4: 0, 6: sorted[4].length }
+  const toKey = (address: IpAddress) => getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
   for (const family of [4, 6] as const)
-    for (const [index, bits] of sorted[family].entries()) numbers.set(keyOf({ family, bits }), first[family] + index)
+    for (const [index, bits] of sorted[family].entries())
+      indexByKey.set(toKey({ family, bits }), familyOffset[family] + index)
   return {
-    size: numbers.size,
-    numberOf: address => (address && numbers.get(keyOf(address))) ?? -1,
+    size: indexByKey.size,
+    indexOf: address => (address && indexByKey.get(toKey(address))) ?? -1,
     fill(row, prefix, value) {
       const { family, bits, length } = prefix
-      const width = widthOf(family)
+      const width = getAddressWidth(family)
       if (length === width) {
-        const at = numbers.get(prefixKey(prefix))
-        if (at !== undefined) row[at] = value
+        const index = indexByKey.get(getPrefixKey(prefix))
+        if (index !== undefined) row[index] = value
         return
       }
-      const from = firstFrom(sorted[family], bits)
-      const until = firstFrom(sorted[family], bits + (1n << BigInt(width - length)))
-      row.fill(value, first[family] + from, first[family] + until)
+      const start = lowerBound(sorted[family], bits)
+      const end = lowerBound(sorted[family], bits + (1n << BigInt(width - length)))
+      row.fill(value, familyOffset[family] + start, familyOffset[family] + end)
     },
   }
 }
 
-function ascending(a: bigint, b: bigint): number {
+function compareBigInts(a: bigint, b: bigint): number {
   if (a === b) return 0
   return a < b ? -1 : 1
 }
 
 /** The place of the first number that is not below a limit. */
-function firstFrom(sorted: readonly bigint[], limit: bigint): number {
+function lowerBound(sorted: readonly bigint[], limit: bigint): number {
   let [low, high] = [0, sorted.length]
   while (low < high) {
     const middle = (low + high) >> 1

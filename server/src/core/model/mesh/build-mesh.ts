@@ -3,120 +3,130 @@
  * peers, by maps.
  */
 
-import { addTo, groupBy } from '../../collections/groups.ts'
-import { type IpPrefix, prefixKey, showAddress } from '../../ip/ip-network.ts'
+import { addToGroup, groupBy } from '../../collections/groups.ts'
+import { formatIpAddress, getPrefixKey, type IpPrefix } from '../../ip/ip-network.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
 import type { Node } from '../node/node.ts'
-import type { Declared } from '../project-config/declared.ts'
-import type { Mesh, MeshEnd, MeshTunnel } from './mesh.ts'
-import { draftEnds, type EndDraft, gatherHosts, isShared } from './mesh-ends.ts'
-import { misdirectedOf } from './misdirected-peers.ts'
-import { type PeersOfEnds, sameCluster, tiePeers } from './peer-drafts.ts'
+import type { ProjectConfig } from '../project-config/declared.ts'
+import type { Mesh, MeshInterface, MeshTunnel } from './mesh.ts'
+import { createInterfaceDrafts, groupIntoHosts, type InterfaceDraft, isSharedNetwork } from './mesh-ends.ts'
+import { findMisdirectedPeers } from './misdirected-peers.ts'
+import { areInSameCluster, type PeersByInterface, resolvePeers } from './peer-drafts.ts'
 
 /** Every mesh of a workspace, in path order of its first file. Files that no other names are meshes of one. */
 export function buildMeshes(
   files: readonly ParsedWireGuard[],
   nodes: readonly Node[],
-  declared: Declared,
+  config: ProjectConfig,
 ): readonly Mesh[] {
-  const ends = draftEnds(files, nodes)
-  const endsByKey = new Map<string, EndDraft[]>()
-  for (const end of ends) if (end.publicKey !== undefined) addTo(endsByKey, end.publicKey, end)
+  const interfaces = createInterfaceDrafts(files, nodes)
+  const interfacesByKey = new Map<string, InterfaceDraft[]>()
+  for (const iface of interfaces) if (iface.publicKey !== undefined) addToGroup(interfacesByKey, iface.publicKey, iface)
 
-  const peersOf = tiePeers(ends, endsByKey)
-  noteDialledHosts(ends, peersOf)
+  const peersByInterface = resolvePeers(interfaces, interfacesByKey)
+  recordEndpointHosts(interfaces, peersByInterface)
 
-  const groups = gatherMeshes(ends, peersOf)
+  const groups = findConnectedComponents(interfaces, peersByInterface)
   return groups.map(group => {
-    const members = new Set<MeshEnd>(group)
-    const related = (a: EndDraft, b: EndDraft) =>
-      [...peersOf.get(a)!, ...peersOf.get(b)!].some(peer => (peer.to === a || peer.to === b) && peer.by === 'key')
+    const members = new Set<MeshInterface>(group)
+    const arePeers = (a: InterfaceDraft, b: InterfaceDraft) =>
+      [...peersByInterface.get(a)!, ...peersByInterface.get(b)!].some(
+        peer => (peer.remote === a || peer.remote === b) && peer.matchedBy === 'key',
+      )
     return {
-      ends: group,
-      hosts: gatherHosts(group, related),
-      tunnels: tunnelsOf(group, peersOf),
-      misdirected: misdirectedOf(group, peersOf),
-      endsByKey: new Map([...endsByKey].filter(([, those]) => members.has(those[0]!))),
-      tunnelNetworks: networksOf(group),
-      declared,
+      interfaces: group,
+      hosts: groupIntoHosts(group, arePeers),
+      tunnels: listTunnels(group, peersByInterface),
+      misdirectedPeers: findMisdirectedPeers(group, peersByInterface),
+      interfacesByKey: new Map([...interfacesByKey].filter(([, keyOwners]) => members.has(keyOwners[0]!))),
+      tunnelNetworks: listTunnelNetworks(group),
+      config,
     }
   })
 }
 
 /** An address at which two others dial an end's key is that end's own. */
-function noteDialledHosts(ends: readonly EndDraft[], peersOf: PeersOfEnds): void {
-  const dialled = new Map<EndDraft, Map<string, number>>()
-  for (const end of ends)
-    for (const { to, endpoint } of peersOf.get(end)!) {
-      if (!to || !endpoint) continue
-      const host = endpoint.address ? showAddress(endpoint.address) : endpoint.host.toLowerCase()
-      const counts = dialled.get(to) ?? new Map<string, number>()
+function recordEndpointHosts(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): void {
+  const endpointCounts = new Map<InterfaceDraft, Map<string, number>>()
+  for (const iface of interfaces)
+    for (const { remote, endpoint } of peersByInterface.get(iface)!) {
+      if (!remote || !endpoint) continue
+      const host = endpoint.address ? formatIpAddress(endpoint.address) : endpoint.host.toLowerCase()
+      const counts = endpointCounts.get(remote) ?? new Map<string, number>()
       counts.set(host, (counts.get(host) ?? 0) + 1)
-      dialled.set(to, counts)
+      endpointCounts.set(remote, counts)
     }
-  for (const [end, counts] of dialled)
-    for (const [host, count] of counts) if (count >= 2) end.underlayAddresses.add(host)
+  for (const [iface, counts] of endpointCounts)
+    for (const [host, count] of counts) if (count >= 2) iface.underlayAddresses.add(host)
 }
 
 /** Components of "lists", of "is a node of the same cluster" and of "has a copy of the same key". */
-function gatherMeshes(ends: readonly EndDraft[], peersOf: PeersOfEnds): (readonly EndDraft[])[] {
-  const parts = partition(ends)
-  for (const end of ends) for (const { to } of peersOf.get(end)!) if (to) parts.join(end, to)
-  joinNodesOfClusters(ends, parts)
-  const copies = new Map<string, EndDraft>()
-  for (const end of ends) {
-    if (end.publicKey === undefined) continue
-    const first = copies.get(end.publicKey)
-    if (first) parts.join(first, end)
-    else copies.set(end.publicKey, end)
+function findConnectedComponents(
+  interfaces: readonly InterfaceDraft[],
+  peersByInterface: PeersByInterface,
+): (readonly InterfaceDraft[])[] {
+  const components = createUnionFind(interfaces)
+  for (const iface of interfaces)
+    for (const { remote } of peersByInterface.get(iface)!) if (remote) components.union(iface, remote)
+  joinNodesOfClusters(interfaces, components)
+  const firstByKey = new Map<string, InterfaceDraft>()
+  for (const iface of interfaces) {
+    if (iface.publicKey === undefined) continue
+    const first = firstByKey.get(iface.publicKey)
+    if (first) components.union(first, iface)
+    else firstByKey.set(iface.publicKey, iface)
   }
-  const groups = groupBy(ends, end => parts.root(end))
+  const groups = groupBy(interfaces, iface => components.find(iface))
   return [...groups.values()]
 }
 
-interface Partition {
-  root(end: EndDraft): EndDraft
-  join(a: EndDraft, b: EndDraft): void
+interface UnionFind {
+  find(iface: InterfaceDraft): InterfaceDraft
+  union(a: InterfaceDraft, b: InterfaceDraft): void
 }
 
-function partition(ends: readonly EndDraft[]): Partition {
-  const parent = new Map<EndDraft, EndDraft>(ends.map(end => [end, end]))
-  const root = (end: EndDraft): EndDraft => {
-    let top = end
-    while (parent.get(top) !== top) top = parent.get(top)!
-    for (let at = end; at !== top; ) {
-      const next = parent.get(at)!
-      parent.set(at, top)
-      at = next
+function createUnionFind(interfaces: readonly InterfaceDraft[]): UnionFind {
+  const parent = new Map<InterfaceDraft, InterfaceDraft>(interfaces.map(iface => [iface, iface]))
+  const find = (iface: InterfaceDraft): InterfaceDraft => {
+    let root = iface
+    while (parent.get(root) !== root) root = parent.get(root)!
+    for (let current = iface; current !== root; ) {
+      const next = parent.get(current)!
+      parent.set(current, root)
+      current = next
     }
-    return top
+    return root
   }
-  return { root, join: (a, b) => parent.set(root(b), root(a)) }
+  return { find, union: (a, b) => parent.set(find(b), find(a)) }
 }
 
-function joinNodesOfClusters(ends: readonly EndDraft[], parts: Partition): void {
-  const withNodes = ends.filter(end => end.node !== undefined)
-  for (const [index, end] of withNodes.entries())
+function joinNodesOfClusters(interfaces: readonly InterfaceDraft[], components: UnionFind): void {
+  const withNodes = interfaces.filter(iface => iface.node !== undefined)
+  for (const [index, iface] of withNodes.entries())
     for (let i = index + 1; i < withNodes.length; i++) {
       const other = withNodes[i]!
-      if (parts.root(end) !== parts.root(other) && (end.node === other.node || sameCluster(end.node!, other.node!)))
-        parts.join(end, other)
+      if (
+        components.find(iface) !== components.find(other) &&
+        (iface.node === other.node || areInSameCluster(iface.node!, other.node!))
+      )
+        components.union(iface, other)
     }
 }
 
-function tunnelsOf(ends: readonly EndDraft[], peersOf: PeersOfEnds): MeshTunnel[] {
-  const order = new Map<MeshEnd, number>(ends.map((end, index) => [end, index]))
+function listTunnels(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): MeshTunnel[] {
+  const order = new Map<MeshInterface, number>(interfaces.map((iface, index) => [iface, index]))
   const tunnels: MeshTunnel[] = []
-  for (const end of ends)
-    for (const peer of peersOf.get(end)!)
-      if (peer.to && peer.back && peer.back.back === peer && order.get(end)! < order.get(peer.to)!)
-        tunnels.push({ a: peer, b: peer.back })
+  for (const iface of interfaces)
+    for (const peer of peersByInterface.get(iface)!)
+      if (peer.remote && peer.reverse && peer.reverse.reverse === peer && order.get(iface)! < order.get(peer.remote)!)
+        tunnels.push({ a: peer, b: peer.reverse })
   return tunnels
 }
 
-function networksOf(ends: readonly EndDraft[]): IpPrefix[] {
-  const found = new Map<string | number, IpPrefix>()
-  for (const end of ends)
-    for (const { network } of end.addresses) if (isShared(network)) found.set(prefixKey(network), network)
-  return [...found.values()]
+function listTunnelNetworks(interfaces: readonly InterfaceDraft[]): IpPrefix[] {
+  const networks = new Map<string | number, IpPrefix>()
+  for (const iface of interfaces)
+    for (const { network } of iface.addresses)
+      if (isSharedNetwork(network)) networks.set(getPrefixKey(network), network)
+  return [...networks.values()]
 }

@@ -1,56 +1,56 @@
 /** WireGuard files become ends of hosts: whose they are, how their hosts are called, which addresses they carry. */
 
-import { memo } from '../../cache/memo.ts'
-import { addTo } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memo.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import {
+  getAddressWidth,
   type IpAddress,
   type IpPrefix,
-  normaliseAddress,
-  prefixOf,
-  readAddress,
-  readPrefix,
-  widthOf,
+  normalizeIpAddress,
+  parseIpAddress,
+  parseIpPrefix,
+  toIpPrefix,
 } from '../../ip/ip-network.ts'
-import { baseName, folderOf } from '../../source/source-file.ts'
-import { type Span, spanOf } from '../../source/span.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { publicKeyOf } from '../../syntax/wireguard/key.ts'
+import { findPublicKey } from '../../syntax/wireguard/key.ts'
 import type { Node } from '../node/node.ts'
-import { homeOf } from '../node/node-draft.ts'
-import type { MeshEnd, MeshHost, MeshPeer, OwnAddress } from './mesh.ts'
+import { getHostFolder } from '../node/node-draft.ts'
+import type { InterfaceAddress, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 
 /** An end while its mesh is being built; afterwards it is read only. */
-export interface EndDraft extends MeshEnd {
+export interface InterfaceDraft extends MeshInterface {
   host: MeshHost
   peers: readonly MeshPeer[]
   readonly underlayAddresses: Set<string>
 }
 
 /** `wg0` of `hosts/db1/wg0.conf.j2`. */
-export function interfaceNameOf(path: string): string {
+export function getInterfaceName(path: string): string {
   return baseName(path).split(/\.conf/i, 1)[0]!
 }
 
-const noHost: MeshHost = { kind: 'host', name: '', node: undefined, ends: [] }
+const placeholderHost: MeshHost = { kind: 'host', name: '', node: undefined, interfaces: [] }
 
 /** Ends in path order; templates stand for an unknown number of hosts and are left out. */
-export function draftEnds(files: readonly ParsedWireGuard[], nodes: readonly Node[]): EndDraft[] {
+export function createInterfaceDrafts(files: readonly ParsedWireGuard[], nodes: readonly Node[]): InterfaceDraft[] {
   const owners = new Map<ParsedWireGuard, Node>()
   for (const node of nodes) for (const file of node.wireguard) if (!owners.has(file)) owners.set(file, node)
   return files
     .filter(file => !file.template)
     .map(file => {
       const node = owners.get(file)
-      const header = file.interface.headers[0] ?? file.peers[0]?.header ?? spanOf(file.file, 0, 0)
+      const header = file.interface.headers[0] ?? file.peers[0]?.header ?? createSpan(file.file, 0, 0)
       return {
         file,
         node,
-        host: noHost,
-        interfaceName: interfaceNameOf(file.file.path),
-        publicKey: publicKeyOf(file),
-        addresses: ownAddressesOf(file),
+        host: placeholderHost,
+        interfaceName: getInterfaceName(file.file.path),
+        publicKey: findPublicKey(file),
+        addresses: getInterfaceAddresses(file),
         peers: [],
-        underlayAddresses: new Set([...(node?.knownAs ?? []), ...addressesInHooks(file)]),
+        underlayAddresses: new Set([...(node?.knownAddresses ?? []), ...listAddressesMentionedInHooks(file)]),
         span: header,
       }
     })
@@ -58,117 +58,129 @@ export function draftEnds(files: readonly ParsedWireGuard[], nodes: readonly Nod
 }
 
 /** Addresses of the interface: Address, and what hooks add with ip(8). Remembered by file. */
-export const ownAddressesOf: (file: ParsedWireGuard) => readonly OwnAddress[] = memo(file => {
-  const written = file.interface.addresses.map(address => ({
-    address: plain(address),
-    network: prefixOf(address, address.length),
-    written: address,
+export const getInterfaceAddresses: (file: ParsedWireGuard) => readonly InterfaceAddress[] = memoize(file => {
+  const configured = file.interface.addresses.map(address => ({
+    address: unmapIpv4(address),
+    network: toIpPrefix(address, address.length),
+    entry: address,
     span: address.span,
   }))
-  return [...written, ...addressesAddedByHooks(file)]
+  return [...configured, ...listAddressesAddedByHooks(file)]
 })
 
 /** IPv4 inside IPv6 counts as IPv4, as everywhere. */
-function plain({ family, bits }: IpAddress): IpAddress {
+function unmapIpv4({ family, bits }: IpAddress): IpAddress {
   return family === 6 && bits >> 32n === 0xffffn ? { family: 4, bits: bits & 0xffffffffn } : { family, bits }
 }
 
-const addsAddress = /\bip\s+(?:-[46]\s+)?a(?:ddr(?:ess)?)?\s+(?:add|replace)\s+([^;&|]{1,200})/g
+const addAddressPattern = /\bip\s+(?:-[46]\s+)?a(?:ddr(?:ess)?)?\s+(?:add|replace)\s+([^;&|]{1,200})/g
 
-function addressesAddedByHooks({ file, interface: { hooks } }: ParsedWireGuard): readonly OwnAddress[] {
+function listAddressesAddedByHooks({ file, interface: { hooks } }: ParsedWireGuard): readonly InterfaceAddress[] {
   return hooks
     .filter(({ key }) => key === 'PostUp' || key === 'PreUp')
     .flatMap(({ command, setting }) =>
-      [...command.matchAll(addsAddress)].flatMap(match =>
-        addressesIn(match[1]!.split(/\s+/), interfaceNameOf(file.path), setting.valueSpan),
+      [...command.matchAll(addAddressPattern)].flatMap(match =>
+        parseAddressArguments(match[1]!.split(/\s+/), getInterfaceName(file.path), setting.valueSpan),
       ),
     )
 }
 
 /** Of the words behind `ip address add`, where they are for this interface. */
-function addressesIn(words: readonly string[], interfaceName: string, span: Span): readonly OwnAddress[] {
-  const device = words[words.indexOf('dev') + 1]
-  if (words.includes('dev') && device !== '%i' && device !== interfaceName) return []
-  return words.flatMap((word, index) => {
-    const network = words[index - 1] === 'peer' ? undefined : readPrefix(word)
-    const address = network && readAddress(word.split('/', 1)[0]!)
-    return network && address ? [{ address, network, written: undefined, span }] : []
+function parseAddressArguments(
+  args: readonly string[],
+  interfaceName: string,
+  span: Span,
+): readonly InterfaceAddress[] {
+  const device = args[args.indexOf('dev') + 1]
+  if (args.includes('dev') && device !== '%i' && device !== interfaceName) return []
+  return args.flatMap((arg, index) => {
+    const network = args[index - 1] === 'peer' ? undefined : parseIpPrefix(arg)
+    const address = network && parseIpAddress(arg.split('/', 1)[0]!)
+    return network && address ? [{ address, network, entry: undefined, span }] : []
   })
 }
 
-function addressesInHooks(file: ParsedWireGuard): string[] {
-  const found: string[] = []
+function listAddressesMentionedInHooks(file: ParsedWireGuard): string[] {
+  const addresses: string[] = []
   for (const hook of file.interface.hooks)
     for (const match of hook.command.matchAll(
       /(?<![\w.:/-])(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){2,7})(?![\w.:/-])/gi,
     )) {
-      const address = normaliseAddress(match[0])
-      if (address !== undefined) found.push(address)
+      const address = normalizeIpAddress(match[0])
+      if (address !== undefined) addresses.push(address)
     }
-  return found
+  return addresses
 }
 
 /** Whether a network is one that hosts of a mesh share: no single address, no link-local one. */
-export function isShared(network: IpPrefix): boolean {
+export function isSharedNetwork(network: IpPrefix): boolean {
   return (
-    network.length < widthOf(network.family) - 1 &&
+    network.length < getAddressWidth(network.family) - 1 &&
     network.length > 0 &&
     !(network.family === 6 && network.bits >> 118n === 0x3fan)
   )
 }
 
-const looksLikeInterface = /^wg(?:\d+|[-_.].*|)$/i
+const interfaceNamePattern = /^wg(?:\d+|[-_.].*|)$/i
 
 /**
  * Puts ends together into hosts. A node's ends are one host; so are unrelated interfaces `wg…` of one folder.
  * Everything else is a host of its own. `related` says whether two ends are peers of each other: then they are two
  * hosts, whatever their folder.
  */
-export function gatherHosts(ends: readonly EndDraft[], related: (a: EndDraft, b: EndDraft) => boolean): MeshHost[] {
-  const groups = new Map<unknown, EndDraft[]>()
-  const put = (key: unknown, end: EndDraft) => addTo(groups, key, end)
-  const byFolder = new Map<string, EndDraft[]>()
-  for (const end of ends) {
-    if (end.node) put(end.node, end)
-    else if (looksLikeInterface.test(end.interfaceName)) addTo(byFolder, folderOf(end.file.file.path), end)
-    else put(end, end)
+export function groupIntoHosts(
+  interfaces: readonly InterfaceDraft[],
+  arePeers: (a: InterfaceDraft, b: InterfaceDraft) => boolean,
+): MeshHost[] {
+  const groups = new Map<unknown, InterfaceDraft[]>()
+  const put = (key: unknown, iface: InterfaceDraft) => addToGroup(groups, key, iface)
+  const byFolder = new Map<string, InterfaceDraft[]>()
+  for (const iface of interfaces) {
+    if (iface.node) put(iface.node, iface)
+    else if (interfaceNamePattern.test(iface.interfaceName)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
+    else put(iface, iface)
   }
-  const folders = new Set<EndDraft>()
-  for (const [folder, there] of byFolder) {
-    const apart = there.some((a, i) => there.some((b, j) => j > i && related(a, b)))
-    for (const end of there) {
-      if (!apart && homeOf(`${folder}/`) !== '') folders.add(end)
-      put(apart ? end : `folder ${folder}`, end)
+  const namedByFolder = new Set<InterfaceDraft>()
+  for (const [folder, siblings] of byFolder) {
+    const areSeparateHosts = siblings.some((a, i) => siblings.some((b, j) => j > i && arePeers(a, b)))
+    for (const iface of siblings) {
+      if (!areSeparateHosts && getHostFolder(`${folder}/`) !== '') namedByFolder.add(iface)
+      put(areSeparateHosts ? iface : `folder ${folder}`, iface)
     }
   }
-  const named = [...groups.values()].map(group => ({ group, name: nameOfHost(group, folders.has(group[0]!)) }))
-  return named.map(({ group, name }) => {
-    const taken = named.filter(other => other.name === name).length > 1
+  const namedGroups = [...groups.values()].map(group => ({
+    group,
+    name: chooseHostName(group, namedByFolder.has(group[0]!)),
+  }))
+  return namedGroups.map(({ group, name }) => {
+    const isDuplicate = namedGroups.filter(other => other.name === name).length > 1
     const host: MeshHost = {
       kind: 'host',
-      name: taken ? `${name} (${group[0]!.file.file.path})` : name,
+      name: isDuplicate ? `${name} (${group[0]!.file.file.path})` : name,
       node: group[0]!.node,
-      ends: group,
+      interfaces: group,
     }
-    for (const end of group) end.host = host
+    for (const iface of group) iface.host = host
     return host
   })
 }
 
-function nameOfHost(ends: readonly EndDraft[], byFolder: boolean): string {
-  const first = ends[0]!
-  return !first.node && byFolder ? baseName(homeOf(first.file.file.path)) : nameByFile(first)
+function chooseHostName(interfaces: readonly InterfaceDraft[], useFolderName: boolean): string {
+  const first = interfaces[0]!
+  return !first.node && useFolderName ? baseName(getHostFolder(first.file.file.path)) : getHostNameFromFile(first)
 }
 
 /** The node's name, else what the file is called beside the interface: `wg-db1.conf` is db1's. */
-function nameByFile({ node, interfaceName }: MeshEnd): string {
+function getHostNameFromFile({ node, interfaceName }: MeshInterface): string {
   if (node) return node.name
   const stem = interfaceName.replace(/^wg\d*[-_.]|[-_.]wg\d*$/i, '')
   return stem === '' ? interfaceName : stem
 }
 
 /** What a comment or a host name would call the host of an end, before hosts are gathered. */
-export function aliasOf(end: MeshEnd): string {
-  const folder = baseName(homeOf(end.file.file.path))
-  return !end.node && folder !== '' && looksLikeInterface.test(end.interfaceName) ? folder : nameByFile(end)
+export function getHostAlias(iface: MeshInterface): string {
+  const folder = baseName(getHostFolder(iface.file.file.path))
+  return !iface.node && folder !== '' && interfaceNamePattern.test(iface.interfaceName)
+    ? folder
+    : getHostNameFromFile(iface)
 }

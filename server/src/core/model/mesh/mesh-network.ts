@@ -5,88 +5,114 @@
  * announces its address, or counts as reachable.
  */
 
-import { type Chain, type Network, route, tunnelKey } from '../../analysis/network/reachability.ts'
-import { type Routes, routesOfGroups, withoutNodes } from '../../analysis/network/routes.ts'
-import { addTo } from '../../collections/groups.ts'
-import { holds, type IpAddress, type IpPrefix, prefixKey, widthOf } from '../../ip/ip-network.ts'
+import { type GatewayChain, getTunnelKey, type Network, routeKind } from '../../analysis/network/reachability.ts'
+import { createGroupRoutes, isolateNodes, type RouteTable } from '../../analysis/network/routes.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { getAddressWidth, getPrefixKey, type IpAddress, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { sharedEndpoints } from '../cluster/shared-endpoints.ts'
+import { findDuplicateEndpoints } from '../cluster/shared-endpoints.ts'
 import type { Node } from '../node/node.ts'
-import { dialledAddress, type ForwardingTables, forwardingTablesOf } from './forwarding-tables.ts'
+import { type ForwardingTables, findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
 import type { Mesh, MeshHost } from './mesh.ts'
-import { endsOfNode } from './mesh-facts.ts'
-import { type NetworkNote, type Notes, newNotes } from './network-notes.ts'
-import { blockedStoragePort, isRefusedAtUp, unboundAddresses, unheardAddress } from './node-faults.ts'
-import { type Place, wayFinder } from './way-finder.ts'
+import { getNodeInterfaces } from './mesh-facts.ts'
+import { createNetworkNoteCollector, type NetworkNote, type NetworkNoteCollector } from './network-notes.ts'
+import {
+  findBlockedStoragePort,
+  findUnbindableAddresses,
+  findUnboundBroadcastAddress,
+  isInterfaceRejected,
+} from './node-faults.ts'
+import { createRouteFinder, type Place } from './way-finder.ts'
 
 export interface MeshNetwork {
-  readonly network: Omit<Network, 'assuming'>
+  readonly network: Omit<Network, 'assumptions'>
   /** What was taken for granted, and what cuts nodes off for certain. */
   readonly notes: readonly NetworkNote[]
 }
 
 /** Undefined without WireGuard files: everyone reaches everyone. */
-export function networkOf(cluster: Cluster, nodes: readonly Node[]): MeshNetwork | undefined {
+export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): MeshNetwork | undefined {
   const { mesh } = cluster
   if (!mesh) return undefined
-  const notes = newNotes()
-  const hostOfNode = new Map(mesh.hosts.flatMap(host => (host.node ? [[host.node, host] as const] : [])))
-  const own = new Set(nodes)
-  const others = mesh.hosts.filter(({ node }) => !node || !own.has(node))
-  const hosts = [...nodes.map(node => hostOfNode.get(node)), ...others]
-  const addresses = nodes.map(dialledAddress)
-  const tables = forwardingTablesOf(cluster)
-  const gatewayOf = gatewayFinder(mesh, notes)
-  const places = nodes.map((node, i): Place => {
+  const notes = createNetworkNoteCollector()
+  const hostByNode = new Map(mesh.hosts.flatMap(host => (host.node ? [[host.node, host] as const] : [])))
+  const nodeSet = new Set(nodes)
+  const otherHosts = mesh.hosts.filter(({ node }) => !node || !nodeSet.has(node))
+  const hosts = [...nodes.map(node => hostByNode.get(node)), ...otherHosts]
+  const addresses = nodes.map(findInternodeAddress)
+  const tables = getForwardingTables(cluster)
+  const findGateway = createGatewayFinder(mesh, notes)
+  const attachments = nodes.map((node, i): Place => {
     const host = hosts[i]
-    const gateway = host ? undefined : gatewayOf(addresses[i], node.name)
-    return { host, gateway, address: tables.addresses.numberOf(addresses[i]) }
+    const gateway = host ? undefined : findGateway(addresses[i], node.name)
+    return { host, gateway, addressIndex: tables.addresses.indexOf(addresses[i]) }
   })
-  const chains: Chain[] = []
-  const findWay = wayFinder({ mesh, tables, places, names: nodes.map(({ name }) => name), hosts, chains, notes })
-  const whole = routesBetween(classesOfPlaces(places, tables), findWay)
-  const routes = withoutNodes(whole, faultyNodes(cluster, mesh, nodes, notes), route.none)
-  const names = [...nodes.map(({ name }) => name as string), ...others.map(({ name }) => name)]
-  const index = new Map(hosts.map((host, number) => [host, number]))
-  const described = new Set(
-    mesh.tunnels.map(({ a, b }) => tunnelKey(hosts.length, index.get(a.end.host)!, index.get(b.end.host)!)),
+  const chains: GatewayChain[] = []
+  const findRoute = createRouteFinder({
+    mesh,
+    tables,
+    attachments,
+    names: nodes.map(({ name }) => name),
+    hosts,
+    chains,
+    notes,
+  })
+  const allRoutes = buildClassRoutes(groupEquivalentNodes(attachments, tables), findRoute)
+  const routes = isolateNodes(allRoutes, findFaultyNodes(cluster, mesh, nodes, notes), routeKind.none)
+  const names = [...nodes.map(({ name }) => name as string), ...otherHosts.map(({ name }) => name)]
+  const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
+  const configuredTunnels = new Set(
+    mesh.tunnels.map(({ a, b }) =>
+      getTunnelKey(hosts.length, hostIndexes.get(a.iface.host)!, hostIndexes.get(b.iface.host)!),
+    ),
   )
-  return { network: { hosts: names, routes, chains, described }, notes: notes.all() }
+  return { network: { hosts: names, routes, chains, configuredTunnels }, notes: notes.list() }
 }
 
 /**
  * Nodes that every host treats alike, so that one way stands for all between two classes: those behind one gateway,
  * as a rule. A node with interfaces of its own is a class by itself.
  */
-function classesOfPlaces(places: readonly Place[], { hopsOf, sourcesOf }: ForwardingTables): readonly number[][] {
-  const columns = [...hopsOf.values(), ...sourcesOf.values()]
+function groupEquivalentNodes(
+  attachments: readonly Place[],
+  { nextHops, sourcePeers }: ForwardingTables,
+): readonly number[][] {
+  const columns = [...nextHops.values(), ...sourcePeers.values()]
   const classes = new Map<unknown, number[]>()
-  for (const [node, { host, gateway, address }] of places.entries()) {
-    const key = host ?? `${gateway?.name} ${address < 0 ? '' : columns.map(column => column[address]).join()}`
-    addTo(classes, key, node)
+  for (const [node, { host, gateway, addressIndex }] of attachments.entries()) {
+    const key = host ?? `${gateway?.name} ${addressIndex < 0 ? '' : columns.map(column => column[addressIndex]).join()}`
+    addToGroup(classes, key, node)
   }
   return [...classes.values()]
 }
 
-function routesBetween(classes: readonly (readonly number[])[], findWay: (from: number, to: number) => number): Routes {
-  return routesOfGroups(classes, (from, to) => {
+function buildClassRoutes(
+  classes: readonly (readonly number[])[],
+  findRoute: (from: number, to: number) => number,
+): RouteTable {
+  return createGroupRoutes(classes, (from, to) => {
     const target = from === to ? classes[to]![1] : classes[to]![0]
-    return target === undefined ? route.underlay : findWay(classes[from]![0]!, target)
+    return target === undefined ? routeKind.underlay : findRoute(classes[from]![0]!, target)
   })
 }
 
 /** Nodes that no packet helps, by what their own files say. */
-function faultyNodes(cluster: Cluster, mesh: Mesh, nodes: readonly Node[], notes: Notes): readonly number[] {
-  const second = new Set(sharedEndpoints(cluster).map(({ node }) => node))
+function findFaultyNodes(
+  cluster: Cluster,
+  mesh: Mesh,
+  nodes: readonly Node[],
+  notes: NetworkNoteCollector,
+): readonly number[] {
+  const duplicates = new Set(findDuplicateEndpoints(cluster).map(({ node }) => node))
   const faulty: number[] = []
   for (const [index, node] of nodes.entries()) {
-    const ends = endsOfNode(mesh, node)
-    if (ends.some(end => isRefusedAtUp(mesh, end))) notes.add('refused-files', node.name)
-    if (ends.some(end => blockedStoragePort(mesh, end))) notes.add('blocked-ports', node.name)
+    const interfaces = getNodeInterfaces(mesh, node)
+    if (interfaces.some(iface => isInterfaceRejected(mesh, iface))) notes.add('refused-files', node.name)
+    if (interfaces.some(iface => findBlockedStoragePort(mesh, iface))) notes.add('blocked-ports', node.name)
     const fault =
-      (second.has(node) && 'shared-addresses') ||
-      (unboundAddresses(mesh, node).length > 0 && 'unbound-addresses') ||
-      (unheardAddress(node) && 'unheard-addresses')
+      (duplicates.has(node) && 'shared-addresses') ||
+      (findUnbindableAddresses(mesh, node).length > 0 && 'unbound-addresses') ||
+      (findUnboundBroadcastAddress(node) && 'unheard-addresses')
     if (!fault) continue
     notes.add(fault, node.name)
     faulty.push(index)
@@ -94,7 +120,7 @@ function faultyNodes(cluster: Cluster, mesh: Mesh, nodes: readonly Node[], notes
   return faulty
 }
 
-interface Announced {
+interface RoutedNetwork {
   readonly prefix: IpPrefix
   readonly host: MeshHost
 }
@@ -103,30 +129,32 @@ interface Announced {
  * The one host whose peers send it packets for a network that holds the address; undefined, and noted, when none or
  * several do.
  */
-function gatewayFinder(
+function createGatewayFinder(
   mesh: Mesh,
-  notes: Notes,
+  notes: NetworkNoteCollector,
 ): (address: IpAddress | undefined, name: string) => MeshHost | undefined {
-  let announced: readonly Announced[] | undefined
+  let networks: readonly RoutedNetwork[] | undefined
   return (address, name) => {
-    announced ??= announcedNetworks(mesh)
-    const found = new Set(announced.flatMap(({ prefix, host }) => (address && holds(prefix, address) ? [host] : [])))
-    if (found.size === 1) return [...found][0]
-    notes.add(found.size > 1 ? 'several-gateways' : 'no-files', name)
+    networks ??= listRoutedNetworks(mesh)
+    const gateways = new Set(
+      networks.flatMap(({ prefix, host }) => (address && prefixContains(prefix, address) ? [host] : [])),
+    )
+    if (gateways.size === 1) return [...gateways][0]
+    notes.add(gateways.size > 1 ? 'several-gateways' : 'no-files', name)
     return undefined
   }
 }
 
 /** Networks that peers send to a host and that are none of the tunnels' own. */
-function announcedNetworks(mesh: Mesh): readonly Announced[] {
-  const own = new Set(mesh.tunnelNetworks.map(prefixKey))
-  const found = new Map<string, Announced>()
-  for (const end of mesh.ends)
-    for (const { to, prefixes } of end.peers)
-      for (const { prefix } of to ? prefixes : []) {
-        const isNetwork = prefix.length > 0 && prefix.length < widthOf(prefix.family)
-        if (isNetwork && !own.has(prefixKey(prefix)))
-          found.set(`${prefixKey(prefix)} ${to!.host.name}`, { prefix, host: to!.host })
+function listRoutedNetworks(mesh: Mesh): readonly RoutedNetwork[] {
+  const tunnelNetworkKeys = new Set(mesh.tunnelNetworks.map(getPrefixKey))
+  const networks = new Map<string, RoutedNetwork>()
+  for (const iface of mesh.interfaces)
+    for (const { remote, prefixes } of iface.peers)
+      for (const { prefix } of remote ? prefixes : []) {
+        const isNetwork = prefix.length > 0 && prefix.length < getAddressWidth(prefix.family)
+        if (isNetwork && !tunnelNetworkKeys.has(getPrefixKey(prefix)))
+          networks.set(`${getPrefixKey(prefix)} ${remote!.host.name}`, { prefix, host: remote!.host })
       }
-  return [...found.values()]
+  return [...networks.values()]
 }

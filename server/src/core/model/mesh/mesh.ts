@@ -5,9 +5,9 @@
 
 import type { IpAddress, IpPrefix } from '../../ip/ip-network.ts'
 import type { Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardEndpoint, WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
+import type { ParsedWireGuard, WireGuardEndpoint, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/file.ts'
 import type { Node } from '../node/node.ts'
-import type { Declared } from '../project-config/declared.ts'
+import type { ProjectConfig } from '../project-config/declared.ts'
 
 /** A machine: a Cassandra node, or one that only has WireGuard files (a gateway, a laptop). */
 export interface MeshHost {
@@ -16,11 +16,11 @@ export interface MeshHost {
   readonly name: string
   readonly node: Node | undefined
   /** Its interfaces, in path order. */
-  readonly ends: readonly MeshEnd[]
+  readonly interfaces: readonly MeshInterface[]
 }
 
 /** One interface: a file and what it makes of its host. */
-export interface MeshEnd {
+export interface MeshInterface {
   readonly file: ParsedWireGuard
   /** The Cassandra node whose end it is. */
   readonly node: Node | undefined
@@ -30,7 +30,7 @@ export interface MeshEnd {
   /** The public half of its PrivateKey; undefined when the file does not tell it. */
   readonly publicKey: string | undefined
   /** Addresses of the interface, also those that hooks add with ip(8). */
-  readonly addresses: readonly OwnAddress[]
+  readonly addresses: readonly InterfaceAddress[]
   readonly peers: readonly MeshPeer[]
   /** Addresses at which this host is dialled, by address in one spelling: carried by its files or declared. */
   readonly underlayAddresses: ReadonlySet<string>
@@ -38,26 +38,30 @@ export interface MeshEnd {
   readonly span: Span
 }
 
-export interface OwnAddress {
+export interface InterfaceAddress {
   readonly address: IpAddress
   /** The network that becomes a connected route. */
   readonly network: IpPrefix
-  readonly written: WrittenPrefix | undefined
+  readonly entry: WireGuardPrefix | undefined
   readonly span: Span
 }
 
 /** A [Peer] block in its place: for whom it is, and the block there that is for us. */
 export interface MeshPeer {
-  readonly end: MeshEnd
-  readonly peer: WireGuardPeer
+  readonly iface: MeshInterface
+  readonly section: WireGuardPeer
   /** Whose end it is for; undefined when no file here is. */
-  readonly to: MeshEnd | undefined
+  readonly remote: MeshInterface | undefined
   /** `key`: by the public half of a private key. `likely`: by address or name, where keys do not tell. */
-  readonly by: 'key' | 'likely' | undefined
+  readonly matchedBy: 'key' | 'likely' | undefined
   /** The block in `to`'s file that has our key; undefined when there is none. */
-  readonly back: MeshPeer | undefined
+  readonly reverse: MeshPeer | undefined
   /** AllowedIPs after masking that this peer keeps: of equal prefixes in a file the last peer wins. */
-  readonly prefixes: readonly { readonly prefix: IpPrefix; readonly written: WrittenPrefix; readonly lost: boolean }[]
+  readonly prefixes: readonly {
+    readonly prefix: IpPrefix
+    readonly entry: WireGuardPrefix
+    readonly isOverridden: boolean
+  }[]
   readonly endpoint: WireGuardEndpoint | undefined
 }
 
@@ -68,18 +72,18 @@ export interface MeshTunnel {
 }
 
 export interface Mesh {
-  readonly ends: readonly MeshEnd[]
+  readonly interfaces: readonly MeshInterface[]
   readonly hosts: readonly MeshHost[]
   readonly tunnels: readonly MeshTunnel[]
   /** Blocks and the end that they were surely meant for, though they carry another key. */
-  readonly misdirected: readonly {
-    readonly from: MeshPeer
-    readonly meant: MeshEnd
-    readonly why: 'address' | 'private-key'
+  readonly misdirectedPeers: readonly {
+    readonly peer: MeshPeer
+    readonly intended: MeshInterface
+    readonly reason: 'address' | 'private-key'
   }[]
   /** Ends by public key; several when a private key was copied. */
-  readonly endsByKey: ReadonlyMap<string, readonly MeshEnd[]>
+  readonly interfacesByKey: ReadonlyMap<string, readonly MeshInterface[]>
   /** Networks of all interface addresses, without single addresses and link-local ones. */
   readonly tunnelNetworks: readonly IpPrefix[]
-  readonly declared: Declared
+  readonly config: ProjectConfig
 }

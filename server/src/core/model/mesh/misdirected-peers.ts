@@ -1,55 +1,59 @@
 /** [Peer] blocks with a key that is nobody's, and the end that they were surely meant for. */
 
-import { addTo } from '../../collections/groups.ts'
-import { prefixKey, prefixOf, widthOf } from '../../ip/ip-network.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { getAddressWidth, getPrefixKey, toIpPrefix } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { ownersOfPrivateKeys } from '../../syntax/wireguard/key.ts'
-import type { Mesh, MeshEnd, MeshPeer } from './mesh.ts'
-import type { EndDraft } from './mesh-ends.ts'
-import { type PeersOfEnds, sameCluster } from './peer-drafts.ts'
+import { createPrivateKeyLookup } from '../../syntax/wireguard/key.ts'
+import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
+import type { InterfaceDraft } from './mesh-ends.ts'
+import { areInSameCluster, type PeersByInterface } from './peer-drafts.ts'
 
 /**
  * Blocks that have an end's address alone but another key, where that end lists us by our key or belongs to the same
  * cluster; and blocks whose key is some end's private key.
  */
-export function misdirectedOf(ends: readonly EndDraft[], peersOf: PeersOfEnds): Mesh['misdirected'] {
-  const strangers = ends.flatMap(end =>
-    peersOf.get(end)!.filter(peer => !peer.to && peer.peer.publicKey.kind === 'known'),
+export function findMisdirectedPeers(
+  interfaces: readonly InterfaceDraft[],
+  peersByInterface: PeersByInterface,
+): Mesh['misdirectedPeers'] {
+  const unresolvedPeers = interfaces.flatMap(iface =>
+    peersByInterface.get(iface)!.filter(peer => !peer.remote && peer.section.publicKey.kind === 'known'),
   )
-  if (strangers.length === 0) return []
-  const byAddress = new Map<string | number, EndDraft[]>()
-  for (const end of ends)
-    for (const { address } of end.addresses) {
-      const key = prefixKey(prefixOf(address, widthOf(address.family)))
-      addTo(byAddress, key, end)
+  if (unresolvedPeers.length === 0) return []
+  const byAddress = new Map<string | number, InterfaceDraft[]>()
+  for (const iface of interfaces)
+    for (const { address } of iface.addresses) {
+      const key = getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
+      addToGroup(byAddress, key, iface)
     }
-  const ownerOf = ownersOfPrivateKeys(ends.map(end => end.file))
-  const endOf = new Map(ends.map(end => [end.file, end]))
-  const found: { from: MeshPeer; meant: MeshEnd; why: 'address' | 'private-key' }[] = []
-  for (const peer of strangers) {
-    const { end, prefixes } = peer
-    const owner = endOf.get(ownerOf(knownValue(peer.peer.publicKey)!)!)
-    if (owner && owner !== end) {
-      found.push({ from: peer, meant: owner, why: 'private-key' })
+  const findKeyOwner = createPrivateKeyLookup(interfaces.map(iface => iface.file))
+  const interfaceByFile = new Map(interfaces.map(iface => [iface.file, iface]))
+  const misdirected: { peer: MeshPeer; intended: MeshInterface; reason: 'address' | 'private-key' }[] = []
+  for (const peer of unresolvedPeers) {
+    const { iface, prefixes } = peer
+    const owner = interfaceByFile.get(findKeyOwner(knownValue(peer.section.publicKey)!)!)
+    if (owner && owner !== iface) {
+      misdirected.push({ peer, intended: owner, reason: 'private-key' })
       continue
     }
-    const holders = new Set(
+    const addressOwners = new Set(
       prefixes.flatMap(({ prefix }) =>
-        prefix.length === widthOf(prefix.family) ? (byAddress.get(prefixKey(prefix)) ?? []) : [],
+        prefix.length === getAddressWidth(prefix.family) ? (byAddress.get(getPrefixKey(prefix)) ?? []) : [],
       ),
     )
-    const meant = [...holders].filter(
-      holder => holder !== end && holder.publicKey !== undefined && knowsUs(holder, end, peersOf),
+    const intended = [...addressOwners].filter(
+      candidate =>
+        candidate !== iface && candidate.publicKey !== undefined && isRelatedTo(candidate, iface, peersByInterface),
     )
-    if (meant.length === 1 && !end.peers.some(other => other.to === meant[0] && other.by === 'key'))
-      found.push({ from: peer, meant: meant[0]!, why: 'address' })
+    if (intended.length === 1 && !iface.peers.some(other => other.remote === intended[0] && other.matchedBy === 'key'))
+      misdirected.push({ peer, intended: intended[0]!, reason: 'address' })
   }
-  return found
+  return misdirected
 }
 
-function knowsUs(holder: EndDraft, us: EndDraft, peersOf: PeersOfEnds): boolean {
+function isRelatedTo(candidate: InterfaceDraft, local: InterfaceDraft, peersByInterface: PeersByInterface): boolean {
   return (
-    peersOf.get(holder)!.some(peer => peer.to === us && peer.by === 'key') ||
-    Boolean(holder.node && us.node && sameCluster(holder.node, us.node))
+    peersByInterface.get(candidate)!.some(peer => peer.remote === local && peer.matchedBy === 'key') ||
+    Boolean(candidate.node && local.node && areInSameCluster(candidate.node, local.node))
   )
 }

@@ -3,89 +3,89 @@
  * node that several others do not know, or a node that does not know others.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { addTo } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memo.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
-import { dialledAddress, forwardingTablesOf } from './forwarding-tables.ts'
-import type { MeshEnd } from './mesh.ts'
+import { findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
+import type { MeshInterface } from './mesh.ts'
 import {
-  endsOfNode,
-  hasOpenPrefixes,
-  inTunnelNetwork,
-  knowsAllItsPeers,
-  sameAddress,
-  uncoveredAddresses,
+  areAllPeerKeysKnown,
+  findUncoveredAddresses,
+  getNodeInterfaces,
+  hasUnknownAllowedIps,
+  isInTunnelNetwork,
+  isSameAddress,
 } from './mesh-facts.ts'
 
 export interface MeshMember {
   readonly node: Node
-  readonly ends: readonly MeshEnd[]
+  readonly interfaces: readonly MeshInterface[]
   /** At which others dial it. */
   readonly address: IpAddress
 }
 
-export interface MissingPath {
+export interface MissingPeerGroup {
   /** `unknown`: the others have no peer for this node. `ignorant`: this node has none for the others. */
   readonly kind: 'unknown' | 'ignorant'
-  readonly of: MeshMember
+  readonly member: MeshMember
   readonly others: readonly MeshMember[]
 }
 
-export const missingPaths: (cluster: Cluster) => readonly MissingPath[] = memo(cluster => {
-  const missing = missingPeers(cluster)
-  const sendersOf = new Map<MeshMember, MeshMember[]>()
-  for (const [sender, targets] of missing) for (const target of targets) addTo(sendersOf, target, sender)
-  const unknown = [...sendersOf].filter(([, senders]) => senders.length > 1)
-  const told = new Map(unknown.map(([target, senders]) => [target, new Set(senders)]))
-  const ignorant = [...missing].flatMap(([sender, targets]): MissingPath[] => {
-    const others = targets.filter(target => !told.get(target)?.has(sender) && !told.get(sender)?.has(target))
-    return others.length > 0 ? [{ kind: 'ignorant', of: sender, others }] : []
+export const findMissingPeerGroups: (cluster: Cluster) => readonly MissingPeerGroup[] = memoize(cluster => {
+  const missing = findMissingPeers(cluster)
+  const sendersByTarget = new Map<MeshMember, MeshMember[]>()
+  for (const [sender, targets] of missing) for (const target of targets) addToGroup(sendersByTarget, target, sender)
+  const unlisted = [...sendersByTarget].filter(([, senders]) => senders.length > 1)
+  const reported = new Map(unlisted.map(([target, senders]) => [target, new Set(senders)]))
+  const incomplete = [...missing].flatMap(([sender, targets]): MissingPeerGroup[] => {
+    const others = targets.filter(target => !reported.get(target)?.has(sender) && !reported.get(sender)?.has(target))
+    return others.length > 0 ? [{ kind: 'ignorant', member: sender, others }] : []
   })
-  return [...unknown.map(([of, others]): MissingPath => ({ kind: 'unknown', of, others })), ...ignorant]
+  return [...unlisted.map(([member, others]): MissingPeerGroup => ({ kind: 'unknown', member, others })), ...incomplete]
 })
 
 /**
  * For each node the others whose address none of its blocks carries; nothing of files that cannot be read as a whole.
  */
-function missingPeers(cluster: Cluster): ReadonlyMap<MeshMember, readonly MeshMember[]> {
-  const found = new Map<MeshMember, readonly MeshMember[]>()
+function findMissingPeers(cluster: Cluster): ReadonlyMap<MeshMember, readonly MeshMember[]> {
+  const missingBySender = new Map<MeshMember, readonly MeshMember[]>()
   const { mesh } = cluster
-  if (!mesh) return found
-  const { addresses, sourcesOf } = forwardingTablesOf(cluster)
+  if (!mesh) return missingBySender
+  const { addresses, sourcePeers } = getForwardingTables(cluster)
   const members = cluster.nodes.flatMap((node): MeshMember[] => {
-    const ends = endsOfNode(mesh, node)
-    const address = dialledAddress(node)
-    return ends.length > 0 && address ? [{ node, ends, address }] : []
+    const interfaces = getNodeInterfaces(mesh, node)
+    const address = findInternodeAddress(node)
+    return interfaces.length > 0 && address ? [{ node, interfaces, address }] : []
   })
   const targets = members
-    .filter(({ address }) => inTunnelNetwork(mesh, address))
-    .map(member => ({ member, number: addresses.numberOf(member.address) }))
+    .filter(({ address }) => isInTunnelNetwork(mesh, address))
+    .map(member => ({ member, addressIndex: addresses.indexOf(member.address) }))
   for (const sender of members) {
-    const { ends } = sender
-    if (hasOpenPrefixes(ends) || !ends.every(knowsAllItsPeers)) continue
-    const peers = ends.map(end => sourcesOf.get(end)!)
+    const { interfaces } = sender
+    if (hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown)) continue
+    const peerRows = interfaces.map(iface => sourcePeers.get(iface)!)
     const missing = targets.filter(
-      ({ member, number }) =>
+      ({ member, addressIndex }) =>
         member !== sender &&
-        peers.every(row => row[number]! < 0) &&
-        !ends.some(end => hasAddress(end, member.address) || isKnownOtherwise(end, member.node)),
+        peerRows.every(row => row[addressIndex]! < 0) &&
+        !interfaces.some(iface => hasAddress(iface, member.address) || hasIncompletePeer(iface, member.node)),
     )
     if (missing.length > 0)
-      found.set(
+      missingBySender.set(
         sender,
         missing.map(({ member }) => member),
       )
   }
-  return found
+  return missingBySender
 }
 
-function hasAddress(end: MeshEnd, address: IpAddress): boolean {
-  return end.addresses.some(own => sameAddress(own.address, address))
+function hasAddress(iface: MeshInterface, address: IpAddress): boolean {
+  return iface.addresses.some(assigned => isSameAddress(assigned.address, address))
 }
 
 /** There is a block for the node, and it lacks an address of the shared network: that is said of the block. */
-function isKnownOtherwise(end: MeshEnd, node: Node): boolean {
-  return end.peers.some(peer => peer.to?.node === node && uncoveredAddresses(peer).length > 0)
+function hasIncompletePeer(iface: MeshInterface, node: Node): boolean {
+  return iface.peers.some(peer => peer.remote?.node === node && findUncoveredAddresses(peer).length > 0)
 }

@@ -1,15 +1,24 @@
 /** What the map of a mesh takes for granted, and what it knows to be cut off: by kind, with the hosts concerned. */
 
 /** Taken for granted. The map may be another. */
-const guesses = ['foreign-peers', 'unread-peers', 'no-files', 'several-gateways', 'beside-tunnels'] as const
+const assumptionKinds = ['foreign-peers', 'unread-peers', 'no-files', 'several-gateways', 'beside-tunnels'] as const
 /** Known from the files, though not by keys. */
-const clues = ['likely-peers'] as const
+const inferenceKinds = ['likely-peers'] as const
 /** Known from the files: no outcome may be better than these allow. */
-const faults = ['refused-files', 'blocked-ports', 'shared-addresses', 'unbound-addresses', 'unheard-addresses'] as const
+const faultKinds = [
+  'refused-files',
+  'blocked-ports',
+  'shared-addresses',
+  'unbound-addresses',
+  'unheard-addresses',
+] as const
 
-export type NetworkNoteKind = (typeof guesses)[number] | (typeof clues)[number] | (typeof faults)[number]
+export type NetworkNoteKind =
+  | (typeof assumptionKinds)[number]
+  | (typeof inferenceKinds)[number]
+  | (typeof faultKinds)[number]
 
-const order: readonly NetworkNoteKind[] = [...guesses, ...clues, ...faults]
+const kindOrder: readonly NetworkNoteKind[] = [...assumptionKinds, ...inferenceKinds, ...faultKinds]
 
 export interface NetworkNote {
   readonly kind: NetworkNoteKind
@@ -17,25 +26,26 @@ export interface NetworkNote {
   readonly names: readonly string[]
 }
 
-export interface Notes {
+export interface NetworkNoteCollector {
   add(kind: NetworkNoteKind, name: string): void
   /** Guesses first. */
-  all(): readonly NetworkNote[]
+  list(): readonly NetworkNote[]
 }
 
-export function newNotes(): Notes {
-  const found = new Map<NetworkNoteKind, Set<string>>()
+export function createNetworkNoteCollector(): NetworkNoteCollector {
+  const namesByKind = new Map<NetworkNoteKind, Set<string>>()
   return {
     add(kind, name) {
-      const there = found.get(kind)
-      if (there) there.add(name)
-      else found.set(kind, new Set([name]))
+      const names = namesByKind.get(kind)
+      if (names) names.add(name)
+      else namesByKind.set(kind, new Set([name]))
     },
-    all: () => order.flatMap(kind => (found.has(kind) ? [{ kind, names: [...found.get(kind)!] }] : [])),
+    list: () =>
+      kindOrder.flatMap(kind => (namesByKind.has(kind) ? [{ kind, names: [...namesByKind.get(kind)!] }] : [])),
   }
 }
 
 /** Nothing of the map is a guess. */
-export function isWhollyKnown(notes: readonly NetworkNote[]): boolean {
-  return !notes.some(({ kind }) => (guesses as readonly string[]).includes(kind))
+export function isNetworkFullyKnown(notes: readonly NetworkNote[]): boolean {
+  return !notes.some(({ kind }) => (assumptionKinds as readonly string[]).includes(kind))
 }

@@ -3,249 +3,281 @@
  * block's addresses, its endpoint or its comment name, or that others know by this key.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { addTo } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memo.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import {
+  formatIpAddress,
+  getAddressWidth,
+  getPrefixKey,
   type IpAddress,
   type IpPrefix,
-  prefixKey,
-  prefixOf,
-  samePrefix,
-  showAddress,
-  widthOf,
+  isSamePrefix,
+  toIpPrefix,
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
+import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/file.ts'
 import type { Node } from '../node/node.ts'
-import type { MeshEnd, MeshPeer } from './mesh.ts'
-import { aliasOf, type EndDraft, isShared } from './mesh-ends.ts'
+import type { MeshInterface, MeshPeer } from './mesh.ts'
+import { getHostAlias, type InterfaceDraft, isSharedNetwork } from './mesh-ends.ts'
 
 export interface PeerDraft extends MeshPeer {
-  readonly end: EndDraft
-  to: EndDraft | undefined
-  by: MeshPeer['by']
-  back: PeerDraft | undefined
+  readonly iface: InterfaceDraft
+  remote: InterfaceDraft | undefined
+  matchedBy: MeshPeer['matchedBy']
+  reverse: PeerDraft | undefined
 }
 
-export type PeersOfEnds = ReadonlyMap<EndDraft, readonly PeerDraft[]>
+export type PeersByInterface = ReadonlyMap<InterfaceDraft, readonly PeerDraft[]>
 
 /** Every block of every end, tied to the end that it is for and to the block there that is for us. */
-export function tiePeers(ends: readonly EndDraft[], endsByKey: ReadonlyMap<string, readonly EndDraft[]>): PeersOfEnds {
-  const peersOf = new Map(ends.map(end => [end, draftPeers(end)]))
-  for (const [end, peers] of peersOf) {
+export function resolvePeers(
+  interfaces: readonly InterfaceDraft[],
+  interfacesByKey: ReadonlyMap<string, readonly InterfaceDraft[]>,
+): PeersByInterface {
+  const peersByInterface = new Map(interfaces.map(iface => [iface, createPeerDrafts(iface)]))
+  for (const [iface, peers] of peersByInterface) {
     for (const peer of peers) {
-      const key = knownValue(peer.peer.publicKey)
-      peer.to = key === undefined ? undefined : nearestOf(end, endsByKey.get(key) ?? [])
-      peer.by = peer.to && 'key'
+      const key = knownValue(peer.section.publicKey)
+      peer.remote = key === undefined ? undefined : findNearestInterface(iface, interfacesByKey.get(key) ?? [])
+      peer.matchedBy = peer.remote && 'key'
     }
-    end.peers = peers
+    iface.peers = peers
   }
-  tieByClues(ends, endsByKey, peersOf)
-  findWayBack(ends, peersOf)
-  return peersOf
+  resolveByHeuristics(interfaces, interfacesByKey, peersByInterface)
+  linkReversePeers(interfaces, peersByInterface)
+  return peersByInterface
 }
 
-function draftPeers(end: EndDraft): PeerDraft[] {
-  const winners = new Map<string | number, WireGuardPeer>()
-  const masked = end.file.peers.map(peer => peer.allowedIps.map(written => ({ prefix: networkOf(written), written })))
-  for (const [index, peer] of end.file.peers.entries())
-    for (const { prefix } of masked[index]!) winners.set(prefixKey(prefix), peer)
-  return end.file.peers.map((peer, index) => ({
-    end,
-    peer,
-    to: undefined,
-    by: undefined,
-    back: undefined,
-    prefixes: masked[index]!.map(({ prefix, written }) => ({
+function createPeerDrafts(iface: InterfaceDraft): PeerDraft[] {
+  const ownerByPrefix = new Map<string | number, WireGuardPeer>()
+  const masked = iface.file.peers.map(section =>
+    section.allowedIps.map(entry => ({ prefix: maskHostBits(entry), written: entry })),
+  )
+  for (const [index, section] of iface.file.peers.entries())
+    for (const { prefix } of masked[index]!) ownerByPrefix.set(getPrefixKey(prefix), section)
+  return iface.file.peers.map((section, index) => ({
+    iface,
+    section,
+    remote: undefined,
+    matchedBy: undefined,
+    reverse: undefined,
+    prefixes: masked[index]!.map(({ prefix, written: entry }) => ({
       prefix,
-      written,
-      lost: winners.get(prefixKey(prefix)) !== peer,
+      entry,
+      isOverridden: ownerByPrefix.get(getPrefixKey(prefix)) !== section,
     })),
-    endpoint: knownValue(peer.endpoint),
+    endpoint: knownValue(section.endpoint),
   }))
 }
 
 /** Without host bits it is the network itself. */
-function networkOf(written: WrittenPrefix): IpPrefix {
-  return written.length === widthOf(written.family) ? written : prefixOf(written, written.length)
+function maskHostBits(entry: WireGuardPrefix): IpPrefix {
+  return entry.length === getAddressWidth(entry.family) ? entry : toIpPrefix(entry, entry.length)
 }
 
 /** Of several ends with one key (a copied private key) the one with the longest common path. */
-function nearestOf(end: EndDraft, candidates: readonly EndDraft[]): EndDraft | undefined {
+function findNearestInterface(
+  iface: InterfaceDraft,
+  candidates: readonly InterfaceDraft[],
+): InterfaceDraft | undefined {
   if (candidates.length <= 1) return candidates[0]
-  const near = candidates
-    .map(candidate => ({ candidate, common: commonPath(end, candidate) }))
+  const ranked = candidates
+    .map(candidate => ({ candidate, common: countSharedFolders(iface, candidate) }))
     .sort((a, b) => b.common - a.common)
-  return near[0]!.common > near[1]!.common || sameInterface(near.map(({ candidate }) => candidate))
-    ? near[0]!.candidate
+  return ranked[0]!.common > ranked[1]!.common || areCopies(ranked.map(({ candidate }) => candidate))
+    ? ranked[0]!.candidate
     : undefined
 }
 
 /** Copies of one node's file: equal addresses. */
-function sameInterface(ends: readonly EndDraft[]): boolean {
-  return new Set(ends.map(end => end.addresses.map(own => showAddress(own.address)).join())).size === 1
+function areCopies(interfaces: readonly InterfaceDraft[]): boolean {
+  return (
+    new Set(interfaces.map(iface => iface.addresses.map(assigned => formatIpAddress(assigned.address)).join())).size ===
+    1
+  )
 }
 
-function commonPath(a: MeshEnd, b: MeshEnd): number {
-  const [p, q] = [a.file.file.path.split('/'), b.file.file.path.split('/')]
+function countSharedFolders(a: MeshInterface, b: MeshInterface): number {
+  const [segmentsA, segmentsB] = [a.file.file.path.split('/'), b.file.file.path.split('/')]
   let common = 0
-  while (common < p.length - 1 && common < q.length - 1 && p[common] === q[common]) common++
+  while (common < segmentsA.length - 1 && common < segmentsB.length - 1 && segmentsA[common] === segmentsB[common])
+    common++
   return common
 }
 
 // Where the private halves are not in the files
 
-type Clue = (peer: PeerDraft) => readonly EndDraft[]
+type PeerHeuristic = (peer: PeerDraft) => readonly InterfaceDraft[]
 
 /**
  * Ends whose key no file tells. An address of the end in AllowedIPs is the best clue; then what others who had it call
  * by this key; then the endpoint; then the name in the comment. Within one folder tree, and only where one end alone
  * fits: two VPNs in one repository may both use 10.0.0.2.
  */
-function tieByClues(
-  ends: readonly EndDraft[],
-  endsByKey: ReadonlyMap<string, readonly EndDraft[]>,
-  peersOf: PeersOfEnds,
+function resolveByHeuristics(
+  interfaces: readonly InterfaceDraft[],
+  interfacesByKey: ReadonlyMap<string, readonly InterfaceDraft[]>,
+  peersByInterface: PeersByInterface,
 ): void {
-  const secret = ends.filter(end => end.publicKey === undefined)
-  if (secret.length === 0) return
-  const open = [...peersOf.values()].flat().filter(peer => {
-    const key = knownValue(peer.peer.publicKey)
-    return !peer.to && (key === undefined || !endsByKey.has(key))
+  const keyless = interfaces.filter(iface => iface.publicKey === undefined)
+  if (keyless.length === 0) return
+  const pending = [...peersByInterface.values()].flat().filter(peer => {
+    const key = knownValue(peer.section.publicKey)
+    return !peer.remote && (key === undefined || !interfacesByKey.has(key))
   })
-  for (const clue of [byAddress(secret), byKeyOfOthers(open), byEndpoint(secret), byKeyOfOthers(open), byName(secret)])
-    tieBy(open, clue)
-  tieBy(open, byKeyOfOthers(open))
+  for (const heuristic of [
+    matchByAddress(keyless),
+    matchBySharedKey(pending),
+    matchByEndpoint(keyless),
+    matchBySharedKey(pending),
+    matchByName(keyless),
+  ])
+    applyHeuristic(pending, heuristic)
+  applyHeuristic(pending, matchBySharedKey(pending))
 }
 
-function tieBy(open: readonly PeerDraft[], clue: Clue): void {
+function applyHeuristic(pending: readonly PeerDraft[], heuristic: PeerHeuristic): void {
   // Blocks are tied only once all have been asked about.
-  const tiedIn = memo(keysByEnd)
-  const found = open.filter(peer => !peer.to).map(peer => ({ peer, to: onlyOne(peer, clue(peer), tiedIn(peer.end)) }))
-  for (const { peer, to } of found) {
-    if (!to) continue
-    peer.to = to
-    peer.by = 'likely'
+  const getResolvedKeys = memoize(indexKeysByRemote)
+  const matches = pending
+    .filter(peer => !peer.remote)
+    .map(peer => ({ peer, remote: pickCandidate(peer, heuristic(peer), getResolvedKeys(peer.iface)) }))
+  for (const { peer, remote } of matches) {
+    if (!remote) continue
+    peer.remote = remote
+    peer.matchedBy = 'likely'
   }
 }
 
-type KeysByEnd = ReadonlyMap<MeshEnd, ReadonlySet<string | undefined>>
+type KeysByInterface = ReadonlyMap<MeshInterface, ReadonlySet<string | undefined>>
 
 /** The ends that blocks of a file are known to be for, with the keys of these blocks. */
-function keysByEnd({ peers }: MeshEnd): KeysByEnd {
-  const keys = new Map<MeshEnd, Set<string | undefined>>()
-  for (const { to, peer } of peers)
-    if (to) keys.set(to, (keys.get(to) ?? new Set<string | undefined>()).add(knownValue(peer.publicKey)))
+function indexKeysByRemote({ peers }: MeshInterface): KeysByInterface {
+  const keys = new Map<MeshInterface, Set<string | undefined>>()
+  for (const { remote, section } of peers)
+    if (remote) keys.set(remote, (keys.get(remote) ?? new Set<string | undefined>()).add(knownValue(section.publicKey)))
   return keys
 }
 
 /** The one candidate that may be meant; of several, the one that the comment names. */
-function onlyOne(peer: PeerDraft, candidates: readonly EndDraft[], tied: KeysByEnd): EndDraft | undefined {
-  const { end } = peer
-  const key = knownValue(peer.peer.publicKey)
+function pickCandidate(
+  peer: PeerDraft,
+  candidates: readonly InterfaceDraft[],
+  resolvedKeys: KeysByInterface,
+): InterfaceDraft | undefined {
+  const { iface } = peer
+  const key = knownValue(peer.section.publicKey)
   const isTaken = (keys: ReadonlySet<string | undefined> | undefined) => keys && (keys.size > 1 || !keys.has(key))
-  const fitting = [...new Set(candidates)].filter(
-    other => other !== end && !isTaken(tied.get(other)) && mayMeet(end, other),
+  const plausible = [...new Set(candidates)].filter(
+    other => other !== iface && !isTaken(resolvedKeys.get(other)) && couldBePeers(iface, other),
   )
-  if (fitting.length <= 1) return fitting[0]
-  const named = peer.peer.name === undefined ? [] : endsByName(fitting)(peer.peer.name)
+  if (plausible.length <= 1) return plausible[0]
+  const named = peer.section.name === undefined ? [] : createNameLookup(plausible)(peer.section.name)
   return named.length === 1 ? named[0] : undefined
 }
 
-function collect<K>(ends: readonly EndDraft[], keysOf: (end: EndDraft) => Iterable<K>): ReadonlyMap<K, EndDraft[]> {
-  const found = new Map<K, EndDraft[]>()
-  for (const end of ends) for (const key of keysOf(end)) addTo(found, key, end)
-  return found
+function indexInterfaces<K>(
+  interfaces: readonly InterfaceDraft[],
+  getKeys: (iface: InterfaceDraft) => Iterable<K>,
+): ReadonlyMap<K, InterfaceDraft[]> {
+  const index = new Map<K, InterfaceDraft[]>()
+  for (const iface of interfaces) for (const key of getKeys(iface)) addToGroup(index, key, iface)
+  return index
 }
 
-const addressKey = (address: IpAddress) => prefixKey(prefixOf(address, widthOf(address.family)))
+const toAddressKey = (address: IpAddress) => getPrefixKey(toIpPrefix(address, getAddressWidth(address.family)))
 
 /** Also of `10.0.0.2/24`, which wg reads as the network: it was written for the host. */
-function byAddress(ends: readonly EndDraft[]): Clue {
-  const holders = collect(ends, end => end.addresses.map(({ address }) => addressKey(address)))
+function matchByAddress(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+  const index = indexInterfaces(interfaces, iface => iface.addresses.map(({ address }) => toAddressKey(address)))
   return ({ prefixes }) =>
-    prefixes.flatMap(({ prefix, written }) =>
-      written.length === widthOf(written.family) || !samePrefix(prefix, written)
-        ? (holders.get(addressKey(written)) ?? [])
+    prefixes.flatMap(({ prefix, entry }) =>
+      entry.length === getAddressWidth(entry.family) || !isSamePrefix(prefix, entry)
+        ? (index.get(toAddressKey(entry)) ?? [])
         : [],
     )
 }
 
-function byEndpoint(ends: readonly EndDraft[]): Clue {
-  const holders = collect(ends, end => end.underlayAddresses)
-  const called = endsByName(ends)
+function matchByEndpoint(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+  const index = indexInterfaces(interfaces, iface => iface.underlayAddresses)
+  const findByName = createNameLookup(interfaces)
   return ({ endpoint }) => {
     if (!endpoint) return []
     return endpoint.address
-      ? (holders.get(showAddress(endpoint.address)) ?? [])
-      : called(endpoint.host.split('.', 1)[0]!)
+      ? (index.get(formatIpAddress(endpoint.address)) ?? [])
+      : findByName(endpoint.host.split('.', 1)[0]!)
   }
 }
 
-function byName(ends: readonly EndDraft[]): Clue {
-  const called = endsByName(ends)
-  return ({ peer: { name } }) => (name === undefined ? [] : called(name))
+function matchByName(interfaces: readonly InterfaceDraft[]): PeerHeuristic {
+  const findByName = createNameLookup(interfaces)
+  return ({ section: { name } }) => (name === undefined ? [] : findByName(name))
 }
 
-function endsByName(ends: readonly EndDraft[]): (name: string) => readonly EndDraft[] {
-  const holders = collect(ends, end => [aliasOf(end).toLowerCase()])
-  return name => holders.get(name.trim().toLowerCase()) ?? []
+function createNameLookup(interfaces: readonly InterfaceDraft[]): (name: string) => readonly InterfaceDraft[] {
+  const index = indexInterfaces(interfaces, iface => [getHostAlias(iface).toLowerCase()])
+  return name => index.get(name.trim().toLowerCase()) ?? []
 }
 
 /** Whom the blocks with the same key were found to be for. */
-function byKeyOfOthers(open: readonly PeerDraft[]): Clue {
-  let known: Map<string, Set<EndDraft>> | undefined
-  const owners = () => {
-    const found = new Map<string, Set<EndDraft>>()
-    for (const { peer, to } of open) {
-      const key = knownValue(peer.publicKey)
-      if (to && key !== undefined) found.set(key, (found.get(key) ?? new Set()).add(to))
+function matchBySharedKey(pending: readonly PeerDraft[]): PeerHeuristic {
+  let ownersByKey: Map<string, Set<InterfaceDraft>> | undefined
+  const indexOwners = () => {
+    const index = new Map<string, Set<InterfaceDraft>>()
+    for (const { section, remote } of pending) {
+      const key = knownValue(section.publicKey)
+      if (remote && key !== undefined) index.set(key, (index.get(key) ?? new Set()).add(remote))
     }
-    return found
+    return index
   }
-  return ({ peer }) => {
-    known ??= owners()
-    const key = knownValue(peer.publicKey)
-    const found = key === undefined ? undefined : known.get(key)
-    return found?.size === 1 ? [...found] : []
+  return ({ section }) => {
+    ownersByKey ??= indexOwners()
+    const key = knownValue(section.publicKey)
+    const owners = key === undefined ? undefined : ownersByKey.get(key)
+    return owners?.size === 1 ? [...owners] : []
   }
 }
 
 /** Nodes of one cluster by name, or files of one folder tree with an address network in common. */
-function mayMeet(a: EndDraft, b: EndDraft): boolean {
-  if (a.node && b.node) return sameCluster(a.node, b.node) || commonPath(a, b) > 0
-  const shared = a.addresses.some(own =>
-    b.addresses.some(other => isShared(own.network) && samePrefix(own.network, other.network)),
+function couldBePeers(a: InterfaceDraft, b: InterfaceDraft): boolean {
+  if (a.node && b.node) return areInSameCluster(a.node, b.node) || countSharedFolders(a, b) > 0
+  const sharesNetwork = a.addresses.some(assigned =>
+    b.addresses.some(other => isSharedNetwork(assigned.network) && isSamePrefix(assigned.network, other.network)),
   )
-  return (commonPath(a, b) > 0 && (shared || a.interfaceName === b.interfaceName)) || (shared && areSideBySide(a, b))
+  return (
+    (countSharedFolders(a, b) > 0 && (sharesNetwork || a.interfaceName === b.interfaceName)) ||
+    (sharesNetwork && haveParallelPaths(a, b))
+  )
 }
 
 /** `db1/etc/wg0.conf` and `db2/etc/wg0.conf`: folders of hosts at the root, laid out alike. */
-function areSideBySide(a: MeshEnd, b: MeshEnd): boolean {
+function haveParallelPaths(a: MeshInterface, b: MeshInterface): boolean {
   const [first, second] = [a, b].map(({ file }) => file.file.path.split('/').slice(1).join('/'))
   return first !== '' && first === second
 }
 
 /** Equal names, and some seed in common. */
-export function sameCluster(a: Node, b: Node): boolean {
-  const [name, other] = [knownValue(a.clusterName), knownValue(b.clusterName)]
-  if (name === undefined || name !== other) return false
-  const [seeds, theirs] = [knownValue(a.seeds), knownValue(b.seeds)]
-  const lists = (list: typeof seeds, node: Node) =>
-    list?.some(({ value }) => value.address !== undefined && node.knownAs.includes(value.address))
-  const shared = seeds?.some(seed =>
-    theirs?.some(other => other.value.address !== undefined && other.value.address === seed.value.address),
+export function areInSameCluster(a: Node, b: Node): boolean {
+  const [name, otherName] = [knownValue(a.clusterName), knownValue(b.clusterName)]
+  if (name === undefined || name !== otherName) return false
+  const [seeds, otherSeeds] = [knownValue(a.seeds), knownValue(b.seeds)]
+  const listsNode = (seedList: typeof seeds, node: Node) =>
+    seedList?.some(({ value }) => value.address !== undefined && node.knownAddresses.includes(value.address))
+  const sharesSeed = seeds?.some(seed =>
+    otherSeeds?.some(other => other.value.address !== undefined && other.value.address === seed.value.address),
   )
-  return Boolean(lists(seeds, b) || lists(theirs, a) || shared)
+  return Boolean(listsNode(seeds, b) || listsNode(otherSeeds, a) || sharesSeed)
 }
 
-function findWayBack(ends: readonly EndDraft[], peersOf: PeersOfEnds): void {
-  const into = new Map<EndDraft, Map<EndDraft, PeerDraft>>()
-  for (const end of ends) {
-    const mine = new Map<EndDraft, PeerDraft>()
+function linkReversePeers(interfaces: readonly InterfaceDraft[], peersByInterface: PeersByInterface): void {
+  const peersByRemote = new Map<InterfaceDraft, Map<InterfaceDraft, PeerDraft>>()
+  for (const iface of interfaces) {
+    const byRemote = new Map<InterfaceDraft, PeerDraft>()
     // Of two blocks with one key the last counts, as wg merges them.
-    for (const peer of peersOf.get(end)!) if (peer.to) mine.set(peer.to, peer)
-    into.set(end, mine)
+    for (const peer of peersByInterface.get(iface)!) if (peer.remote) byRemote.set(peer.remote, peer)
+    peersByRemote.set(iface, byRemote)
   }
-  for (const end of ends) for (const peer of peersOf.get(end)!) if (peer.to) peer.back = into.get(peer.to)!.get(end)
+  for (const iface of interfaces)
+    for (const peer of peersByInterface.get(iface)!)
+      if (peer.remote) peer.reverse = peersByRemote.get(peer.remote)!.get(iface)
 }

@@ -1,61 +1,61 @@
 /** The way of a packet from one node of a mesh to another: from host to host, as their AllowedIPs send it. */
 
-import { type Chain, route } from '../../analysis/network/reachability.ts'
-import { memo } from '../../cache/memo.ts'
-import { type ForwardingTables, hop } from './forwarding-tables.ts'
-import type { Mesh, MeshEnd, MeshHost, MeshPeer } from './mesh.ts'
-import { tunnelComesUp } from './mesh-routes.ts'
-import type { Notes } from './network-notes.ts'
-import { blockedStoragePort, isRefusedAtUp } from './node-faults.ts'
+import { type GatewayChain, routeKind } from '../../analysis/network/reachability.ts'
+import { memoize } from '../../cache/memo.ts'
+import { type ForwardingTables, nextHop } from './forwarding-tables.ts'
+import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
+import { canTunnelComeUp } from './mesh-routes.ts'
+import type { NetworkNoteCollector } from './network-notes.ts'
+import { findBlockedStoragePort, isInterfaceRejected } from './node-faults.ts'
 
 /** More hops than any real mesh has. */
-const manyHops = 8
+const maxHops = 8
 
-export interface Ground {
+export interface RoutingContext {
   readonly mesh: Mesh
   readonly tables: ForwardingTables
-  readonly places: readonly Place[]
+  readonly attachments: readonly Place[]
   readonly names: readonly string[]
   /** Hosts by their number in the network. */
   readonly hosts: readonly (MeshHost | undefined)[]
   /** Ways over other hosts; new ones are put here. */
-  readonly chains: Chain[]
-  readonly notes: Notes
+  readonly chains: GatewayChain[]
+  readonly notes: NetworkNoteCollector
 }
 
 /** Answers with a `route`, or with the index of a chain. */
-export function wayFinder(ground: Ground): (from: number, to: number) => number {
-  const { places } = ground
-  const numberOfChain = chainBook(ground)
-  const nextStep = stepper(ground)
+export function createRouteFinder(context: RoutingContext): (from: number, to: number) => number {
+  const { attachments } = context
+  const internChain = createChainInterner(context)
+  const nextStep = createStepFunction(context)
   return (from, to) => {
-    const source = places[from]!
-    if (places[to]!.address < 0) return route.underlay
-    const way = walk(source, at => nextStep(at, to, source.address))
-    return typeof way === 'number' ? way : numberOfChain(way)
+    const source = attachments[from]!
+    if (attachments[to]!.addressIndex < 0) return routeKind.underlay
+    const path = tracePath(source, current => nextStep(current, to, source.addressIndex))
+    return typeof path === 'number' ? path : internChain(path)
   }
 }
 
-function walk({ host, gateway }: Place, nextStep: (at: MeshHost) => Step): Way | number {
+function tracePath({ host, gateway }: Place, nextStep: (current: MeshHost) => HopResult): HostPath | number {
   const first = host ?? gateway
-  if (!first) return route.underlay
-  let at = first
+  if (!first) return routeKind.underlay
+  let current = first
   const via = host ? [] : [first]
   const tunnels = host ? [] : [false]
-  for (let hops = 0; hops < manyHops; hops++) {
-    const step = nextStep(at)
+  for (let hops = 0; hops < maxHops; hops++) {
+    const step = nextStep(current)
     if (step === 'there') return { via: via.slice(0, -1), tunnels }
-    if (step === 'outside') return at === first ? route.underlay : { via, tunnels: [...tunnels, false] }
-    if (step === 'lost' || via.includes(step)) return route.none
-    at = step
-    via.push(at)
+    if (step === 'outside') return current === first ? routeKind.underlay : { via, tunnels: [...tunnels, false] }
+    if (step === 'lost' || via.includes(step)) return routeKind.none
+    current = step
+    via.push(current)
     tunnels.push(true)
   }
-  return route.none
+  return routeKind.none
 }
 
 /** As a `Chain`, by hosts. */
-interface Way {
+interface HostPath {
   readonly via: readonly MeshHost[]
   readonly tunnels: readonly boolean[]
 }
@@ -64,60 +64,66 @@ interface Way {
  * What becomes of a packet for a node at a host: it is `there`, goes on to another host, goes on `outside` of the
  * tunnels, or is `lost`.
  */
-type Step = MeshHost | 'there' | 'outside' | 'lost'
+type HopResult = MeshHost | 'there' | 'outside' | 'lost'
 
-function stepper(ground: Ground): (at: MeshHost, to: number, source: number) => Step {
-  const { tables, places, names, notes } = ground
-  const through = gate(ground)
-  return (at, to, source) => {
-    const target = places[to]!
-    if (at === target.host) return 'there'
+function createStepFunction(
+  context: RoutingContext,
+): (current: MeshHost, targetIndex: number, sourceAddress: number) => HopResult {
+  const { tables, attachments, names, notes } = context
+  const crossTunnel = createTunnelCrossing(context)
+  return (current, targetIndex, sourceAddress) => {
+    const target = attachments[targetIndex]!
+    if (current === target.host) return 'there'
     // Another host has the address, too, and keeps what was meant for the node.
-    if (tables.carriersOf.get(target.address)?.includes(at)) return target.host ? 'lost' : 'there'
-    const next = tables.hopsOf.get(at)![target.address]!
-    if (next >= 0) return through(tables.peers[next]!, source, target)
-    if (next === hop.lost) return 'lost'
-    if (next === hop.unread) notes.add('unread-peers', at.name)
-    else if (target.gateway && target.gateway !== at) notes.add('beside-tunnels', names[to]!)
+    if (tables.hostsByAddress.get(target.addressIndex)?.includes(current)) return target.host ? 'lost' : 'there'
+    const next = tables.nextHops.get(current)![target.addressIndex]!
+    if (next >= 0) return crossTunnel(tables.peers[next]!, sourceAddress, target)
+    if (next === nextHop.dropped) return 'lost'
+    if (next === nextHop.unknown) notes.add('unread-peers', current.name)
+    else if (target.gateway && target.gateway !== current) notes.add('beside-tunnels', names[targetIndex]!)
     return 'outside'
   }
 }
 
 /** Through the tunnel of a peer, if it comes up and its other end takes packets of the source. */
-function gate({ mesh, tables, notes }: Ground): (peer: MeshPeer, source: number, target: Place) => Step {
-  const misdirected = new Set(mesh.misdirected.map(({ from }) => from))
-  const isDown = memo((end: MeshEnd) => isRefusedAtUp(mesh, end))
-  const isBlocked = memo((end: MeshEnd) => blockedStoragePort(mesh, end) !== undefined)
-  return (peer, source, target) => {
-    const { to, back, end } = peer
-    if (!to) {
+function createTunnelCrossing({
+  mesh,
+  tables,
+  notes,
+}: RoutingContext): (peer: MeshPeer, sourceAddress: number, target: Place) => HopResult {
+  const misdirected = new Set(mesh.misdirectedPeers.map(({ peer }) => peer))
+  const isDown = memoize((iface: MeshInterface) => isInterfaceRejected(mesh, iface))
+  const isBlocked = memoize((iface: MeshInterface) => findBlockedStoragePort(mesh, iface) !== undefined)
+  return (peer, sourceAddress, target) => {
+    const { remote, reverse, iface } = peer
+    if (!remote) {
       if (misdirected.has(peer)) return 'lost'
-      notes.add('foreign-peers', end.host.name)
+      notes.add('foreign-peers', iface.host.name)
       return 'outside'
     }
-    if (isDown(to) || !tunnelComesUp(peer) || (to.host === target.host && isBlocked(to))) return 'lost'
-    if (peer.by === 'likely') notes.add('likely-peers', end.host.name)
+    if (isDown(remote) || !canTunnelComeUp(peer) || (remote.host === target.host && isBlocked(remote))) return 'lost'
+    if (peer.matchedBy === 'likely') notes.add('likely-peers', iface.host.name)
     // The receiver's own AllowedIPs must send the source's address back to us.
-    const isChecked = source >= 0 && back && !back.peer.allowedIpsUnknown
-    return isChecked && tables.peers[tables.sourcesOf.get(to)![source]!] !== back ? 'lost' : to.host
+    const isChecked = sourceAddress >= 0 && reverse && !reverse.section.allowedIpsUnknown
+    return isChecked && tables.peers[tables.sourcePeers.get(remote)![sourceAddress]!] !== reverse ? 'lost' : remote.host
   }
 }
 
 /** Chains of the same hosts and tunnels have one number. */
-function chainBook({ hosts, chains }: Ground): (way: Way) => number {
-  const index = new Map(hosts.map((host, number) => [host, number]))
-  const numbers = new Map<string | number, number>()
+function createChainInterner({ hosts, chains }: RoutingContext): (path: HostPath) => number {
+  const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
+  const chainIndexes = new Map<string | number, number>()
   const base = 2 * hosts.length + 2
   return ({ via, tunnels }) => {
-    if (via.length === 0) return tunnels[0] ? route.tunnel : route.underlay
-    const steps = [...via.map((host, i) => 2 * index.get(host)! + Number(tunnels[i])), Number(tunnels.at(-1))]
+    if (via.length === 0) return tunnels[0] ? routeKind.tunnel : routeKind.underlay
+    const steps = [...via.map((host, i) => 2 * hostIndexes.get(host)! + Number(tunnels[i])), Number(tunnels.at(-1))]
     const key = steps.length <= 4 ? steps.reduce((sum, step) => sum * base + step + 1, 0) : steps.join()
-    let number = numbers.get(key)
-    if (number === undefined) {
-      number = chains.push({ via: via.map(host => index.get(host)!), tunnels }) - 1
-      numbers.set(key, number)
+    let chainIndex = chainIndexes.get(key)
+    if (chainIndex === undefined) {
+      chainIndex = chains.push({ via: via.map(host => hostIndexes.get(host)!), tunnels }) - 1
+      chainIndexes.set(key, chainIndex)
     }
-    return number
+    return chainIndex
   }
 }
 
@@ -127,5 +133,5 @@ export interface Place {
   /** The host that routes for a node without WireGuard files. */
   readonly gateway: MeshHost | undefined
   /** Number of the address at which others dial it; -1 when not known. */
-  readonly address: number
+  readonly addressIndex: number
 }

@@ -3,40 +3,40 @@
  * every node after each edit.
  */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { isCertainlySince } from '../../catalog/release.ts'
 import { type Fact, known, knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
-import { booleanSetting, numberSetting, textSetting } from './setting.ts'
+import { getBooleanSetting, getNumberSetting, getStringSetting } from './setting.ts'
 
 export type InternodeEncryption = 'none' | 'dc' | 'rack' | 'all'
 
 /** What the node sends; `none` when nothing is written. Unknown words are unknown. */
-export const internodeEncryption: (node: Node) => Fact<InternodeEncryption> = memo(node => {
-  const written = textSetting(node, 'server_encryption_options.internode_encryption', 'none')
-  if (written.kind !== 'known') return written
-  const word = written.value.toLowerCase()
-  if (word === 'none' || word === 'dc' || word === 'rack' || word === 'all') return known(word, written.span)
-  return { kind: 'unknown', why: 'internode_encryption is none of none, dc, rack, all' }
+export const getInternodeEncryption: (node: Node) => Fact<InternodeEncryption> = memoize(node => {
+  const fact = getStringSetting(node, 'server_encryption_options.internode_encryption', 'none')
+  if (fact.kind !== 'known') return fact
+  const mode = fact.value.toLowerCase()
+  if (mode === 'none' || mode === 'dc' || mode === 'rack' || mode === 'all') return known(mode, fact.span)
+  return { kind: 'unknown', reason: 'internode_encryption is none of none, dc, rack, all' }
 })
 
 export type ClientEncryption = 'off' | 'optional' | 'on'
 
 /** Whether clients may, or must, use TLS. */
-export const clientEncryption: (node: Node) => Fact<ClientEncryption> = memo(node => {
-  const enabled = booleanSetting(node, 'client_encryption_options.enabled', false)
+export const getClientEncryption: (node: Node) => Fact<ClientEncryption> = memoize(node => {
+  const enabled = getBooleanSetting(node, 'client_encryption_options.enabled', false)
   if (enabled.kind !== 'known') return enabled
-  const optional = booleanSetting(node, 'client_encryption_options.optional', false)
+  const optional = getBooleanSetting(node, 'client_encryption_options.optional', false)
   if (!enabled.value) {
     // From 4.0 `optional: true` alone lets clients choose.
-    if (optional.kind === 'known' && optional.value && isCertainlySince(node.release, '4.0'))
+    if (optional.kind === 'known' && optional.value && isCertainlySince(node.version, '4.0'))
       return known('optional', optional.span)
     return enabled.span ? known('off', enabled.span) : known('off')
   }
   // With a port of its own for TLS the other one stays plain, whatever `optional` says.
-  const tlsPort = numberSetting(node, 'native_transport_port_ssl')
+  const tlsPort = getNumberSetting(node, 'native_transport_port_ssl')
   if (tlsPort.kind === 'unknown') return tlsPort
-  if (tlsPort.kind === 'known' && tlsPort.value !== knownValue(numberSetting(node, 'native_transport_port')))
+  if (tlsPort.kind === 'known' && tlsPort.value !== knownValue(getNumberSetting(node, 'native_transport_port')))
     return known('optional', tlsPort.span)
   if (optional.kind !== 'known') return optional
   return known(optional.value ? 'optional' : 'on', enabled.span)
@@ -46,4 +46,4 @@ export const clientEncryption: (node: Node) => Fact<ClientEncryption> = memo(nod
  * With `optional: true` it dials again without TLS where a peer refuses that. Source: OutboundConnection,
  * SslFallbackConnectionType; measured with 5.0.9, and not so with 4.1.10.
  */
-export const fallsBackFromTls = ({ release }: Node): boolean => isCertainlySince(release, '5.0')
+export const supportsTlsFallback = ({ version }: Node): boolean => isCertainlySince(version, '5.0')

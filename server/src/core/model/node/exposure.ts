@@ -1,23 +1,23 @@
 /** Where clients may reach a node from, as far as its addresses tell. */
 
-import { memo } from '../../cache/memo.ts'
-import { kindOfAddress, readAddress } from '../../ip/ip-network.ts'
+import { memoize } from '../../cache/memo.ts'
+import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'
 
 /**
  * `open`: on every interface or at a public address. `inside`: at a private address. `host`: from the same host only.
  */
-export type Exposure = 'open' | 'inside' | 'host' | 'unknown'
+export type ClientExposure = 'open' | 'inside' | 'host' | 'unknown'
 
 /** By rpc_address; absent means the address of the host name, which is not known. */
-export const clientExposure: (node: Node) => Exposure = memo(node => {
-  const from = node.deployed?.clientsFrom
-  if (from) return from === 'machine' ? 'host' : 'inside'
+export const getClientExposure: (node: Node) => ClientExposure = memoize(node => {
+  const clientsFrom = node.deployed?.clientScope
+  if (clientsFrom) return clientsFrom === 'machine' ? 'host' : 'inside'
   const text = knownValue(node.addresses.rpc)
-  const address = text === undefined ? undefined : readAddress(text)
+  const address = text === undefined ? undefined : parseIpAddress(text)
   if (!address) return 'unknown'
-  switch (kindOfAddress(address)) {
+  switch (classifyIpAddress(address)) {
     case 'unspecified':
     case 'public':
       return 'open'
@@ -35,7 +35,7 @@ export function areOnOneMachine(nodes: readonly Node[]): boolean {
 }
 
 /** Carrier-grade addresses (100.64.0.0/10), which overlay networks give to their hosts; most of them encrypt. */
-export const hasOverlayAddress: (node: Node) => boolean = memo(({ addresses }) => {
-  const [, first, second] = /^(\d+)\.(\d+)\./.exec(knownValue(addresses.effectiveBroadcast) ?? '') ?? []
-  return first === '100' && Number(second) >= 64 && Number(second) < 128
+export const hasOverlayAddress: (node: Node) => boolean = memoize(({ addresses }) => {
+  const [, firstOctet, secondOctet] = /^(\d+)\.(\d+)\./.exec(knownValue(addresses.effectiveBroadcast) ?? '') ?? []
+  return firstOctet === '100' && Number(secondOctet) >= 64 && Number(secondOctet) < 128
 })

@@ -1,25 +1,32 @@
 /** Which files describe the same host: by foretell.yaml, then the folder, then names in the path, then addresses. */
 
-import { memoByKey } from '../../cache/memo.ts'
-import { addTo } from '../../collections/groups.ts'
-import { writtenAt } from '../../source/rendered-file.ts'
-import { baseName, commonFolder, folderOf, isInFolder, joinPath } from '../../source/source-file.ts'
-import { endingOf } from '../../strings/text-ends.ts'
+import { memoizeByKey } from '../../cache/memo.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName, dirName, getCommonFolder, isInFolder, joinPath } from '../../source/source-file.ts'
+import { takeSuffixWhile } from '../../strings/text-ends.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
-import type { Declared, DeclaredNode } from '../project-config/declared.ts'
-import { matchesPattern, namesInPath, parsePathPattern } from '../project-config/path-pattern.ts'
-import { giveFile, homeOf, hostInFileName, isSideFile, type NodeDraft, type SideFile } from './node-draft.ts'
-import { tokenFilePath } from './node-tokens.ts'
-import { isTestResource, type Standing } from './standing.ts'
+import type { NodeConfig, ProjectConfig } from '../project-config/declared.ts'
+import { matchesAnyPathPattern, matchPathPattern, parsePathPattern } from '../project-config/path-pattern.ts'
+import {
+  addCompanionFile,
+  type CompanionFile,
+  findHostInFileName,
+  getHostFolder,
+  isCompanionFile,
+  type NodeDraft,
+} from './node-draft.ts'
+import { resolveTokenFilePath } from './node-tokens.ts'
+import { isTestResource, type NodeRole } from './standing.ts'
 
-const nothingDeclared: DeclaredNode = {}
+const emptyNodeConfig: NodeConfig = {}
 
 /** The files of a workspace while they are given to nodes. */
-interface Gathering {
+interface GatherContext {
   readonly files: readonly ParsedFile[]
-  readonly sides: readonly SideFile[]
-  readonly declared: Declared
+  readonly companions: readonly CompanionFile[]
+  readonly config: ProjectConfig
   /** Files that belong to a node by what foretell.yaml says. */
   readonly claimed: Set<ParsedFile>
 }
@@ -30,144 +37,152 @@ interface Gathering {
  */
 export function gatherNodes(
   files: readonly ParsedFile[],
-  declared: Declared,
+  config: ProjectConfig,
   deployed: readonly NodeDraft[],
-): { readonly drafts: NodeDraft[]; readonly unowned: readonly SideFile[] } {
-  const gathering: Gathering = { files, sides: files.filter(isSideFile), declared, claimed: new Set() }
-  const drafts = [...draftsOfDeclared(gathering), ...draftsOfLayout(gathering), ...draftsOfYamls(gathering)]
-  const unowned = giveByPlace(drafts, gathering)
+): { readonly drafts: NodeDraft[]; readonly unowned: readonly CompanionFile[] } {
+  const context: GatherContext = { files, companions: files.filter(isCompanionFile), config, claimed: new Set() }
+  const drafts = [...createConfiguredDrafts(context), ...createLayoutDrafts(context), ...createUnclaimedDrafts(context)]
+  const unowned = assignByLocation(drafts, context)
   drafts.push(...deployed)
-  completeDrafts(drafts, gathering)
-  drafts.sort((a, b) => comparePaths(pathOf(a), pathOf(b)))
+  completeDrafts(drafts, context)
+  drafts.sort((a, b) => comparePaths(getDraftPath(a), getDraftPath(b)))
   return { drafts, unowned }
 }
 
 /** What lies among test resources belongs to nothing outside of them. */
-function giveByPlace(drafts: readonly NodeDraft[], gathering: Gathering): SideFile[] {
-  const base = baseOf(gathering.declared)
-  const isTest = (side: SideFile) => isTestResource(side.file.path, base)
-  const sides = unclaimedSides(gathering)
-  const tests = drafts.filter(draft => draft.standing === 'test')
-  const top = commonFolder(gathering.files.map(({ file }) => file.path))
-  giveSideFiles(tests, sides.filter(isTest), top)
-  return giveSideFiles(
-    drafts.filter(draft => draft.standing !== 'test'),
-    sides.filter(side => !isTest(side)),
-    top,
+function assignByLocation(drafts: readonly NodeDraft[], context: GatherContext): CompanionFile[] {
+  const configFolder = getConfigFolder(context.config)
+  const isTest = (companion: CompanionFile) => isTestResource(companion.file.path, configFolder)
+  const companions = listUnclaimedCompanions(context)
+  const testDrafts = drafts.filter(draft => draft.role === 'test')
+  const root = getCommonFolder(context.files.map(({ file }) => file.path))
+  assignCompanionFiles(testDrafts, companions.filter(isTest), root)
+  return assignCompanionFiles(
+    drafts.filter(draft => draft.role !== 'test'),
+    companions.filter(companion => !isTest(companion)),
+    root,
   )
 }
 
 /** Nodes whose files foretell.yaml names. */
-function* draftsOfDeclared({ files, declared, claimed }: Gathering): Iterable<NodeDraft> {
-  const base = baseOf(declared)
-  for (const [name, node] of declared.nodes) {
-    const mine = node.files ? files.filter(file => matchesPattern(file.file.path, node.files!, base)) : []
-    if (mine.length > 0) yield draftOfFiles(name, mine, claimed, node)
+function* createConfiguredDrafts({ files, config, claimed }: GatherContext): Iterable<NodeDraft> {
+  const configFolder = getConfigFolder(config)
+  for (const [name, nodeConfig] of config.nodes) {
+    const nodeFiles = nodeConfig.files
+      ? files.filter(file => matchesAnyPathPattern(file.file.path, nodeConfig.files!, configFolder))
+      : []
+    if (nodeFiles.length > 0) yield createDraftFromFiles(name, nodeFiles, claimed, nodeConfig)
   }
 }
 
 /** The folder that paths of foretell.yaml start from. */
-function baseOf({ file }: Declared): string {
-  return file ? folderOf(file.path) : ''
+function getConfigFolder({ file }: ProjectConfig): string {
+  return file ? dirName(file.path) : ''
 }
 
 /** Nodes that a layout of foretell.yaml finds in paths. */
-function* draftsOfLayout(gathering: Gathering): Iterable<NodeDraft> {
-  const { declared, claimed } = gathering
-  for (const pattern of declared.layout)
-    for (const { name, files } of filesByNode(pattern, gathering))
+function* createLayoutDrafts(context: GatherContext): Iterable<NodeDraft> {
+  const { config, claimed } = context
+  for (const pattern of config.layout)
+    for (const { name, files } of groupFilesByNode(pattern, context))
       if (files.some(file => file.kind === 'cassandra-yaml'))
-        yield draftOfFiles(name, files, claimed, declared.nodes.get(name) ?? nothingDeclared)
+        yield createDraftFromFiles(name, files, claimed, config.nodes.get(name) ?? emptyNodeConfig)
 }
 
-function filesByNode(
+function groupFilesByNode(
   pattern: string,
-  { files, declared, claimed }: Gathering,
+  { files, config, claimed }: GatherContext,
 ): Iterable<{ readonly name: string; readonly files: readonly ParsedFile[] }> {
-  const base = baseOf(declared)
+  const configFolder = getConfigFolder(config)
   const parsed = parsePathPattern(pattern)
   const byNode = new Map<string, { readonly name: string; readonly files: ParsedFile[] }>()
   for (const file of files) {
-    if (claimed.has(file) || !isInFolder(file.file.path, base)) continue
-    const relative = base === '' ? file.file.path : file.file.path.slice(base.length + 1)
-    const names = namesInPath(parsed, relative)
+    if (claimed.has(file) || !isInFolder(file.file.path, configFolder)) continue
+    const relative = configFolder === '' ? file.file.path : file.file.path.slice(configFolder.length + 1)
+    const names = matchPathPattern(parsed, relative)
     const name = names?.get('node')
     if (!name) continue
     const key = `${names?.get('datacenter') ?? ''}/${name}`
-    const there = byNode.get(key)
-    if (there) there.files.push(file)
+    const group = byNode.get(key)
+    if (group) group.files.push(file)
     else byNode.set(key, { name, files: [file] })
   }
   return byNode.values()
 }
 
 /** Nodes of the files that foretell.yaml says nothing of: each cassandra.yaml is one, or the hosts that share it. */
-function draftsOfYamls(gathering: Gathering): readonly NodeDraft[] {
-  const { files, declared, claimed } = gathering
+function createUnclaimedDrafts(context: GatherContext): readonly NodeDraft[] {
+  const { files, config, claimed } = context
   const yamls = files.filter((file): file is ParsedCassandraYaml => file.kind === 'cassandra-yaml')
-  const free = yamls.filter(yaml => !claimed.has(yaml))
+  const unclaimed = yamls.filter(yaml => !claimed.has(yaml))
   const yamlFolders = new Map<string, number>()
-  for (const yaml of free) {
+  for (const yaml of unclaimed) {
     if (yaml.isFragment) continue
-    const folder = folderOf(yaml.file.path)
+    const folder = dirName(yaml.file.path)
     yamlFolders.set(folder, (yamlFolders.get(folder) ?? 0) + 1)
   }
-  const hostFolders = foldersOfHosts(unclaimedSides(gathering), yamlFolders)
-  const numbered = numberedPlaces(gathering)
-  return free.flatMap(yaml => {
-    const folder = folderOf(yaml.file.path)
-    const places = (!yaml.template && yamlFolders.get(folder) === 1 && numbered.get(folder)) || []
-    return places.length > 1
-      ? places.map(place => draftOfPlace(yaml, place, gathering))
-      : draftsOfYaml(yaml, yamlFolders, hostFolders, declared)
+  const hostFolders = findHostFolders(listUnclaimedCompanions(context), yamlFolders)
+  const numbered = groupNumberedRackdcFiles(context)
+  return unclaimed.flatMap(yaml => {
+    const folder = dirName(yaml.file.path)
+    const rackdcFiles = (!yaml.template && yamlFolders.get(folder) === 1 && numbered.get(folder)) || []
+    return rackdcFiles.length > 1
+      ? rackdcFiles.map(rackdc => createNumberedDraft(yaml, rackdc, context))
+      : createYamlDrafts(yaml, yamlFolders, hostFolders, config)
   })
 }
 
 /** `cassandra-rackdc.properties.1`, `.2` … beside a cassandra.yaml: it goes to as many hosts, or racks of them. */
-function numberedPlaces(gathering: Gathering): ReadonlyMap<string, readonly ParsedProperties[]> {
+function groupNumberedRackdcFiles(context: GatherContext): ReadonlyMap<string, readonly ParsedProperties[]> {
   const byFolder = new Map<string, ParsedProperties[]>()
-  for (const side of unclaimedSides(gathering)) {
-    if (side.kind !== 'rackdc' || !/\.\d+$/.test(side.file.path)) continue
-    const folder = folderOf(side.file.path)
-    addTo(byFolder, folder, side)
+  for (const companion of listUnclaimedCompanions(context)) {
+    if (companion.kind !== 'rackdc' || !/\.\d+$/.test(companion.file.path)) continue
+    const folder = dirName(companion.file.path)
+    addToGroup(byFolder, folder, companion)
   }
   return byFolder
 }
 
-function draftOfPlace(yaml: ParsedCassandraYaml, place: ParsedProperties, { declared, claimed }: Gathering): NodeDraft {
-  const home = homeOf(yaml.file.path)
-  const name = `${baseName(home) || 'node'}-${endingOf(place.file.path, sign => /\d/.test(sign))}`
-  const node = declared.nodes.get(name) ?? nothingDeclared
-  const draft = newDraft({ name, home, yaml, yamlIsShared: true, standing: 'node', declared: node })
-  claimed.add(place)
-  draft.rackdc = place
+function createNumberedDraft(
+  yaml: ParsedCassandraYaml,
+  rackdc: ParsedProperties,
+  { config, claimed }: GatherContext,
+): NodeDraft {
+  const hostFolder = getHostFolder(yaml.file.path)
+  const name = `${baseName(hostFolder) || 'node'}-${takeSuffixWhile(rackdc.file.path, char => /\d/.test(char))}`
+  const nodeConfig = config.nodes.get(name) ?? emptyNodeConfig
+  const draft = createDraft({ name, hostFolder, yaml, yamlIsShared: true, role: 'node', config: nodeConfig })
+  claimed.add(rackdc)
+  draft.rackdc = rackdc
   return draft
 }
 
-function unclaimedSides({ sides, claimed }: Gathering): readonly SideFile[] {
-  return sides.filter(side => !claimed.has(side))
+function listUnclaimedCompanions({ companions, claimed }: GatherContext): readonly CompanionFile[] {
+  return companions.filter(companion => !claimed.has(companion))
 }
 
 /** The same object each time: else every node would be judged anew after every edit. */
-const withJava = memoByKey((node: DeclaredNode, java: string): DeclaredNode => ({ java: Number(java), ...node }))
+const withJava = memoizeByKey(
+  (nodeConfig: NodeConfig, java: string): NodeConfig => ({ java: Number(java), ...nodeConfig }),
+)
 
 /** What is found when every node has its own files: token files, the Java that is declared for all. */
-function completeDrafts(drafts: readonly NodeDraft[], { files, declared }: Gathering): void {
-  const byPath = new Map(declared.nodes.size > 0 ? files.map(({ file }) => [file.path, file] as const) : [])
+function completeDrafts(drafts: readonly NodeDraft[], { files, config }: GatherContext): void {
+  const byPath = new Map(config.nodes.size > 0 ? files.map(({ file }) => [file.path, file] as const) : [])
   for (const draft of drafts) {
-    const { tokens } = draft.declared
-    if (tokens !== undefined) draft.tokenFile = byPath.get(tokenFilePath(declared, tokens))
-    if (declared.java !== undefined) draft.declared = withJava(draft.declared, `${declared.java}`)
+    const { tokens } = draft.config
+    if (tokens !== undefined) draft.tokenFile = byPath.get(resolveTokenFilePath(config, tokens))
+    if (config.java !== undefined) draft.config = withJava(draft.config, `${config.java}`)
   }
 }
 
 /** Where a draft sorts: its own home for one of several hosts of a shared file, else its yaml. */
-export function pathOf(draft: NodeDraft): string {
+export function getDraftPath(draft: NodeDraft): string {
   return (
     (draft.yamlIsShared ? draft.rackdc?.file.path : undefined) ??
     draft.yaml?.file.path ??
     draft.wireguard[0]?.file.path ??
-    draft.home
+    draft.hostFolder
   )
 }
 
@@ -176,30 +191,30 @@ export function comparePaths(a: string, b: string): number {
   return a < b ? -1 : 1
 }
 
-function draftOfFiles(
+function createDraftFromFiles(
   name: string,
   files: readonly ParsedFile[],
   claimed: Set<ParsedFile>,
-  node: DeclaredNode,
+  nodeConfig: NodeConfig,
 ): NodeDraft {
   const yaml = files.find((file): file is ParsedCassandraYaml => file.kind === 'cassandra-yaml')
-  const home = homeOf((yaml ?? files[0]!).file.path)
-  const draft = newDraft({ name, home, yaml, yamlIsShared: false, standing: 'node', declared: node })
+  const hostFolder = getHostFolder((yaml ?? files[0]!).file.path)
+  const draft = createDraft({ name, hostFolder, yaml, yamlIsShared: false, role: 'node', config: nodeConfig })
   for (const file of files) {
-    if (isSideFile(file)) giveFile(draft, file)
+    if (isCompanionFile(file)) addCompanionFile(draft, file)
     claimed.add(file)
   }
   return draft
 }
 
-type DraftStart = Pick<NodeDraft, 'name' | 'home' | 'yaml' | 'yamlIsShared' | 'standing' | 'declared'>
+type DraftInit = Pick<NodeDraft, 'name' | 'hostFolder' | 'yaml' | 'yamlIsShared' | 'role' | 'config'>
 
 /** Without the files beside its cassandra.yaml, which are given to it later. */
-function newDraft({ name, home, yaml, yamlIsShared, standing, declared }: DraftStart): NodeDraft {
+function createDraft({ name, hostFolder, yaml, yamlIsShared, role, config }: DraftInit): NodeDraft {
   return {
     name,
-    home,
-    standing,
+    hostFolder,
+    role,
     yaml,
     yamlIsShared,
     rackdc: undefined,
@@ -210,135 +225,151 @@ function newDraft({ name, home, yaml, yamlIsShared, standing, declared }: DraftS
     deployed: undefined,
     deployment: undefined,
     tokenFile: undefined,
-    declared,
+    config,
   }
 }
 
 /** Folder of a cassandra.yaml → the folders below it that hold a rackdc file and no nearer cassandra.yaml. */
-function foldersOfHosts(
-  sides: readonly SideFile[],
+function findHostFolders(
+  companions: readonly CompanionFile[],
   yamlFolders: ReadonlyMap<string, number>,
 ): ReadonlyMap<string, readonly string[]> {
   const hosts = new Map<string, string[]>()
-  for (const side of sides) {
-    if (side.kind !== 'rackdc' || side.template) continue
-    const folder = folderOf(side.file.path)
-    for (let above = folder; ; above = folderOf(above)) {
-      if (yamlFolders.has(above)) {
-        if (above !== folder) addTo(hosts, above, folder)
+  for (const companion of companions) {
+    if (companion.kind !== 'rackdc' || companion.template) continue
+    const folder = dirName(companion.file.path)
+    for (let ancestor = folder; ; ancestor = dirName(ancestor)) {
+      if (yamlFolders.has(ancestor)) {
+        if (ancestor !== folder) addToGroup(hosts, ancestor, folder)
         break
       }
-      if (above === '') break
+      if (ancestor === '') break
     }
   }
   return hosts
 }
 
-function draftsOfYaml(
+function createYamlDrafts(
   yaml: ParsedCassandraYaml,
   yamlFolders: ReadonlyMap<string, number>,
   hostFolders: ReadonlyMap<string, readonly string[]>,
-  declared: Declared,
+  config: ProjectConfig,
 ): NodeDraft[] {
-  const folder = folderOf(yaml.file.path)
-  const home = homeOf(yaml.file.path)
-  const alone = !yaml.isFragment && yamlFolders.get(folder) === 1
+  const folder = dirName(yaml.file.path)
+  const hostFolder = getHostFolder(yaml.file.path)
+  const isAlone = !yaml.isFragment && yamlFolders.get(folder) === 1
   const hosts = hostFolders.get(folder) ?? []
-  if (alone && !yaml.template && hosts.length >= 2 && !isTestResource(yaml.file.path, baseOf(declared)))
+  if (isAlone && !yaml.template && hosts.length >= 2 && !isTestResource(yaml.file.path, getConfigFolder(config)))
     return hosts.map(host => {
-      const hostHome = homeOf(`${host}/`)
-      const name = baseName(hostHome)
-      const node = declared.nodes.get(name) ?? nothingDeclared
-      return newDraft({ name, home: host, yaml, yamlIsShared: true, standing: 'node', declared: node })
+      const namedFolder = getHostFolder(`${host}/`)
+      const name = baseName(namedFolder)
+      const nodeConfig = config.nodes.get(name) ?? emptyNodeConfig
+      return createDraft({ name, hostFolder: host, yaml, yamlIsShared: true, role: 'node', config: nodeConfig })
     })
-  const inFileName = hostInFileName(yaml.file.path)
-  const name = (alone ? baseName(home) : inFileName) || inFileName || ''
-  const node = declared.nodes.get(name) ?? nothingDeclared
-  const standing = standingOf(yaml, alone, baseOf(declared))
-  return [newDraft({ name, home, yaml, yamlIsShared: false, standing, declared: node })]
+  const nameInFile = findHostInFileName(yaml.file.path)
+  const name = (isAlone ? baseName(hostFolder) : nameInFile) || nameInFile || ''
+  const nodeConfig = config.nodes.get(name) ?? emptyNodeConfig
+  const role = classifyYaml(yaml, isAlone, getConfigFolder(config))
+  return [createDraft({ name, hostFolder, yaml, yamlIsShared: false, role, config: nodeConfig })]
 }
 
 /** What a file is by itself; whether it is a base of others, only those tell. */
-function standingOf(yaml: ParsedCassandraYaml, alone: boolean, base: string): Standing {
-  if (isTestResource(yaml.file.path, base)) return 'test'
+function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean, configFolder: string): NodeRole {
+  if (isTestResource(yaml.file.path, configFolder)) return 'test'
   if (yaml.isFragment) return 'fragment'
   if (yaml.template || yaml.provisioning) return 'template'
-  return /_latest\.ya?ml$/i.test(yaml.file.path) && !alone ? 'alternative' : 'node'
+  return /_latest\.ya?ml$/i.test(yaml.file.path) && !isAlone ? 'alternative' : 'node'
 }
 
 /**
  * Gives each side file to the nearest node next to it or above it, else to the node that it is named after. Returns the
  * files that belong to no node. `top` is the folder that holds all files, which says nothing about any one host.
  */
-function giveSideFiles(drafts: readonly NodeDraft[], sides: readonly SideFile[], top: string): SideFile[] {
+function assignCompanionFiles(
+  drafts: readonly NodeDraft[],
+  companions: readonly CompanionFile[],
+  root: string,
+): CompanionFile[] {
   const byFolder = new Map<string, NodeDraft[]>()
-  const put = (folder: string, draft: NodeDraft) => {
-    const there = byFolder.get(folder)
-    if (!there) byFolder.set(folder, [draft])
-    else if (!there.includes(draft)) there.push(draft)
+  const register = (folder: string, draft: NodeDraft) => {
+    const group = byFolder.get(folder)
+    if (!group) byFolder.set(folder, [draft])
+    else if (!group.includes(draft)) group.push(draft)
   }
   for (const draft of drafts) {
     if (!draft.yaml) continue
-    put(folderOf(draft.yaml.file.path), draft)
-    if (!isInFolder(top, draft.home)) put(draft.home, draft)
+    register(dirName(draft.yaml.file.path), draft)
+    if (!isInFolder(root, draft.hostFolder)) register(draft.hostFolder, draft)
   }
   // A file such as conf/cassandra.yaml gets what nobody else claims, except the WireGuard files of several hosts.
-  const atTop = drafts.filter(draft => draft.yaml && isInFolder(top, draft.home))
-  const isMesh = sides.filter(({ kind }) => kind === 'wireguard').length > 1
-  const findOwnersAtTop = (side: SideFile) => {
-    const isAmbiguous = side.kind === 'wireguard' ? isMesh : side.kind === 'jvm-options' && !side.isCertain
-    return isAmbiguous ? undefined : ownersAmong(atTop, side, top)
+  const rootDrafts = drafts.filter(draft => draft.yaml && isInFolder(root, draft.hostFolder))
+  const isMesh = companions.filter(({ kind }) => kind === 'wireguard').length > 1
+  const findRootOwners = (companion: CompanionFile) => {
+    const isAmbiguous =
+      companion.kind === 'wireguard' ? isMesh : companion.kind === 'jvm-options' && !companion.belongsToCassandra
+    return isAmbiguous ? undefined : pickOwners(rootDrafts, companion, root)
   }
   const byName = new Map<string, NodeDraft[]>()
-  for (const draft of drafts) if (draft.name !== '') addTo(byName, draft.name, draft)
+  for (const draft of drafts) if (draft.name !== '') addToGroup(byName, draft.name, draft)
 
-  const unowned: SideFile[] = []
-  for (const side of sides) {
-    const owners = nearestOwners(side, byFolder) ?? byHostName(side, byName) ?? findOwnersAtTop(side)
-    if (owners) for (const owner of owners) giveFile(owner, side)
-    else unowned.push(side)
+  const unowned: CompanionFile[] = []
+  for (const companion of companions) {
+    const owners =
+      findNearestOwners(companion, byFolder) ?? findOwnersByName(companion, byName) ?? findRootOwners(companion)
+    if (owners) for (const owner of owners) addCompanionFile(owner, companion)
+    else unowned.push(companion)
   }
   return unowned
 }
 
 /** Of the nearest folder that has nodes: those that the file is for, none where it is not told. */
-function nearestOwners(side: SideFile, byFolder: ReadonlyMap<string, NodeDraft[]>): readonly NodeDraft[] | undefined {
-  for (let folder = folderOf(side.file.path); ; folder = folderOf(folder)) {
+function findNearestOwners(
+  companion: CompanionFile,
+  byFolder: ReadonlyMap<string, NodeDraft[]>,
+): readonly NodeDraft[] | undefined {
+  for (let folder = dirName(companion.file.path); ; folder = dirName(folder)) {
     const candidates = byFolder.get(folder)
-    if (candidates) return ownersAmong(candidates, side, folder)
-    if (folder === '' || (side.kind === 'jvm-options' && !side.isCertain)) return undefined
+    if (candidates) return pickOwners(candidates, companion, folder)
+    if (folder === '' || (companion.kind === 'jvm-options' && !companion.belongsToCassandra)) return undefined
   }
 }
 
-function ownersAmong(
+function pickOwners(
   candidates: readonly NodeDraft[],
-  side: SideFile,
+  companion: CompanionFile,
   folder: string,
 ): readonly NodeDraft[] | undefined {
   if (candidates.length === 1) return candidates
   const hosts = candidates.filter(draft => draft.yamlIsShared)
-  if (hosts.length > 0) return hostsOf(side, hosts, folder)
-  const host = hostInFileName(side.file.path)
+  if (hosts.length > 0) return pickSharingHosts(companion, hosts, folder)
+  const host = findHostInFileName(companion.file.path)
   const named = candidates.filter(draft => host !== undefined && draft.name === host)
   if (named.length === 1) return named
-  const counted = candidates.filter(draft => draft.standing === 'node')
+  const counted = candidates.filter(draft => draft.role === 'node')
   return counted.length === 1 ? counted : undefined
 }
 
 /** Of hosts that share a cassandra.yaml. */
-function hostsOf(side: SideFile, hosts: readonly NodeDraft[], folder: string): readonly NodeDraft[] | undefined {
-  const own = folderOf(side.file.path)
-  const exact = hosts.filter(draft => isInFolder(own, draft.home))
+function pickSharingHosts(
+  companion: CompanionFile,
+  hosts: readonly NodeDraft[],
+  folder: string,
+): readonly NodeDraft[] | undefined {
+  const fileFolder = dirName(companion.file.path)
+  const exact = hosts.filter(draft => isInFolder(fileFolder, draft.hostFolder))
   if (exact.length > 0) return exact
   // Beside the shared yaml: for every host, unless it sits in some other host's folder.
-  return folder === own || folder === homeOf(side.file.path) ? hosts : undefined
+  return folder === fileFolder || folder === getHostFolder(companion.file.path) ? hosts : undefined
 }
 
-function byHostName(side: SideFile, byName: ReadonlyMap<string, NodeDraft[]>): readonly NodeDraft[] | undefined {
-  const stem = baseName(side.file.path).replace(/\.(?:conf|properties|options|sh)(?:\.\w+)?$/, '')
-  for (const name of [baseName(homeOf(side.file.path)), hostInFileName(side.file.path), stem]) {
-    const there = name ? byName.get(name) : undefined
-    if (there?.length === 1) return there
+function findOwnersByName(
+  companion: CompanionFile,
+  byName: ReadonlyMap<string, NodeDraft[]>,
+): readonly NodeDraft[] | undefined {
+  const stem = baseName(companion.file.path).replace(/\.(?:conf|properties|options|sh)(?:\.\w+)?$/, '')
+  for (const name of [baseName(getHostFolder(companion.file.path)), findHostInFileName(companion.file.path), stem]) {
+    const group = name ? byName.get(name) : undefined
+    if (group?.length === 1) return group
   }
   return undefined
 }
@@ -346,28 +377,32 @@ function byHostName(side: SideFile, byName: ReadonlyMap<string, NodeDraft[]>): r
 /**
  * The path whose end tells a node from its namesakes; a declared one is known by its file's folder and its own name.
  */
-function placeOfName(draft: NodeDraft, withFile = false): string {
-  if (!draft.deployed) return draft.home === '' ? pathOf(draft) : draft.home
-  const { path } = writtenAt(draft.deployed.span).file
-  return joinPath(withFile ? path : folderOf(path), draft.deployed.name)
+function getQualifyingPath(draft: NodeDraft, withFile = false): string {
+  if (!draft.deployed) return draft.hostFolder === '' ? getDraftPath(draft) : draft.hostFolder
+  const { path } = resolveOrigin(draft.deployed.span).file
+  return joinPath(withFile ? path : dirName(path), draft.deployed.name)
 }
 
 /** Makes names distinct by the shortest path that tells them apart: `prod/db1`, `staging/db1`. */
-export function distinguishNames(drafts: readonly NodeDraft[]): void {
+export function disambiguateNodeNames(drafts: readonly NodeDraft[]): void {
   const byName = new Map<string, NodeDraft[]>()
-  for (const draft of drafts) addTo(byName, draft.name, draft)
-  for (const [name, same] of byName) {
-    if (same.length < 2) continue
-    const folders = same.map(draft => placeOfName(draft))
-    const isTold = new Set(folders).size === same.length
-    const paths = (isTold ? folders : same.map(draft => placeOfName(draft, true))).map(path => path.split('/'))
-    const longest = paths.reduce((most, path) => Math.max(most, path.length), 0)
-    for (let depth = 2; depth <= longest + 1; depth++) {
+  for (const draft of drafts) addToGroup(byName, draft.name, draft)
+  for (const [name, namesakes] of byName) {
+    if (namesakes.length < 2) continue
+    const folders = namesakes.map(draft => getQualifyingPath(draft))
+    const areFoldersUnique = new Set(folders).size === namesakes.length
+    const paths = (areFoldersUnique ? folders : namesakes.map(draft => getQualifyingPath(draft, true))).map(path =>
+      path.split('/'),
+    )
+    const maxDepth = paths.reduce((max, path) => Math.max(max, path.length), 0)
+    for (let depth = 2; depth <= maxDepth + 1; depth++) {
       const candidates = paths.map(path => path.slice(-depth).join('/'))
-      if (new Set(candidates).size === same.length || depth > longest) {
-        same.forEach((draft, i) => {
+      if (new Set(candidates).size === namesakes.length || depth > maxDepth) {
+        namesakes.forEach((draft, i) => {
           draft.name =
-            new Set(candidates).size === same.length ? candidates[i]! : `${candidates[i] || name} (${pathOf(draft)})`
+            new Set(candidates).size === namesakes.length
+              ? candidates[i]!
+              : `${candidates[i] || name} (${getDraftPath(draft)})`
         })
         break
       }

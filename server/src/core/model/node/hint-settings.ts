@@ -1,13 +1,13 @@
 /** For which datacenters a node keeps no hints. */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import type { Located } from '../../source/span.ts'
-import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Node } from './node.ts'
 
 /** Entries of hinted_handoff_disabled_datacenters, placeholders left out. */
-export const disabledHintDatacenters: (node: Node) => readonly Located<string>[] = memo(node => {
-  const value = entryOf(node.yaml?.root, 'hinted_handoff_disabled_datacenters')?.value
+export const getHintDisabledDatacenters: (node: Node) => readonly Located<string>[] = memoize(node => {
+  const value = findYamlEntry(node.yaml?.root, 'hinted_handoff_disabled_datacenters')?.value
   if (value?.kind !== 'sequence') return []
   return value.items.flatMap(item =>
     item?.kind === 'scalar' && !item.placeholder && item.text !== '' ? [{ value: item.text, span: item.span }] : [],

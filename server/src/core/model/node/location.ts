@@ -1,15 +1,15 @@
 /** Where a node stands: datacenter and rack, as its snitch (6.0: its initial location provider) would find them. */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { javaTrim } from '../../strings/text-ends.ts'
-import { entryFor, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
-import { type DatacenterName, datacenterName, type RackName, rackName } from '../names.ts'
-import type { DeclaredNode } from '../project-config/declared.ts'
-import type { Location } from './node.ts'
-import { hostOfKey } from './topology-hosts.ts'
+import { trimLikeJava } from '../../strings/text-ends.ts'
+import { findPropertyEntry, type ParsedProperties, type PropertyEntry } from '../../syntax/properties/properties.ts'
+import { type DatacenterName, type RackName, toDatacenterName, toRackName } from '../names.ts'
+import type { NodeConfig } from '../project-config/declared.ts'
+import type { NodeLocation } from './node.ts'
+import { parseTopologyKey } from './topology-hosts.ts'
 
 /** How a class learns the place of its own node. */
 export type LocationSource = 'rackdc' | 'topology' | 'simple' | 'rack-inferring' | 'cloud'
@@ -45,86 +45,87 @@ export interface LocationInputs {
   readonly topology: ParsedProperties | undefined
   /** The normalised address that a topology file may name the node by. */
   readonly broadcast: Fact<string>
-  readonly declared: DeclaredNode
+  readonly config: NodeConfig
 }
 
-const simpleDatacenter = datacenterName('datacenter1')
-const simpleRack = rackName('rack1')
+const simpleDatacenter = toDatacenterName('datacenter1')
+const simpleRack = toRackName('rack1')
 
 /** Files count over foretell.yaml, which fills in what no file says. */
-export function locateNode(inputs: LocationInputs): Location {
-  const found = bySnitch(inputs)
-  const { datacenter, rack } = inputs.declared
-  if (found.datacenter.kind === 'known' && found.rack.kind === 'known') return found
-  if (!datacenter && !rack) return found
+export function resolveNodeLocation(inputs: LocationInputs): NodeLocation {
+  const location = locateBySnitch(inputs)
+  const { datacenter, rack } = inputs.config
+  if (location.datacenter.kind === 'known' && location.rack.kind === 'known') return location
+  if (!datacenter && !rack) return location
   return {
     datacenter:
-      found.datacenter.kind === 'known' || !datacenter
-        ? found.datacenter
-        : known(datacenterName(datacenter.value), datacenter.span),
-    rack: found.rack.kind === 'known' || !rack ? found.rack : known(rackName(rack.value), rack.span),
-    from: found.datacenter.kind === 'known' ? found.from : 'foretell',
+      location.datacenter.kind === 'known' || !datacenter
+        ? location.datacenter
+        : known(toDatacenterName(datacenter.value), datacenter.span),
+    rack: location.rack.kind === 'known' || !rack ? location.rack : known(toRackName(rack.value), rack.span),
+    source: location.datacenter.kind === 'known' ? location.source : 'foretell',
   }
 }
 
-function bySnitch(inputs: LocationInputs): Location {
-  const decisive = inputs.snitch.kind === 'absent' ? inputs.locationProvider : inputs.snitch
-  switch (decisive.kind) {
+function locateBySnitch(inputs: LocationInputs): NodeLocation {
+  const provider = inputs.snitch.kind === 'absent' ? inputs.locationProvider : inputs.snitch
+  switch (provider.kind) {
     case 'unknown':
-      return nowhere(decisive.why)
+      return createUnknownLocation(provider.reason)
     case 'absent':
-      return inputs.rackdc ? byRackdc(inputs) : nowhere('no snitch is set')
+      return inputs.rackdc ? locateByRackdc(inputs) : createUnknownLocation('no snitch is set')
     case 'known':
-      switch (locationSources[decisive.value]) {
+      switch (locationSources[provider.value]) {
         case 'rackdc':
-          return byRackdc(inputs)
+          return locateByRackdc(inputs)
         case 'topology':
-          return byTopology(inputs)
+          return locateByTopology(inputs)
         case 'simple':
           return {
-            datacenter: known(simpleDatacenter, decisive.span),
-            rack: known(simpleRack, decisive.span),
-            from: 'simple-snitch',
+            datacenter: known(simpleDatacenter, provider.span),
+            rack: known(simpleRack, provider.span),
+            source: 'simple-snitch',
           }
         case 'rack-inferring':
-          return byOctets(inputs.broadcast, decisive.span)
+          return locateByOctets(inputs.broadcast, provider.span)
         case 'cloud':
-          return nowhere(`${decisive.value} asks the cloud's metadata service`)
+          return createUnknownLocation(`${provider.value} asks the cloud's metadata service`)
         default:
-          return nowhere(`${decisive.value} is not one of Cassandra's own`)
+          return createUnknownLocation(`${provider.value} is not one of Cassandra's own`)
       }
   }
 }
 
-function byRackdc({ rackdc }: LocationInputs): Location {
-  if (!rackdc) return nowhere('its cassandra-rackdc.properties is not here')
+function locateByRackdc({ rackdc }: LocationInputs): NodeLocation {
+  if (!rackdc) return createUnknownLocation('its cassandra-rackdc.properties is not here')
   return {
-    datacenter: placeIn(rackdc, 'dc', datacenterName),
-    rack: placeIn(rackdc, 'rack', rackName),
-    from: 'rackdc',
+    datacenter: readRackdcName(rackdc, 'dc', toDatacenterName),
+    rack: readRackdcName(rackdc, 'rack', toRackName),
+    source: 'rackdc',
   }
 }
 
-function placeIn<T>(rackdc: ParsedProperties, key: 'dc' | 'rack', name: (text: string) => T): Fact<T> {
-  const entry = entryFor(rackdc, key)
+function readRackdcName<T>(rackdc: ParsedProperties, key: 'dc' | 'rack', toName: (text: string) => T): Fact<T> {
+  const entry = findPropertyEntry(rackdc, key)
   if (!entry) return unknown(`${rackdc.file.path} has no \`${key}\``)
   return entry.placeholder
     ? unknown(`\`${key}\` is a placeholder in ${rackdc.file.path}`, entry.valueSpan)
-    : known(name(javaTrim(entry.value)), entry.valueSpan)
+    : known(toName(trimLikeJava(entry.value)), entry.valueSpan)
 }
 
-function byTopology({ topology, broadcast }: LocationInputs): Location {
-  if (!topology) return nowhere('its cassandra-topology.properties is not here')
-  if (broadcast.kind !== 'known') return nowhere('its broadcast address is not known')
-  const entry = topologyEntry(topology, broadcast.value)
-  if (entry === 'unknown') return nowhere(`${topology.file.path} names hosts that only a name service knows`)
-  if (!entry) return nowhere(`${topology.file.path} has no entry for ${broadcast.value} and no default`)
-  if (entry.placeholder) return nowhere(`the entry for ${broadcast.value} is a placeholder`)
-  const place = topologyPlace(entry)
+function locateByTopology({ topology, broadcast }: LocationInputs): NodeLocation {
+  if (!topology) return createUnknownLocation('its cassandra-topology.properties is not here')
+  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is not known')
+  const entry = findTopologyEntry(topology, broadcast.value)
+  if (entry === 'unknown')
+    return createUnknownLocation(`${topology.file.path} names hosts that only a name service knows`)
+  if (!entry) return createUnknownLocation(`${topology.file.path} has no entry for ${broadcast.value} and no default`)
+  if (entry.placeholder) return createUnknownLocation(`the entry for ${broadcast.value} is a placeholder`)
+  const location = parseTopologyLocation(entry)
   return {
-    datacenter: known(place.datacenter, entry.valueSpan),
-    rack: known(place.rack, entry.valueSpan),
-    from: 'topology',
+    datacenter: known(location.datacenter, entry.valueSpan),
+    rack: known(location.rack, entry.valueSpan),
+    source: 'topology',
   }
 }
 
@@ -132,9 +133,9 @@ function byTopology({ topology, broadcast }: LocationInputs): Location {
  * The entry that counts for an address: its own, the last one, else `default`; unknown when a host name or a template
  * may still name it.
  */
-export function topologyEntry(topology: ParsedProperties, address: string): PropertyEntry | 'unknown' | undefined {
-  const { byAddress, fallback, complete } = topologyTable(topology)
-  return byAddress.get(address) ?? (complete ? fallback : 'unknown')
+export function findTopologyEntry(topology: ParsedProperties, address: string): PropertyEntry | 'unknown' | undefined {
+  const { byAddress, fallback, isComplete } = getTopologyTable(topology)
+  return byAddress.get(address) ?? (isComplete ? fallback : 'unknown')
 }
 
 export interface TopologyTable {
@@ -142,51 +143,57 @@ export interface TopologyTable {
   readonly byAddress: ReadonlyMap<string, PropertyEntry>
   readonly fallback: PropertyEntry | undefined
   /** No key is a host name, a placeholder or may stand elsewhere. */
-  readonly complete: boolean
+  readonly isComplete: boolean
 }
 
 /** A topology file by address; PropertyFileSnitch drops slashes from keys. */
-export const topologyTable: (topology: ParsedProperties) => TopologyTable = memo(topology => {
+export const getTopologyTable: (topology: ParsedProperties) => TopologyTable = memoize(topology => {
   const byAddress = new Map<string, PropertyEntry>()
   let fallback: PropertyEntry | undefined
-  let complete = !topology.keysMayBeElsewhere
+  let isComplete = !topology.keysMayBeElsewhere
   for (const entry of topology.entries) {
     if (entry.key === 'default') {
       fallback = entry
       continue
     }
-    const host = hostOfKey(entry.key)
+    const host = parseTopologyKey(entry.key)
     if (host.kind === 'address' && !host.hasPort) byAddress.set(host.address, entry)
-    else if (host.kind !== 'nobody' || entry.placeholder) complete = false
+    else if (host.kind !== 'nobody' || entry.placeholder) isComplete = false
   }
-  return { byAddress, fallback, complete }
+  return { byAddress, fallback, isComplete }
 })
 
 /** `DC:RACK` as PropertyFileSnitch splits it; fewer than two parts give `default:default`. */
-export function topologyPlace(entry: PropertyEntry): {
+export function parseTopologyLocation(entry: PropertyEntry): {
   readonly datacenter: DatacenterName
   readonly rack: RackName
-  readonly wholeParts: boolean
+  readonly isWellFormed: boolean
 } {
   const parts = entry.value.split(':')
   while (parts.length > 0 && parts.at(-1) === '') parts.pop()
-  if (parts.length < 2) return { datacenter: datacenterName('default'), rack: rackName('default'), wholeParts: false }
-  return { datacenter: datacenterName(javaTrim(parts[0]!)), rack: rackName(javaTrim(parts[1]!)), wholeParts: true }
-}
-
-function byOctets(broadcast: Fact<string>, span: Span | undefined): Location {
-  if (broadcast.kind !== 'known') return nowhere('its broadcast address is not known')
-  if (isLoopback(broadcast.value)) return nowhere('RackInferringSnitch infers nothing from a loopback address')
-  const octets = broadcast.value.split('.')
-  if (octets.length !== 4) return nowhere('RackInferringSnitch reads IPv4 addresses only')
-  const at = broadcast.span ?? span
+  if (parts.length < 2)
+    return { datacenter: toDatacenterName('default'), rack: toRackName('default'), isWellFormed: false }
   return {
-    datacenter: known(datacenterName(octets[1]!), at),
-    rack: known(rackName(octets[2]!), at),
-    from: 'rack-inferring',
+    datacenter: toDatacenterName(trimLikeJava(parts[0]!)),
+    rack: toRackName(trimLikeJava(parts[1]!)),
+    isWellFormed: true,
   }
 }
 
-function nowhere(why: string): Location {
-  return { datacenter: unknown(why), rack: unknown(why), from: 'unknown' }
+function locateByOctets(broadcast: Fact<string>, span: Span | undefined): NodeLocation {
+  if (broadcast.kind !== 'known') return createUnknownLocation('its broadcast address is not known')
+  if (isLoopback(broadcast.value))
+    return createUnknownLocation('RackInferringSnitch infers nothing from a loopback address')
+  const octets = broadcast.value.split('.')
+  if (octets.length !== 4) return createUnknownLocation('RackInferringSnitch reads IPv4 addresses only')
+  const sourceSpan = broadcast.span ?? span
+  return {
+    datacenter: known(toDatacenterName(octets[1]!), sourceSpan),
+    rack: known(toRackName(octets[2]!), sourceSpan),
+    source: 'rack-inferring',
+  }
+}
+
+function createUnknownLocation(reason: string): NodeLocation {
+  return { datacenter: unknown(reason), rack: unknown(reason), source: 'unknown' }
 }

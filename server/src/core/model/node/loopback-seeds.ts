@@ -5,27 +5,27 @@ import { knownValue } from '../../source/fact.ts'
 import type { Node, SeedEntry } from './node.ts'
 
 /** The address or lowercase host name of a seed. `localhost` is 127.0.0.1. */
-export function seedHost({ address, host }: SeedEntry): string {
+export function getSeedHost({ address, host }: SeedEntry): string {
   const name = address ?? host.toLowerCase()
   return name === 'localhost' ? '127.0.0.1' : name
 }
 
 export function hasOnlyLoopbackSeeds({ seeds }: Node): boolean {
   const entries = (knownValue(seeds) ?? []).filter(({ value }) => value.text !== '')
-  return entries.length > 0 && entries.every(({ value }) => isLoopback(seedHost(value)))
+  return entries.length > 0 && entries.every(({ value }) => isLoopback(getSeedHost(value)))
 }
 
-export function announcesLoopback({ addresses }: Node): boolean {
+export function broadcastsLoopback({ addresses }: Node): boolean {
   return isLoopback(knownValue(addresses.effectiveBroadcast) ?? '')
 }
 
 /** A development node: it listens on a loopback address and looks for seeds only there. */
 export function isLocalOnly(node: Node): boolean {
-  return announcesLoopback(node) && hasOnlyLoopbackSeeds(node)
+  return broadcastsLoopback(node) && hasOnlyLoopbackSeeds(node)
 }
 
 /** The node's files state an address or host name at which other hosts can reach it. */
 export function hasNetworkEndpoint(node: Node): boolean {
   const isLiteral = node.addresses.effectiveBroadcast.kind === 'known'
-  return isLiteral ? !announcesLoopback(node) : node.broadcastHostName !== undefined
+  return isLiteral ? !broadcastsLoopback(node) : node.broadcastHostName !== undefined
 }

@@ -1,19 +1,19 @@
 /** The files of one node, gathered but not yet understood. */
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
-import { baseName, folderOf, type SourceFile } from '../../source/source-file.ts'
-import { withoutAround } from '../../strings/text-ends.ts'
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import { trimChars } from '../../strings/text-ends.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import type { DeclaredNode } from '../project-config/declared.ts'
-import type { Standing } from './standing.ts'
+import type { NodeConfig } from '../project-config/declared.ts'
+import type { NodeRole } from './standing.ts'
 
 export interface NodeDraft {
   name: string
   /** The nearest ancestor folder with a telling name; empty at the root. */
-  readonly home: string
-  standing: Standing
+  readonly hostFolder: string
+  role: NodeRole
   readonly yaml: ParsedCassandraYaml | undefined
   readonly yamlIsShared: boolean
   rackdc: ParsedProperties | undefined
@@ -27,60 +27,61 @@ export interface NodeDraft {
   /** What foretell.yaml names as its tokens; undefined also when that cannot be read. */
   tokenFile: SourceFile | undefined
   /** With the Java that is declared for all, where the node has none of its own. */
-  declared: DeclaredNode
+  config: NodeConfig
 }
 
-export type SideFile = ParsedProperties | ParsedJvmOptions | ParsedEnvironmentScript | ParsedWireGuard
+export type CompanionFile = ParsedProperties | ParsedJvmOptions | ParsedEnvironmentScript | ParsedWireGuard
 
-export function isSideFile(file: ParsedFile): file is SideFile {
+export function isCompanionFile(file: ParsedFile): file is CompanionFile {
   return ['rackdc', 'topology', 'jvm-options', 'cassandra-env', 'wireguard'].includes(file.kind)
 }
 
 /** Folders that are called after what lies in them, not after whom it is for. */
-const untellingFolders = new Set(
+const genericFolders = new Set(
   'cassandra conf config configs configuration data etc files main resources src system templates wg_confs wireguard'.split(
     ' ',
   ),
 )
 
 export function isGenericFolder(name: string): boolean {
-  return untellingFolders.has(name.toLowerCase())
+  return genericFolders.has(name.toLowerCase())
 }
 
 /** The nearest ancestor folder whose name tells something; empty when there is none. */
-export function homeOf(path: string): string {
-  let folder = folderOf(path)
-  while (folder !== '' && isGenericFolder(baseName(folder))) folder = folderOf(folder)
+export function getHostFolder(path: string): string {
+  let folder = dirName(path)
+  while (folder !== '' && isGenericFolder(baseName(folder))) folder = dirName(folder)
   return folder
 }
 
 /** The host that a file's name tells: `cassandra-db1.yaml`, `db1.cassandra.yaml`, `db1-rackdc.properties` → `db1`. */
-export function hostInFileName(path: string): string | undefined {
+export function findHostInFileName(path: string): string | undefined {
   const stem = baseName(path)
     .replace(/\.(?:j2|erb|epp|tmpl|tpl|template)$/i, '')
     .replace(/\.[^.]*$/, '')
-  const telling = stem
+  const stripped = stem
     .replace(/(?:^|[-_.])cassandra(?=$|[-_.])/i, '')
     .replace(/(?:^|[-_.])(?:rackdc|topology)(?=$|[-_.])/i, '')
-  const rest = withoutAround(telling, '-_.')
-  return rest === '' || /^(?:latest|env|server)$/i.test(rest) ? undefined : rest
+  const host = trimChars(stripped, '-_.')
+  return host === '' || /^(?:latest|env|server)$/i.test(host) ? undefined : host
 }
 
 /** Gives a side file to a node. Of two of one kind the one nearer to the node's yaml counts. */
-export function giveFile(draft: NodeDraft, file: SideFile): void {
-  const nearer = (old: { file: { path: string } } | undefined) => !old || file.file.path.length < old.file.path.length
+export function addCompanionFile(draft: NodeDraft, file: CompanionFile): void {
+  const isNearerThan = (current: { file: { path: string } } | undefined) =>
+    !current || file.file.path.length < current.file.path.length
   switch (file.kind) {
     case 'rackdc':
-      if (nearer(draft.rackdc)) draft.rackdc = file
+      if (isNearerThan(draft.rackdc)) draft.rackdc = file
       break
     case 'topology':
-      if (nearer(draft.topology)) draft.topology = file
+      if (isNearerThan(draft.topology)) draft.topology = file
       break
     case 'jvm-options':
       draft.jvmOptions.push(file)
       break
     case 'cassandra-env':
-      if (nearer(draft.environmentScript)) draft.environmentScript = file
+      if (isNearerThan(draft.environmentScript)) draft.environmentScript = file
       break
     case 'wireguard':
       draft.wireguard.push(file)

@@ -3,54 +3,54 @@
  * findings are not computed anew.
  */
 
-import type { Release } from '../../catalog/release.ts'
-import { isLoopback, normaliseAddress } from '../../ip/ip-network.ts'
+import type { CassandraVersion } from '../../catalog/release.ts'
+import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
-import { filesBehind } from '../../source/rendered-file.ts'
+import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { wireguardAddresses } from '../mesh/wireguard-addresses.ts'
-import { nodeName } from '../names.ts'
-import { addressesOf, seedsOf } from './identity-settings.ts'
-import { locateNode } from './location.ts'
-import type { Addresses, Node } from './node.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { listWireGuardAddresses } from '../mesh/wireguard-addresses.ts'
+import { toNodeName } from '../names.ts'
+import { readNodeAddresses, readSeeds } from './identity-settings.ts'
+import { resolveNodeLocation } from './location.ts'
+import type { Node, NodeAddresses } from './node.ts'
 import type { NodeDraft } from './node-draft.ts'
-import { tokensOf } from './node-tokens.ts'
-import { type NodeSettings, numberSetting, writtenClass, writtenSetting } from './setting.ts'
+import { readNodeTokens } from './node-tokens.ts'
+import { getNumberSetting, getRawClassSetting, getRawNodeSetting, type NodeSettings } from './setting.ts'
 
 /** The node as it is with another text of one of its files, where nothing else changes. */
-export function nodeWith(node: Node, before: ParsedFile, after: ParsedFile): Node {
-  const exchanged = (part: unknown): unknown => {
-    if (Array.isArray(part)) return part.map(exchanged)
-    return part === before ? after : part
+export function replaceNodeFile(node: Node, oldFile: ParsedFile, newFile: ParsedFile): Node {
+  const replace = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(replace)
+    return value === oldFile ? newFile : value
   }
-  const parts = Object.entries(node.draft).map(([name, part]) => [name, exchanged(part)])
-  return nodeOfDraft(Object.fromEntries(parts) as NodeDraft, node.release)
+  const entries = Object.entries(node.draft).map(([name, value]) => [name, replace(value)])
+  return createNode(Object.fromEntries(entries) as NodeDraft, node.version)
 }
 
 /** A node from its gathered files, judged as the given release. */
-export function nodeOfDraft(draft: NodeDraft, release: Release): Node {
-  const { yaml, declared } = draft
-  const settings: NodeSettings = { yaml, release }
-  const addresses = addressesOf(settings, draft.wireguard)
-  const snitch = writtenClass(settings, 'endpoint_snitch')
-  const provider = writtenClass(settings, 'initial_location_provider')
+export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
+  const { yaml, config } = draft
+  const settings: NodeSettings = { yaml, version }
+  const addresses = readNodeAddresses(settings, draft.wireguard)
+  const snitch = getRawClassSetting(settings, 'endpoint_snitch')
+  const provider = getRawClassSetting(settings, 'initial_location_provider')
   const parsed = [yaml, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions, ...draft.wireguard]
-  const own = [...parsed.map(file => file?.file), draft.tokenFile].filter(file => file !== undefined)
-  const files = draft.deployed ? [...new Set(own.flatMap(filesBehind))] : own
-  const knownAs = addressesKnownBy(draft, addresses)
-  const tokens = tokensOf(draft, release, new Set([...knownAs, draft.name]))
+  const ownFiles = [...parsed.map(file => file?.file), draft.tokenFile].filter(file => file !== undefined)
+  const files = draft.deployed ? [...new Set(ownFiles.flatMap(listOriginFiles))] : ownFiles
+  const knownAddresses = listKnownAddresses(draft, addresses)
+  const tokens = readNodeTokens(draft, version, new Set([...knownAddresses, draft.name]))
   return {
     kind: 'node',
     draft,
-    name: nodeName(draft.name),
+    name: toNodeName(draft.name),
     deployed: draft.deployed,
     deployment: draft.deployment,
-    standing: draft.standing,
-    counted: draft.standing === 'node',
-    release,
+    role: draft.role,
+    counted: draft.role === 'node',
+    version,
     yaml,
     yamlIsShared: draft.yamlIsShared,
     rackdc: draft.rackdc,
@@ -59,64 +59,66 @@ export function nodeOfDraft(draft: NodeDraft, release: Release): Node {
     environmentScript: draft.environmentScript,
     wireguard: draft.wireguard,
     files,
-    location: locateNode({
+    location: resolveNodeLocation({
       snitch,
       locationProvider: provider,
       rackdc: draft.rackdc,
       topology: draft.topology,
       broadcast: addresses.effectiveBroadcast,
-      declared,
+      config,
     }),
     addresses,
     broadcastHostName: findBroadcastHostName(settings, addresses),
-    knownAs,
-    seeds: seedsOf(settings),
-    clusterName: writtenSetting(settings, 'cluster_name'),
+    knownAddresses,
+    seeds: readSeeds(settings),
+    clusterName: getRawNodeSetting(settings, 'cluster_name'),
     snitch: snitch.kind === 'absent' ? provider : snitch,
-    partitioner: writtenClass(settings, 'partitioner'),
-    tokenCount: tokenCountOf(settings, tokens),
+    partitioner: getRawClassSetting(settings, 'partitioner'),
+    tokenCount: readTokenCount(settings, tokens),
     tokens,
-    storagePort: numberOf(settings, 'storage_port'),
-    declared,
-    span: spanOfNode(draft, files),
+    storagePort: readNumber(settings, 'storage_port'),
+    config,
+    span: getNodeSpan(draft, files),
   }
 }
 
-function findBroadcastHostName(settings: NodeSettings, addresses: Addresses): string | undefined {
+function findBroadcastHostName(settings: NodeSettings, addresses: NodeAddresses): string | undefined {
   if (addresses.effectiveBroadcast.kind !== 'unknown') return undefined
   const key = addresses.broadcast.kind === 'absent' ? 'listen_address' : 'broadcast_address'
-  return knownValue(writtenSetting(settings, key))?.trim().toLowerCase() || undefined
+  return knownValue(getRawNodeSetting(settings, key))?.trim().toLowerCase() || undefined
 }
 
 /** What others may name it by; an address that every host has is none. */
-function addressesKnownBy({ declared, deployed, wireguard }: NodeDraft, own: Addresses): readonly string[] {
-  const written = [declared.address?.value, ...(deployed?.addresses ?? [])]
-  const all = [
-    ...[own.listen, own.broadcast, own.rpc, own.broadcastRpc].map(knownValue),
-    ...written.map(address => address && normaliseAddress(address)),
-    ...wireguard.flatMap(wireguardAddresses),
+function listKnownAddresses({ config, deployed, wireguard }: NodeDraft, addresses: NodeAddresses): readonly string[] {
+  const configured = [config.address?.value, ...(deployed?.addresses ?? [])]
+  const candidates = [
+    ...[addresses.listen, addresses.broadcast, addresses.rpc, addresses.broadcastRpc].map(knownValue),
+    ...configured.map(address => address && normalizeIpAddress(address)),
+    ...wireguard.flatMap(listWireGuardAddresses),
   ]
-  const tells = (address: string | undefined): address is string =>
+  const isIdentifying = (address: string | undefined): address is string =>
     !!address && !isLoopback(address) && address !== '0.0.0.0' && address !== '::'
-  return [...new Set(all.filter(tells))]
+  return [...new Set(candidates.filter(isIdentifying))]
 }
 
-function tokenCountOf(settings: NodeSettings, tokens: Fact<readonly bigint[]>): Fact<number> {
-  return tokens.kind === 'known' ? known(tokens.value.length, tokens.span) : numberOf(settings, 'num_tokens')
+function readTokenCount(settings: NodeSettings, tokens: Fact<readonly bigint[]>): Fact<number> {
+  return tokens.kind === 'known' ? known(tokens.value.length, tokens.span) : readNumber(settings, 'num_tokens')
 }
 
 /** Of an empty file, which somebody is about to write, not even the defaults are taken. */
-function numberOf(settings: NodeSettings, name: string): Fact<number> {
-  return settings.yaml && !settings.yaml.root ? unknown('cassandra.yaml sets nothing') : numberSetting(settings, name)
+function readNumber(settings: NodeSettings, name: string): Fact<number> {
+  return settings.yaml && !settings.yaml.root
+    ? unknown('cassandra.yaml sets nothing')
+    : getNumberSetting(settings, name)
 }
 
-function spanOfNode(draft: NodeDraft, files: readonly SourceFile[]): Span {
+function getNodeSpan(draft: NodeDraft, files: readonly SourceFile[]): Span {
   if (draft.deployed) return draft.deployed.span
   const rackdc = draft.yamlIsShared ? draft.rackdc?.entries[0] : undefined
   if (rackdc) return rackdc.span
   const root = draft.yaml?.root
-  const entry = entryOf(root, 'cluster_name') ?? root?.entries[0]
+  const entry = findYamlEntry(root, 'cluster_name') ?? root?.entries[0]
   if (entry) return entry.span
   const file = files[0] ?? { path: draft.name, text: '' }
-  return spanOf(file, 0, 0)
+  return createSpan(file, 0, 0)
 }

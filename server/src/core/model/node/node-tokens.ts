@@ -3,71 +3,76 @@
  * a node was to begin with.
  */
 
-import type { Release } from '../../catalog/release.ts'
-import { normaliseAddress } from '../../ip/ip-network.ts'
+import type { CassandraVersion } from '../../catalog/release.ts'
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
-import { folderOf, joinPath, type SourceFile } from '../../source/source-file.ts'
-import { type Located, spanOf } from '../../source/span.ts'
-import { readTokenFile } from '../../syntax/token-file.ts'
-import type { Declared } from '../project-config/declared.ts'
+import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { createSpan, type Located } from '../../source/span.ts'
+import { parseTokenFile } from '../../syntax/token-file.ts'
+import type { ProjectConfig } from '../project-config/declared.ts'
 import type { NodeDraft } from './node-draft.ts'
-import { type NodeSettings, writtenSetting } from './setting.ts'
+import { getRawNodeSetting, type NodeSettings } from './setting.ts'
 
 /** Path in the workspace of a token file that foretell.yaml names. */
-export function tokenFilePath(declared: Declared, name: string): string {
-  return joinPath(declared.file ? folderOf(declared.file.path) : '', name)
+export function resolveTokenFilePath(config: ProjectConfig, name: string): string {
+  return joinPath(config.file ? dirName(config.file.path) : '', name)
 }
 
 /** `names`: addresses and names that rows of a ring may call this node by. */
-export function tokensOf(draft: NodeDraft, release: Release, names: ReadonlySet<string>): Fact<readonly bigint[]> {
-  const declared = draft.declared.tokens
-  if (declared === undefined) return initialTokens({ yaml: draft.yaml, release })
-  return draft.tokenFile ? tokensInFile(draft.tokenFile, names) : unknown(`the token file ${declared} cannot be read`)
+export function readNodeTokens(
+  draft: NodeDraft,
+  version: CassandraVersion,
+  names: ReadonlySet<string>,
+): Fact<readonly bigint[]> {
+  const configuredPath = draft.config.tokens
+  if (configuredPath === undefined) return readInitialTokens({ yaml: draft.yaml, version })
+  return draft.tokenFile
+    ? readTokensFromFile(draft.tokenFile, names)
+    : unknown(`the token file ${configuredPath} cannot be read`)
 }
 
-function tokensInFile(file: SourceFile, names: ReadonlySet<string>): Fact<readonly bigint[]> {
-  if (file.unread !== undefined) return unknown(`the token file ${file.path} cannot be read: ${file.unread}`)
-  const read = readTokenFile(file)
-  switch (read.kind) {
+function readTokensFromFile(file: SourceFile, names: ReadonlySet<string>): Fact<readonly bigint[]> {
+  if (file.readError !== undefined) return unknown(`the token file ${file.path} cannot be read: ${file.readError}`)
+  const parsed = parseTokenFile(file)
+  switch (parsed.kind) {
     case 'unreadable':
-      return unknown(`${file.path} ${read.why}`, read.at?.span)
+      return unknown(`${file.path} ${parsed.reason}`, parsed.invalidLine?.span)
     case 'tokens':
-      return knownTokens(read.tokens)
+      return toTokensFact(parsed.tokens)
     case 'ring': {
-      const mine = read.rows.filter(({ address }) => namesOfRow(address).some(name => names.has(name)))
-      return mine.length > 0
-        ? knownTokens(mine.map(row => row.token))
+      const nodeRows = parsed.rows.filter(({ address }) => listRowNames(address).some(name => names.has(name)))
+      return nodeRows.length > 0
+        ? toTokensFact(nodeRows.map(row => row.token))
         : unknown(`${file.path} has no row of this node's address`)
     }
   }
 }
 
 /** The place is that of all of them where nothing else stands between, else that of the first. */
-function knownTokens(tokens: readonly Located<bigint>[]): Fact<readonly bigint[]> {
+function toTokensFact(tokens: readonly Located<bigint>[]): Fact<readonly bigint[]> {
   const { file, start, end } = tokens[0]!.span
-  const last = tokens.at(-1)!.span.end
-  const between = file.text.slice(start, last)
+  const lastEnd = tokens.at(-1)!.span.end
+  const between = file.text.slice(start, lastEnd)
   return known(
     tokens.map(({ value }) => value),
-    spanOf(file, start, /^[-+\d\s,]*$/.test(between) ? last : end),
+    createSpan(file, start, /^[-+\d\s,]*$/.test(between) ? lastEnd : end),
   )
 }
 
 /** With `-pp` a port stands behind the address. */
-function namesOfRow(address: string): readonly string[] {
+function listRowNames(address: string): readonly string[] {
   const withoutPort = /^\[?([^\]]*?)\]?:\d{1,5}$/.exec(address)?.[1]
-  return [address, ...(withoutPort === undefined ? [] : [withoutPort])].map(name => normaliseAddress(name) ?? name)
+  return [address, ...(withoutPort === undefined ? [] : [withoutPort])].map(name => normalizeIpAddress(name) ?? name)
 }
 
-function initialTokens(settings: NodeSettings): Fact<readonly bigint[]> {
-  const written = writtenSetting(settings, 'initial_token')
-  if (written.kind !== 'known')
-    return written.kind === 'absent' ? unknown('tokens are allocated when the node joins') : written
-  const parts = written.value.split(',').map(part => part.trim())
+function readInitialTokens(settings: NodeSettings): Fact<readonly bigint[]> {
+  const raw = getRawNodeSetting(settings, 'initial_token')
+  if (raw.kind !== 'known') return raw.kind === 'absent' ? unknown('tokens are allocated when the node joins') : raw
+  const parts = raw.value.split(',').map(part => part.trim())
   if (parts.length === 1 && parts[0] === '') return unknown('tokens are allocated when the node joins')
-  if (!parts.every(part => /^[+-]?\d{1,40}$/.test(part))) return unknown('initial_token cannot be read', written.span)
+  if (!parts.every(part => /^[+-]?\d{1,40}$/.test(part))) return unknown('initial_token cannot be read', raw.span)
   return known(
     parts.map(part => BigInt(part.replace(/^\+/, ''))),
-    written.span,
+    raw.span,
   )
 }

@@ -3,9 +3,9 @@
  * nodes and is not counted.
  */
 
-import { memo } from '../../cache/memo.ts'
-import type { Release } from '../../catalog/release.ts'
-import { addTo } from '../../collections/groups.ts'
+import { memoize } from '../../cache/memo.ts'
+import type { CassandraVersion } from '../../catalog/release.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -15,9 +15,9 @@ import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
 import type { DatacenterName, NodeName, RackName } from '../names.ts'
-import type { DeclaredNode } from '../project-config/declared.ts'
+import type { NodeConfig } from '../project-config/declared.ts'
 import type { NodeDraft } from './node-draft.ts'
-import type { Standing } from './standing.ts'
+import type { NodeRole } from './standing.ts'
 
 export interface SeedEntry {
   /** As written between the commas, trimmed; empty for an empty entry. */
@@ -33,14 +33,14 @@ export interface SeedEntry {
   readonly malformedEntry?: string
 }
 
-export interface Location {
+export interface NodeLocation {
   readonly datacenter: Fact<DatacenterName>
   readonly rack: Fact<RackName>
   /** What decided it, for messages. */
-  readonly from: 'rackdc' | 'topology' | 'simple-snitch' | 'rack-inferring' | 'foretell' | 'unknown'
+  readonly source: 'rackdc' | 'topology' | 'simple-snitch' | 'rack-inferring' | 'foretell' | 'unknown'
 }
 
-export interface Addresses {
+export interface NodeAddresses {
   /**
    * Normalised literal addresses. `absent`: not set. `unknown`: placeholder, host name, interface, or rewritten by a
    * container's entry point.
@@ -60,10 +60,10 @@ export interface Node {
   readonly deployed: DeployedNode | undefined
   /** Form and scope of the deployment that it is part of. */
   readonly deployment: Deployment | undefined
-  readonly standing: Standing
+  readonly role: NodeRole
   /** It is a node of its own: what its standing says. */
   readonly counted: boolean
-  readonly release: Release
+  readonly version: CassandraVersion
   /** May be shared by several nodes (the same parsed object). Missing when only rackdc or WireGuard files are there. */
   readonly yaml: ParsedCassandraYaml | undefined
   /** The yaml is another node's too. */
@@ -75,15 +75,15 @@ export interface Node {
   readonly wireguard: readonly ParsedWireGuard[]
   /** Files of the workspace that it is made from. */
   readonly files: readonly SourceFile[]
-  readonly location: Location
-  readonly addresses: Addresses
+  readonly location: NodeLocation
+  readonly addresses: NodeAddresses
   /** In lowercase, if broadcast_address (or else listen_address) is a host name. */
   readonly broadcastHostName: string | undefined
   /**
    * Addresses that other files may name this node by: cassandra addresses, WireGuard addresses, foretell.yaml;
    * normalised.
    */
-  readonly knownAs: readonly string[]
+  readonly knownAddresses: readonly string[]
   readonly seeds: Fact<readonly Located<SeedEntry>[]>
   readonly clusterName: Fact<string>
   /** Simple class name: `GossipingPropertyFileSnitch`. */
@@ -94,7 +94,7 @@ export interface Node {
   /** From initial_token or a token file. */
   readonly tokens: Fact<readonly bigint[]>
   readonly storagePort: Fact<number>
-  readonly declared: DeclaredNode
+  readonly config: NodeConfig
   /** Where findings about the node as a whole are put: its cluster_name or first key, else its first file's start. */
   readonly span: Span
   /** The gathered files and declarations that the node was built from. */
@@ -102,7 +102,7 @@ export interface Node {
 }
 
 /** Paths of the files that it starts with, rendered ones among them. */
-export function pathsOfNode({
+export function getNodeFilePaths({
   yaml,
   rackdc,
   topology,
@@ -111,13 +111,13 @@ export function pathsOfNode({
   wireguard,
   files,
 }: Node): Set<string> {
-  const own = [yaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard]
-  return new Set([...files.map(({ path }) => path), ...own.flatMap(file => file?.file.path ?? [])])
+  const parsedFiles = [yaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard]
+  return new Set([...files.map(({ path }) => path), ...parsedFiles.flatMap(file => file?.file.path ?? [])])
 }
 
 /** Those of some nodes that start with a file, by its path. */
-export const nodesByFile: (nodes: readonly Node[]) => (path: string) => readonly Node[] = memo(nodes => {
+export const indexNodesByFile: (nodes: readonly Node[]) => (path: string) => readonly Node[] = memoize(nodes => {
   const byPath = new Map<string, Node[]>()
-  for (const node of nodes) for (const path of pathsOfNode(node)) addTo(byPath, path, node)
+  for (const node of nodes) for (const path of getNodeFilePaths(node)) addToGroup(byPath, path, node)
   return path => byPath.get(path) ?? []
 })

@@ -3,26 +3,34 @@
  * is known all the same.
  */
 
-import { addTo } from '../../collections/groups.ts'
-import { folderOf } from '../../source/source-file.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { dirName } from '../../source/source-file.ts'
 import type { ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
-import type { Declared } from '../project-config/declared.ts'
-import type { NodeDraft, SideFile } from './node-draft.ts'
+import type { ProjectConfig } from '../project-config/declared.ts'
+import type { CompanionFile, NodeDraft } from './node-draft.ts'
 import { isTestResource } from './standing.ts'
 
 /** For each folder a part of some node; no node is counted for it. */
-export function draftsOfOptionFiles(unowned: readonly SideFile[], { file, java }: Declared): readonly NodeDraft[] {
-  const base = folderOf(file?.path ?? '')
+export function createJvmOptionDrafts(
+  unowned: readonly CompanionFile[],
+  { file, java }: ProjectConfig,
+): readonly NodeDraft[] {
+  const configFolder = dirName(file?.path ?? '')
   const byFolder = new Map<string, ParsedJvmOptions[]>()
-  for (const side of unowned) {
-    if (side.kind !== 'jvm-options' || isTestResource(side.file.path, base) || !side.isCertain) continue
-    const folder = folderOf(side.file.path)
-    addTo(byFolder, folder, side)
+  for (const companion of unowned) {
+    if (
+      companion.kind !== 'jvm-options' ||
+      isTestResource(companion.file.path, configFolder) ||
+      !companion.belongsToCassandra
+    )
+      continue
+    const folder = dirName(companion.file.path)
+    addToGroup(byFolder, folder, companion)
   }
   return [...byFolder].map(([folder, jvmOptions]) => ({
     name: folder,
-    home: folder,
-    standing: 'fragment',
+    hostFolder: folder,
+    role: 'fragment',
     yaml: undefined,
     // Whoever reads the files is meant.
     yamlIsShared: true,
@@ -34,6 +42,6 @@ export function draftsOfOptionFiles(unowned: readonly SideFile[], { file, java }
     deployed: undefined,
     deployment: undefined,
     tokenFile: undefined,
-    declared: java === undefined ? {} : { java },
+    config: java === undefined ? {} : { java },
   }))
 }

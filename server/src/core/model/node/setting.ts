@@ -4,46 +4,46 @@
  * it is the same in every release that the node may be.
  */
 
-import { memoByKey } from '../../cache/memo.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { memoizeByKey } from '../../cache/memo.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
-import { type SettingValue, settingAsStarted } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import { getEffectiveSetting, type SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
 import {
-  classAsWritten,
-  settingAsWritten,
-  simpleClassName,
+  getRawClassName,
+  getRawSetting,
+  toSimpleClassName,
 } from '../../validation/cassandra-yaml/setting/as-written.ts'
-import { shownName } from '../../validation/cassandra-yaml/setting/written-setting.ts'
+import { getSettingDisplayName } from '../../validation/cassandra-yaml/setting/written-setting.ts'
 import type { Node } from './node.ts'
 
 /** What a setting needs of a node. */
-export type NodeSettings = Pick<Node, 'yaml' | 'release'>
+export type NodeSettings = Pick<Node, 'yaml' | 'version'>
 
 /**
  * As the node runs with it: durations in milliseconds, sizes in bytes, rates in bytes a second. Known without a span: a
  * default. `whenAbsent` is what a release does that has no value of its own, or no such setting. Remembered by node.
  */
-export function setting(node: NodeSettings, name: string, whenAbsent?: SettingValue): Fact<SettingValue> {
-  if (whenAbsent === undefined) return settingOfNode(node, name)
-  return inEveryCandidate(node, name, line => {
-    const fact = settingAsStarted(node.yaml, line, name)
+export function getSetting(node: NodeSettings, name: string, whenAbsent?: SettingValue): Fact<SettingValue> {
+  if (whenAbsent === undefined) return getCachedSetting(node, name)
+  return resolveAcrossVersions(node, name, series => {
+    const fact = getEffectiveSetting(node.yaml, series, name)
     return fact.kind === 'absent' ? known(whenAbsent) : fact
   })
 }
 
-const settingOfNode = memoByKey(
+const getCachedSetting = memoizeByKey(
   (node: NodeSettings, name: string): Fact<SettingValue> =>
-    inEveryCandidate(node, name, line => settingAsStarted(node.yaml, line, name)),
+    resolveAcrossVersions(node, name, series => getEffectiveSetting(node.yaml, series, name)),
 )
 
-function inEveryCandidate<T extends SettingValue>(
-  { release }: NodeSettings,
+function resolveAcrossVersions<T extends SettingValue>(
+  { version }: NodeSettings,
   name: string,
-  factIn: (line: ReleaseLine) => Fact<T>,
+  getFact: (series: VersionSeries) => Fact<T>,
 ): Fact<T> {
   let agreed: Fact<T> | undefined
-  for (const line of release.candidates) {
-    const fact = factIn(line)
+  for (const series of version.candidates) {
+    const fact = getFact(series)
     if (fact.kind === 'unknown') return fact
     if (!agreed) agreed = fact
     else if (agreed.kind !== fact.kind || !isSameValue(knownValue(agreed), knownValue(fact)))
@@ -59,51 +59,51 @@ function isSameValue(a: SettingValue | undefined, b: SettingValue | undefined): 
 }
 
 /** Numbers only: milliseconds, bytes, bytes a second, or plain. */
-export function numberSetting(node: NodeSettings, name: string, whenAbsent?: number): Fact<number> {
-  const fact = setting(node, name, whenAbsent)
+export function getNumberSetting(node: NodeSettings, name: string, whenAbsent?: number): Fact<number> {
+  const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known') return fact
   return typeof fact.value === 'number' ? (fact as Fact<number>) : unknown(`${name} is no number`, fact.span)
 }
 
-export function booleanSetting(node: NodeSettings, name: string, whenAbsent?: boolean): Fact<boolean> {
-  const fact = setting(node, name, whenAbsent)
+export function getBooleanSetting(node: NodeSettings, name: string, whenAbsent?: boolean): Fact<boolean> {
+  const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known' || typeof fact.value === 'boolean') return fact as Fact<boolean>
   if (fact.value === 'true' || fact.value === 'false') return known(fact.value === 'true', fact.span)
   return unknown(`${name} is neither true nor false`, fact.span)
 }
 
-export function textSetting(node: NodeSettings, name: string, whenAbsent?: string): Fact<string> {
-  const fact = setting(node, name, whenAbsent)
+export function getStringSetting(node: NodeSettings, name: string, whenAbsent?: string): Fact<string> {
+  const fact = getSetting(node, name, whenAbsent)
   if (fact.kind !== 'known') return fact
   return typeof fact.value === 'string' ? (fact as Fact<string>) : unknown(`${name} is no text`, fact.span)
 }
 
 /** The class that a setting names, alone or with parameters; a simple name when it is Cassandra's own. */
-export const classSetting = memoByKey(
+export const getClassSetting = memoizeByKey(
   (node: NodeSettings, name: string): Fact<string> =>
-    inEveryCandidate(node, name, line => classIn(settingAsStarted(node.yaml, line, name), name)),
+    resolveAcrossVersions(node, name, series => extractClassName(getEffectiveSetting(node.yaml, series, name), name)),
 )
 
-function classIn(fact: Fact<SettingValue>, name: string): Fact<string> {
+function extractClassName(fact: Fact<SettingValue>, name: string): Fact<string> {
   if (fact.kind !== 'known') return fact
   const { value, span } = fact
   const className = typeof value === 'object' && 'class_name' in value ? value.class_name : value
   return typeof className === 'string'
-    ? known(simpleClassName(className), span)
+    ? known(toSimpleClassName(className), span)
     : unknown(`${name} names no class`, span)
 }
 
 /** A top-level setting's text as the file has it, under any name of any release; else the default of the shown one. */
-export function writtenSetting({ yaml, release }: NodeSettings, name: string): Fact<string> {
-  return settingAsWritten(yaml, release.line, name)
+export function getRawNodeSetting({ yaml, version }: NodeSettings, name: string): Fact<string> {
+  return getRawSetting(yaml, version.series, name)
 }
 
 /** As `writtenSetting`, of the class that a setting names. */
-export function writtenClass({ yaml, release }: NodeSettings, name: string): Fact<string> {
-  return classAsWritten(yaml, release.line, name)
+export function getRawClassSetting({ yaml, version }: NodeSettings, name: string): Fact<string> {
+  return getRawClassName(yaml, version.series, name)
 }
 
 /** The name of a setting as the node's file writes it, else as its release calls it. */
-export function writtenName({ yaml, release }: NodeSettings, name: string): string {
-  return shownName(yaml, release.line, name)
+export function getNodeSettingName({ yaml, version }: NodeSettings, name: string): string {
+  return getSettingDisplayName(yaml, version.series, name)
 }

@@ -5,24 +5,24 @@
  * part of another file; a `base` is what the files of nodes below it were made from; `shipped` is one of a collection
  * of files as releases ship them; `test` lies among test resources.
  */
-export type Standing = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'test'
+export type NodeRole = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'test'
 
 /** `folder` is that of the foretell.yaml which speaks of the path: whoever puts one among tests means it. */
-export function isTestResource(path: string, folder: string): boolean {
-  const folders = (folder === '' ? path : path.slice(folder.length + 1)).split('/').slice(0, -1)
-  return folders.some((name, i) => isFolderOfTests(name, folders[i + 1]))
+export function isTestResource(path: string, configFolder: string): boolean {
+  const folders = (configFolder === '' ? path : path.slice(configFolder.length + 1)).split('/').slice(0, -1)
+  return folders.some((name, i) => isTestFolder(name, folders[i + 1]))
 }
 
 /** Folders of unit tests: what lies there is no cluster, and no two files there belong together. */
-function isFolderOfTests(name: string, inside = ''): boolean {
-  if (name === 'src') return /^(?:it|test\w*|\w+Tests?)$/.test(inside)
-  if (/^tests?$/.test(name)) return inside === 'resources'
+function isTestFolder(name: string, child = ''): boolean {
+  if (name === 'src') return /^(?:it|test\w*|\w+Tests?)$/.test(child)
+  if (/^tests?$/.test(name)) return child === 'resources'
   return /^(?:test-?data|(?:test-?)?fixtures|__fixtures__)$/.test(name)
 }
 
 /** Why a file stands for no node of its own, as a person would be told. */
-export function reasonOf(standing: Exclude<Standing, 'node' | 'template'>): string {
-  switch (standing) {
+export function describeNonNodeRole(role: Exclude<NodeRole, 'node' | 'template'>): string {
+  switch (role) {
     case 'alternative':
       return 'an alternative to the cassandra.yaml beside it'
     case 'fragment':

@@ -1,13 +1,13 @@
 /** Finds cassandra.yaml files that look like nodes but that no node reads. */
 
-import { addTo } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import { knownValue } from '../../source/fact.ts'
-import { baseName, commonFolder, folderOf } from '../../source/source-file.ts'
-import { customClusterName } from '../cluster/cluster-name.ts'
-import { declaringPath, locateNodes, nodePath, splitWords } from '../cluster/node-layout.ts'
-import { hasNetworkEndpoint, isLocalOnly, seedHost } from './loopback-seeds.ts'
+import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
+import { findCustomClusterName } from '../cluster/cluster-name.ts'
+import { computeNodePositions, getDeclaringPath, getNodePath, splitWords } from '../cluster/node-layout.ts'
+import { getSeedHost, hasNetworkEndpoint, isLocalOnly } from './loopback-seeds.ts'
 import type { Node } from './node.ts'
-import { homeOf, hostInFileName, isGenericFolder } from './node-draft.ts'
+import { findHostInFileName, getHostFolder, isGenericFolder } from './node-draft.ts'
 
 /** A file that is not a node, as `foretell nodes` lists it. */
 export interface UnusedFile {
@@ -26,16 +26,16 @@ export function findUnusedFiles(nodes: readonly Node[]): ReadonlyMap<Node, Unuse
   for (const createDetector of [detectEmptyFiles, detectUnmountedCopies, detectLeftovers, detectRetiredCopies]) {
     const detect = createDetector(nodes)
     for (const node of candidates) {
-      const found = unused.has(node) ? undefined : detect(node)
-      if (found) unused.set(node, { name: found.name, file: nodePath(node), why: found.why })
+      const detection = unused.has(node) ? undefined : detect(node)
+      if (detection) unused.set(node, { name: detection.name, file: getNodePath(node), why: detection.why })
     }
   }
   return unused
 }
 
 /** A node that has an entry in foretell.yaml is always a node. */
-function isCandidate({ deployed, yaml, yamlIsShared, declared }: Node): boolean {
-  return !deployed && yaml !== undefined && !yamlIsShared && declared.span === undefined
+function isCandidate({ deployed, yaml, yamlIsShared, config }: Node): boolean {
+  return !deployed && yaml !== undefined && !yamlIsShared && config.span === undefined
 }
 
 const detectNothing: Detector = () => undefined
@@ -43,13 +43,13 @@ const detectNothing: Detector = () => undefined
 /** An empty file in a workspace that has real nodes. Among per-node files, it is a node whose settings are missing. */
 function detectEmptyFiles(nodes: readonly Node[]): Detector {
   if (!nodes.some(isEmpty) || nodes.every(isEmpty)) return detectNothing
-  const positions = locateNodes(nodes)
+  const positions = computeNodePositions(nodes)
   const parents = new Set(
     nodes.filter(node => !node.deployed && !isEmpty(node)).map(node => positions.get(node)!.siblingKeys.at(-1)),
   )
   return node => {
-    const [own, parent] = positions.get(node)!.siblingKeys
-    const isSibling = parents.has(parent) && !parents.has(own)
+    const [ownKey, parentKey] = positions.get(node)!.siblingKeys
+    const isSibling = parents.has(parentKey) && !parents.has(ownKey)
     return isEmpty(node) && !isSibling ? { name: node.name, why: 'is empty, and no node reads it' } : undefined
   }
 }
@@ -60,25 +60,26 @@ function isEmpty({ yaml }: Node): boolean {
 
 /** A cassandra.yaml next to a compose file or manifest that does not mount it, often copied out of a container. */
 function detectUnmountedCopies(nodes: readonly Node[]): Detector {
-  const containersByHome = new Map<string, Node[]>()
-  for (const node of nodes.filter(runsInContainer)) addTo(containersByHome, homeOf(declaringPath(node)), node)
-  if (containersByHome.size === 0) return detectNothing
+  const containersByFolder = new Map<string, Node[]>()
+  for (const node of nodes.filter(runsInContainer))
+    addToGroup(containersByFolder, getHostFolder(getDeclaringPath(node)), node)
+  if (containersByFolder.size === 0) return detectNothing
   const isLinked = indexSeedLinks(nodes.filter(node => !node.deployed))
   const containerSeeds = new Set(nodes.filter(runsInContainer).flatMap(listSeeds))
   return node => {
-    const path = nodePath(node)
-    const containers = containersByHome.get(homeOf(path))
+    const path = getNodePath(node)
+    const containers = containersByFolder.get(getHostFolder(path))
     if (!containers || !/^cassandra\.ya?ml$/i.test(baseName(path)) || isLinked(node)) return undefined
     if (hasNetworkEndpoint(node) && listEndpoints(node).some(host => containerSeeds.has(host))) return undefined
     const name = knownValue(node.clusterName)
     const namesake = containers.find(other => name !== undefined && knownValue(other.clusterName) === name)
-    const isCopy = namesake && (folderOf(declaringPath(namesake)) === folderOf(path) || !hasNetworkEndpoint(node))
-    const isDefault = customClusterName(node) === undefined && isLocalOnly(node)
+    const isCopy = namesake && (dirName(getDeclaringPath(namesake)) === dirName(path) || !hasNetworkEndpoint(node))
+    const isDefault = findCustomClusterName(node) === undefined && isLocalOnly(node)
     const isIncomplete = node.seeds.kind === 'absent' && node.yaml?.root !== undefined && !hasNetworkEndpoint(node)
     if (!isCopy && !isDefault && !isIncomplete) return undefined
     const container = namesake ?? containers[0]!
-    const unit = container.deployment?.form === 'compose' ? 'service' : 'pod'
-    return { name: baseName(path), why: `is in no ${unit} of ${baseName(declaringPath(container))}` }
+    const unit = container.deployment?.kind === 'compose' ? 'service' : 'pod'
+    return { name: baseName(path), why: `is in no ${unit} of ${baseName(getDeclaringPath(container))}` }
   }
 }
 
@@ -94,27 +95,29 @@ function indexSeedLinks(nodes: readonly Node[]): (node: Node) => boolean {
 
 /** The file of a node that was removed from a stack whose other nodes mount the files next to it. */
 function detectLeftovers(nodes: readonly Node[]): Detector {
-  const containersBySeries = new Map<string, Node[]>()
+  const containersByPattern = new Map<string, Node[]>()
   for (const node of nodes.filter(runsInContainer)) {
-    const path = mountedPath(node)
-    if (path !== undefined) addTo(containersBySeries, seriesKey(path), node)
+    const path = findMountedPath(node)
+    if (path !== undefined) addToGroup(containersByPattern, toPathPattern(path), node)
   }
-  if (containersBySeries.size === 0) return detectNothing
-  const stacks = new Map([...containersBySeries].map(([key, containers]) => [key, summarizeStack(containers)]))
+  if (containersByPattern.size === 0) return detectNothing
+  const stacks = new Map([...containersByPattern].map(([key, containers]) => [key, summarizeStack(containers)]))
   return node => {
-    const stack = stacks.get(seriesKey(nodePath(node)))
-    const name = customClusterName(node)
+    const stack = stacks.get(toPathPattern(getNodePath(node)))
+    const name = findCustomClusterName(node)
     if (!stack || (name !== undefined && !stack.clusterNames.has(name))) return undefined
     // A seed outside of the stack's own network runs somewhere else. A seed inside of it is a stale entry.
-    const isExternalSeed = listEndpoints(node).some(host => stack.seeds.has(host) && !stack.subnets.has(subnet(host)))
+    const isExternalSeed = listEndpoints(node).some(
+      host => stack.seeds.has(host) && !stack.subnets.has(getSubnet(host)),
+    )
     if (isExternalSeed) return undefined
     return { name: node.name, why: `${stack.fileName} mounts the files of the nodes next to it, but not this one` }
   }
 }
 
 /** The path with a wildcard for the part that names the host. */
-function seriesKey(path: string): string {
-  if (hostInFileName(path) !== undefined) return `${folderOf(path)}/*`
+function toPathPattern(path: string): string {
+  if (findHostInFileName(path) !== undefined) return `${dirName(path)}/*`
   const segments = path.split('/')
   const hostFolder = segments.slice(0, -1).findLastIndex(folder => !isGenericFolder(folder))
   return (hostFolder < 0 ? segments : segments.with(hostFolder, '*')).join('/')
@@ -122,14 +125,14 @@ function seriesKey(path: string): string {
 
 /** Undefined if no stack mounts several files of the series, as with one compose file per host. */
 function summarizeStack(containers: readonly Node[]) {
-  const lastPaths = new Map(containers.map(node => [node.deployment, mountedPath(node)]))
-  const container = containers.find(node => lastPaths.get(node.deployment) !== mountedPath(node))
+  const lastPaths = new Map(containers.map(node => [node.deployment, findMountedPath(node)]))
+  const container = containers.find(node => lastPaths.get(node.deployment) !== findMountedPath(node))
   return (
     container && {
-      fileName: baseName(declaringPath(container)),
+      fileName: baseName(getDeclaringPath(container)),
       clusterNames: new Set(containers.map(({ clusterName }) => knownValue(clusterName))),
       seeds: new Set(containers.flatMap(listSeeds)),
-      subnets: new Set(containers.flatMap(({ deployed }) => (deployed?.addresses ?? []).map(subnet))),
+      subnets: new Set(containers.flatMap(({ deployed }) => (deployed?.addresses ?? []).map(getSubnet))),
     }
   )
 }
@@ -140,8 +143,8 @@ const backupWords: ReadonlySet<string> = new Set(['old', 'bak', 'backup', 'backu
 
 /** A file in a folder such as `db2.bak/` or `decommissioned/`, next to the live files of the same cluster. */
 function detectRetiredCopies(nodes: readonly Node[]): Detector {
-  const paths = nodes.map(declaringPath)
-  const root = commonFolder(paths)
+  const paths = nodes.map(getDeclaringPath)
+  const root = getCommonFolder(paths)
   const isMarker = (word: string) => retiredWords.has(word) || backupWords.has(word)
   const markers = new Map(nodes.map((node, i) => [node, splitWords(paths[i]!.slice(root.length)).find(isMarker)]))
   const live = nodes.filter(node => markers.get(node) === undefined)
@@ -159,11 +162,11 @@ function detectRetiredCopies(nodes: readonly Node[]): Detector {
 }
 
 function runsInContainer({ deployment }: Node): boolean {
-  return deployment?.form === 'compose' || deployment?.form === 'kubernetes'
+  return deployment?.kind === 'compose' || deployment?.kind === 'kubernetes'
 }
 
-function mountedPath({ deployed }: Node): string | undefined {
-  return deployed?.settingsHome?.kind === 'file' ? deployed.settingsHome.path : undefined
+function findMountedPath({ deployed }: Node): string | undefined {
+  return deployed?.settingsLocation?.kind === 'file' ? deployed.settingsLocation.path : undefined
 }
 
 function listEndpoints(node: Node): readonly string[] {
@@ -172,10 +175,10 @@ function listEndpoints(node: Node): readonly string[] {
 }
 
 function listSeeds({ seeds }: Node): readonly string[] {
-  return (knownValue(seeds) ?? []).map(({ value }) => seedHost(value))
+  return (knownValue(seeds) ?? []).map(({ value }) => getSeedHost(value))
 }
 
 /** The /24 network of an IPv4 address. */
-function subnet(address: string): string {
+function getSubnet(address: string): string {
   return address.slice(0, address.lastIndexOf('.'))
 }

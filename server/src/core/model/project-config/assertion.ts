@@ -7,193 +7,221 @@
  * Keywords in any case, names as they are, in quotes where they hold blanks. Total: what cannot be read is told with
  * the word that does not fit, and with the one that is meant.
  */
-import { allowedLevels, type ConsistencyLevel, consistencyLevels } from '../../analysis/requests/consistency-level.ts'
-import { type Located, located, type Span, spanOf } from '../../source/span.ts'
-import { nearestName } from '../../strings/nearest-name.ts'
-import { grammar, stepFor } from './promise-grammar.ts'
 import {
-  type AssertedEnd,
-  type AssertedLoss,
-  type Draft,
-  emptyDraft,
-  type Place,
-  type PromisedOperation,
-  type Step,
-  type Word,
+  type ConsistencyLevel,
+  consistencyLevels,
+  listAllowedLevels,
+} from '../../analysis/requests/consistency-level.ts'
+import { createSpan, type Located, located, type Span } from '../../source/span.ts'
+import { findClosestName } from '../../strings/nearest-name.ts'
+import { applyTransition, assertionGrammar } from './promise-grammar.ts'
+import {
+  type AssertedEndpoint,
+  type AssertedFailure,
+  type AssertedOperation,
+  type AssertionDraft,
+  type AssertionToken,
+  createAssertionDraft,
+  type GrammarState,
+  type GrammarTransition,
 } from './promise-steps.ts'
 
-export type { AssertedEnd, AssertedLoss, AssertedUnit, PromisedOperation } from './promise-steps.ts'
+export type { AssertedEndpoint, AssertedFailure, AssertedOperation, AssertedUnit } from './promise-steps.ts'
 
-export interface Survival {
+export interface SurvivalAssertion {
   readonly kind: 'survives'
   /** Undefined: every keyspace. */
   readonly keyspace: Located<string> | undefined
-  readonly operation: PromisedOperation | undefined
+  readonly operation: AssertedOperation | undefined
   readonly level: ConsistencyLevel | undefined
   /** Datacenters of the clients; none: as declared. */
-  readonly from: readonly Located<string>[]
-  readonly loss: AssertedLoss
+  readonly clientDatacenters: readonly Located<string>[]
+  readonly failure: AssertedFailure
   /** So long, and no repair is owed afterwards. */
-  readonly forSeconds: number | undefined
+  readonly outageSeconds: number | undefined
 }
 
-export interface Reach {
+export interface ReachabilityAssertion {
   readonly kind: 'reaches'
-  readonly from: AssertedEnd
-  readonly to: AssertedEnd
-  readonly loss: AssertedLoss
+  readonly clientDatacenters: AssertedEndpoint
+  readonly to: AssertedEndpoint
+  readonly failure: AssertedFailure
 }
 
 /** No request of these waits for another datacenter. */
-export interface Locality extends Omit<Survival, 'kind' | 'forSeconds'> {
+export interface LocalityAssertion extends Omit<SurvivalAssertion, 'kind' | 'outageSeconds'> {
   readonly kind: 'stays local'
 }
 
 /** After a loss of so long hints are delivered in time. It can be refuted, never proven. */
-export interface Delivery {
+export interface HintDeliveryAssertion {
   readonly kind: 'delivered'
-  readonly loss: AssertedLoss
-  readonly lossSeconds: number
+  readonly failure: AssertedFailure
+  readonly outageSeconds: number
   readonly withinSeconds: number
 }
 
 /** All nodes of the named datacenter are rebuilt in time. It can be refuted, never proven. */
-export interface Rebuild {
+export interface RebuildAssertion {
   readonly kind: 'rebuilt'
-  readonly loss: AssertedLoss
+  readonly failure: AssertedFailure
   readonly withinSeconds: number
 }
 
-export interface UnreadablePromise {
+export interface InvalidAssertion {
   readonly kind: 'unreadable'
   /** What may stand at the place. */
   readonly expected: string
-  readonly at: Span
+  readonly span: Span
   /** What is meant instead of the text there, it seems. */
-  readonly instead: string | undefined
+  readonly replacement: string | undefined
 }
 
-export type ReadablePromise = Survival | Reach | Locality | Delivery | Rebuild
-export type Assertion = ReadablePromise | UnreadablePromise
+export type ValidAssertion =
+  | SurvivalAssertion
+  | ReachabilityAssertion
+  | LocalityAssertion
+  | HintDeliveryAssertion
+  | RebuildAssertion
+export type Assertion = ValidAssertion | InvalidAssertion
 
 export function parseAssertion(assertion: Located<string>): Assertion {
-  const words = wordsOf(assertion)
-  const draft = emptyDraft()
-  let place = firstPlace(words)
-  if (place === 'promise' && words[0] && lacksKeyspace(words[0])) return keyspaceMissing(words[0])
-  const passed: Place[] = []
-  for (const word of words) {
-    const step = stepFor(place, draft, word)
-    if (!step) return misfit(words, passed, place)
-    passed.push(place)
-    place = step.next
+  const tokens = tokenize(assertion)
+  const draft = createAssertionDraft()
+  let state = chooseStartState(tokens)
+  if (state === 'promise' && tokens[0] && lacksKeyspace(tokens[0])) return createMissingKeyspaceError(tokens[0])
+  const visited: GrammarState[] = []
+  for (const token of tokens) {
+    const transition = applyTransition(state, draft, token)
+    if (!transition) return createUnexpectedTokenError(tokens, visited, state)
+    visited.push(state)
+    state = transition.next
   }
-  if (!grammar[place].mayEnd)
-    return { kind: 'unreadable', expected: grammar[place].expected, at: assertion.span, instead: undefined }
-  return promiseOf(draft, passed, place)
+  if (!assertionGrammar[state].isFinal)
+    return {
+      kind: 'unreadable',
+      expected: assertionGrammar[state].expected,
+      span: assertion.span,
+      replacement: undefined,
+    }
+  return buildAssertion(draft, visited, state)
 }
 
-function promiseOf(draft: Draft, passed: readonly Place[], last: Place): Assertion {
-  const { any, named, forMillis, withinMillis } = draft
-  const loss = { any, named }
+function buildAssertion(draft: AssertionDraft, visited: readonly GrammarState[], finalState: GrammarState): Assertion {
+  const { any, named, outageMillis, withinMillis } = draft
+  const failure = { any, named }
   const withinSeconds = (withinMillis?.value ?? 0) / 1000
-  if (passed.includes('reaches')) return reachOf(draft, last)
-  if (passed.includes('delivered'))
-    return { kind: 'delivered', loss, lossSeconds: (forMillis?.value ?? 0) / 1000, withinSeconds }
-  if (passed.includes('rebuilds')) return { kind: 'rebuilt', loss, withinSeconds }
-  const survival = survivalOf(draft)
-  if (survival.kind === 'unreadable' || !passed.includes('local')) return survival
-  const { forSeconds: _, ...use } = survival
-  return { ...use, kind: 'stays local' }
+  if (visited.includes('reaches')) return buildReachabilityAssertion(draft, finalState)
+  if (visited.includes('delivered'))
+    return { kind: 'delivered', failure, outageSeconds: (outageMillis?.value ?? 0) / 1000, withinSeconds }
+  if (visited.includes('rebuilds')) return { kind: 'rebuilt', failure, withinSeconds }
+  const survival = buildSurvivalAssertion(draft)
+  if (survival.kind === 'unreadable' || !visited.includes('local')) return survival
+  const { outageSeconds: _, ...request } = survival
+  return { ...request, kind: 'stays local' }
 }
 
 /** Promises of different kinds begin with names: words further on tell them apart. */
-function firstPlace(words: readonly Word[]): Place {
-  if (isReach(words)) return 'first end'
-  const [first, second] = words
-  if (first && second && named(first, ['hints']) && named(second, ['of'])) return 'hints'
-  return words.some(word => named(word, ['rebuilds'])) ? 'rebuilt' : 'promise'
+function chooseStartState(tokens: readonly AssertionToken[]): GrammarState {
+  if (isReachabilityAssertion(tokens)) return 'first end'
+  const [first, second] = tokens
+  if (first && second && isOneOf(first, ['hints']) && isOneOf(second, ['of'])) return 'hints'
+  return tokens.some(token => isOneOf(token, ['rebuilds'])) ? 'rebuilt' : 'promise'
 }
 
 /** Where a promise stands that is still being written. */
-export interface BegunPromise {
-  readonly place: Place
-  readonly draft: Draft
+export interface PartialAssertion {
+  readonly state: GrammarState
+  readonly draft: AssertionDraft
 }
 
 /** Each way in which a text may begin a promise; none where no promise begins so. */
-export function beginningsOf(text: string): readonly BegunPromise[] {
+export function parsePartialAssertion(text: string): readonly PartialAssertion[] {
   const file = { path: '', text: '' }
-  return (['promise', 'first end', 'hints', 'rebuilt'] as const).flatMap(first => {
-    const draft = emptyDraft()
-    let place: Place = first
-    for (const word of wordsOf(located(text, spanOf(file, 0, 0)))) {
-      const step = stepFor(place, draft, word)
-      if (!step) return []
-      place = step.next
+  return (['promise', 'first end', 'hints', 'rebuilt'] as const).flatMap(startState => {
+    const draft = createAssertionDraft()
+    let state: GrammarState = startState
+    for (const token of tokenize(located(text, createSpan(file, 0, 0)))) {
+      const transition = applyTransition(state, draft, token)
+      if (!transition) return []
+      state = transition.next
     }
-    return [{ place, draft }]
+    return [{ state, draft }]
   })
 }
 
 /** Whether a word may come next; the draft stays as it is. */
-export function mayFollow({ draft }: BegunPromise, step: Step, text: string): boolean {
-  const { from, ends, any, named: things } = draft
-  const tried: Draft = { ...draft, from: [...from], ends: [...ends], any: [...any], named: [...things] }
-  const [word] = wordsOf(located(text, spanOf({ path: '', text: '' }, 0, 0)))
-  if (!word || !step.take(tried, word)) return false
-  return !tried.operation || !tried.level || allowedLevels(tried.operation.value).includes(tried.level.value)
+export function canFollow({ draft }: PartialAssertion, transition: GrammarTransition, text: string): boolean {
+  const { clientDatacenters, endpoints, any, named: namedTargets } = draft
+  const trial: AssertionDraft = {
+    ...draft,
+    clientDatacenters: [...clientDatacenters],
+    endpoints: [...endpoints],
+    any: [...any],
+    named: [...namedTargets],
+  }
+  const [token] = tokenize(located(text, createSpan({ path: '', text: '' }, 0, 0)))
+  if (!token || !transition.accept(trial, token)) return false
+  return !trial.operation || !trial.level || listAllowedLevels(trial.operation.value).includes(trial.level.value)
 }
 
 /** What a conditional update takes where others take a quorum, and the other way round. */
-const counterparts: { readonly [L in ConsistencyLevel]?: ConsistencyLevel } = {
+const serialCounterparts: { readonly [L in ConsistencyLevel]?: ConsistencyLevel } = {
   QUORUM: 'SERIAL',
   LOCAL_QUORUM: 'LOCAL_SERIAL',
   SERIAL: 'QUORUM',
   LOCAL_SERIAL: 'LOCAL_QUORUM',
 }
 
-function survivalOf(draft: Draft): Survival | UnreadablePromise {
-  const { keyspace, operation, level, from, any, named, forMillis } = draft
-  const allowed = operation ? allowedLevels(operation.value) : consistencyLevels
+function buildSurvivalAssertion(draft: AssertionDraft): SurvivalAssertion | InvalidAssertion {
+  const { keyspace, operation, level, clientDatacenters, any, named, outageMillis } = draft
+  const allowed = operation ? listAllowedLevels(operation.value) : consistencyLevels
   if (operation && level && !allowed.includes(level.value))
     return {
       kind: 'unreadable',
       expected: `a level that ${operation.value} takes: ${allowed.join(', ')}`,
-      at: level.span,
-      instead: counterparts[level.value],
+      span: level.span,
+      replacement: serialCounterparts[level.value],
     }
   return {
     kind: 'survives',
     keyspace,
     operation: operation?.value,
     level: level?.value,
-    from,
-    loss: { any, named },
-    forSeconds: forMillis && forMillis.value / 1000,
+    clientDatacenters,
+    failure: { any, named },
+    outageSeconds: outageMillis && outageMillis.value / 1000,
   }
 }
 
-function reachOf({ ends, any, named, forMillis }: Draft, place: Place): Reach | UnreadablePromise {
-  const [from, to = { kind: 'every', unit: from?.unit ?? 'datacenter' } as const] = ends
-  if (forMillis || !from)
-    return { kind: 'unreadable', expected: grammar[place].expected, at: forMillis!.span, instead: undefined }
-  return { kind: 'reaches', from, to, loss: { any, named } }
+function buildReachabilityAssertion(
+  { endpoints, any, named, outageMillis }: AssertionDraft,
+  state: GrammarState,
+): ReachabilityAssertion | InvalidAssertion {
+  const [clientDatacenters, to = { kind: 'every', unit: clientDatacenters?.unit ?? 'datacenter' } as const] = endpoints
+  if (outageMillis || !clientDatacenters)
+    return {
+      kind: 'unreadable',
+      expected: assertionGrammar[state].expected,
+      span: outageMillis!.span,
+      replacement: undefined,
+    }
+  return { kind: 'reaches', clientDatacenters, to, failure: { any, named } }
 }
 
 // Mistakes
 
-const named = (word: Word, list: readonly string[]) => !word.quoted && list.includes(word.lower)
+const isOneOf = (token: AssertionToken, keywords: readonly string[]) => !token.quoted && keywords.includes(token.lower)
 
 /** "reaches" makes it one, or a word near it where nothing "survives". */
-function isReach(words: readonly Word[]): boolean {
-  if (words.some(word => named(word, ['reaches', 'reach']))) return true
-  if (words.some(word => named(word, ['survives', 'survive']))) return false
-  return words.some(word => !word.quoted && nearestName(word.lower, ['reaches', 'survives']) === 'reaches')
+function isReachabilityAssertion(tokens: readonly AssertionToken[]): boolean {
+  if (tokens.some(token => isOneOf(token, ['reaches', 'reach']))) return true
+  if (tokens.some(token => isOneOf(token, ['survives', 'survive']))) return false
+  return tokens.some(token => !token.quoted && findClosestName(token.lower, ['reaches', 'survives']) === 'reaches')
 }
 
 /** CQL writes a keyspace's name in small letters, unless it is in quotes. */
-function lacksKeyspace({ quoted, lower, text }: Word): boolean {
+function lacksKeyspace({ quoted, lower, text }: AssertionToken): boolean {
   if (quoted) return false
   const isLevel = consistencyLevels.some(
     level => level === text || (level.includes('_') && level === text.toUpperCase()),
@@ -201,45 +229,56 @@ function lacksKeyspace({ quoted, lower, text }: Word): boolean {
   return isLevel || ['from', 'survives', 'survive'].includes(lower)
 }
 
-function keyspaceMissing({ text, span }: Word): UnreadablePromise {
+function createMissingKeyspaceError({ text, span }: AssertionToken): InvalidAssertion {
   return {
     kind: 'unreadable',
     expected: `a keyspace, or "every keyspace", before ${text}`,
-    at: span,
-    instead: `every keyspace ${text}`,
+    span,
+    replacement: `every keyspace ${text}`,
   }
 }
 
 /** The word behind `passed`, which does not fit at its place; or the one before it, when that was misspelt. */
-function misfit(words: readonly Word[], passed: readonly Place[], place: Place): UnreadablePromise {
-  const word = words[passed.length]!
-  const near = nearestAt(place, word)
-  const before = words[passed.length - 1]
-  if (near === undefined && before) {
-    const earlier = passed.at(-1)!
-    const meant = nearestAt(earlier, before, word)
-    if (meant !== undefined)
-      return { kind: 'unreadable', expected: grammar[earlier].expected, at: before.span, instead: meant }
+function createUnexpectedTokenError(
+  tokens: readonly AssertionToken[],
+  visited: readonly GrammarState[],
+  state: GrammarState,
+): InvalidAssertion {
+  const token = tokens[visited.length]!
+  const suggestion = suggestKeyword(state, token)
+  const previousToken = tokens[visited.length - 1]
+  if (suggestion === undefined && previousToken) {
+    const previousState = visited.at(-1)!
+    const previousSuggestion = suggestKeyword(previousState, previousToken, token)
+    if (previousSuggestion !== undefined)
+      return {
+        kind: 'unreadable',
+        expected: assertionGrammar[previousState].expected,
+        span: previousToken.span,
+        replacement: previousSuggestion,
+      }
   }
-  return { kind: 'unreadable', expected: grammar[place].expected, at: word.span, instead: near }
+  return { kind: 'unreadable', expected: assertionGrammar[state].expected, span: token.span, replacement: suggestion }
 }
 
 /** The keyword of a place that a word is near to; with `behind`, only where that word fits behind it. */
-function nearestAt(place: Place, word: Word, behind?: Word): string | undefined {
-  if (word.quoted) return undefined
-  const steps = grammar[place].steps.filter(({ next }) => !behind || stepFor(next, emptyDraft(), behind))
-  const near = nearestName(
-    word.lower,
-    steps.flatMap(({ words }) => words),
+function suggestKeyword(state: GrammarState, token: AssertionToken, following?: AssertionToken): string | undefined {
+  if (token.quoted) return undefined
+  const transitions = assertionGrammar[state].transitions.filter(
+    ({ next }) => !following || applyTransition(next, createAssertionDraft(), following),
   )
-  return near?.toLowerCase() === word.lower ? undefined : near
+  const suggestion = findClosestName(
+    token.lower,
+    transitions.flatMap(({ keywords }) => keywords),
+  )
+  return suggestion?.toLowerCase() === token.lower ? undefined : suggestion
 }
 
 /** Words with their places; a comma is a word of its own. */
-function wordsOf({ value, span }: Located<string>): readonly Word[] {
+function tokenize({ value, span }: Located<string>): readonly AssertionToken[] {
   const raw = span.file.text.slice(span.start, span.end)
-  const inQuotes = raw.slice(1, -1) === value ? 1 : undefined
-  const offset = raw === value ? 0 : inQuotes
+  const quoteOffset = raw.slice(1, -1) === value ? 1 : undefined
+  const offset = raw === value ? 0 : quoteOffset
   return [...value.matchAll(/"([^"]*)"|,|[^\s",]+/g)].map(match => ({
     text: match[1] ?? match[0],
     lower: match[0].toLowerCase(),
@@ -247,6 +286,6 @@ function wordsOf({ value, span }: Located<string>): readonly Word[] {
     span:
       offset === undefined
         ? span
-        : spanOf(span.file, span.start + offset + match.index, span.start + offset + match.index + match[0].length),
+        : createSpan(span.file, span.start + offset + match.index, span.start + offset + match.index + match[0].length),
   }))
 }

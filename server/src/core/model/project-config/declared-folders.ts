@@ -2,34 +2,37 @@
  * Which foretell.yaml speaks of a file: the one in the nearest folder above it. Each speaks of its own folder alone, so
  * that clusters beside each other stay apart.
  */
-import { folderOf } from '../../source/source-file.ts'
-import type { Declared } from './declared.ts'
+import { dirName } from '../../source/source-file.ts'
+import type { ProjectConfig } from './declared.ts'
 
-export interface DeclaredFolders {
+export interface ProjectConfigIndex {
   /** What each foretell.yaml declares, in path order; and, where some file lies below none, what is so without any. */
-  readonly all: readonly Declared[]
-  declaredFor(path: string): Declared
+  readonly all: readonly ProjectConfig[]
+  getConfig(path: string): ProjectConfig
 }
 
 /** `otherwise` is for files below none of them. */
-export function declaredFolders(declared: readonly Declared[], otherwise: Declared): DeclaredFolders {
-  const byFolder = new Map<string, Declared>()
-  for (const one of declared) {
-    const folder = folderOf(one.file?.path ?? '')
-    if (!byFolder.has(folder)) byFolder.set(folder, one)
+export function createProjectConfigIndex(
+  configs: readonly ProjectConfig[],
+  fallback: ProjectConfig,
+): ProjectConfigIndex {
+  const byFolder = new Map<string, ProjectConfig>()
+  for (const config of configs) {
+    const folder = dirName(config.file?.path ?? '')
+    if (!byFolder.has(folder)) byFolder.set(folder, config)
   }
-  const nearest = (folder: string): Declared => {
-    const known = byFolder.get(folder)
-    if (known) return known
-    const found = folder === '' ? otherwise : nearest(folderOf(folder))
-    byFolder.set(folder, found)
-    return found
+  const resolve = (folder: string): ProjectConfig => {
+    const cached = byFolder.get(folder)
+    if (cached) return cached
+    const inherited = folder === '' ? fallback : resolve(dirName(folder))
+    byFolder.set(folder, inherited)
+    return inherited
   }
-  const all = byFolder.has('') ? [...byFolder.values()] : [otherwise, ...byFolder.values()]
-  return { all, declaredFor: path => nearest(folderOf(path)) }
+  const all = byFolder.has('') ? [...byFolder.values()] : [fallback, ...byFolder.values()]
+  return { all, getConfig: path => resolve(dirName(path)) }
 }
 
 /** One foretell.yaml for every file, wherever it lies: `--config`. */
-export function declaredEverywhere(declared: Declared): DeclaredFolders {
-  return { all: [declared], declaredFor: () => declared }
+export function createSingleConfigIndex(config: ProjectConfig): ProjectConfigIndex {
+  return { all: [config], getConfig: () => config }
 }

@@ -1,196 +1,219 @@
 /** Accepted values of foretell.yaml → what they declare: in one unit each, with their places. */
-import { parseRelease, type Release } from '../../catalog/release.ts'
-import { folderOf, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { type CassandraVersion, parseVersion } from '../../catalog/release.ts'
+import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
 import type {
-  Declared,
-  DeclaredDatacenter,
-  DeclaredFile,
-  DeclaredLink,
-  DeclaredNode,
-  DeclaredWorkload,
+  DatacenterConfig,
+  LinkConfig,
+  NodeConfig,
+  ProjectConfig,
+  ReferencedFile,
+  WorkloadConfig,
 } from './declared.ts'
 import type { ForetellYaml } from './foretell-yaml-schema.ts'
-import { readDurationMillis, readRateBits, readSizeBytes } from './foretell-yaml-values.ts'
+import { parseConfigDuration, parseConfigRate, parseConfigSize } from './foretell-yaml-values.ts'
 
 /** Where values and keys stand in the file, by their path. */
-interface PlacesInFile {
+interface SpanLookup {
   readonly file: SourceFile
-  readonly valueAt: (...path: readonly PropertyKey[]) => Span
-  readonly keyAt: (...path: readonly PropertyKey[]) => Span
+  readonly getValueSpan: (...path: readonly PropertyKey[]) => Span
+  readonly getKeySpan: (...path: readonly PropertyKey[]) => Span
 }
 
-export function declaredOf(yaml: ForetellYaml, places: PlacesInFile): Omit<Declared, 'problems'> {
-  const { valueAt, keyAt } = places
+export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<ProjectConfig, 'problems'> {
+  const { getValueSpan, getKeySpan } = spans
   const { network = {} } = yaml
   return {
-    file: places.file,
-    ...given('release', releaseOf(yaml.cassandra)),
-    ...given('upgradeTo', releaseOf(yaml.upgradeTo)),
-    ...given('java', yaml.java),
-    ...given('wireguardTools', yaml.wireguardTools?.toString()),
+    file: spans.file,
+    ...optionalField('release', parseOptionalVersion(yaml.cassandra)),
+    ...optionalField('upgradeTo', parseOptionalVersion(yaml.upgradeTo)),
+    ...optionalField('java', yaml.java),
+    ...optionalField('wireguardTools', yaml.wireguardTools?.toString()),
     clusters: new Map(
-      Object.entries(yaml.clusters ?? {}).map(([name, it]) => [
+      Object.entries(yaml.clusters ?? {}).map(([name, cluster]) => [
         name,
-        { ...given('release', releaseOf(it.cassandra)), span: keyAt('clusters', name) },
+        { ...optionalField('release', parseOptionalVersion(cluster.cassandra)), span: getKeySpan('clusters', name) },
       ]),
     ),
-    datacenters: datacentersOf(yaml, places),
-    nodes: nodesOf(yaml, places),
+    datacenters: readDatacenters(yaml, spans),
+    nodes: readNodes(yaml, spans),
     layout: yaml.layout ?? [],
     exclude: yaml.exclude ?? [],
-    ...given('underlayMtu', network.underlayMtu && located(network.underlayMtu, valueAt('network', 'underlayMtu'))),
-    ...given('localRoundTripMillis', inUnit(network.localRoundTrip, readDurationMillis)),
-    links: linksOf(yaml, places),
-    workloads: workloadsOf(yaml, places),
-    ...given('longestOutageMillis', amountAt(yaml.longestOutage, valueAt('longestOutage'))),
-    ...repairOf(yaml, places),
-    ...given('clockSkewMillis', amountAt(yaml.clockSkew, valueAt('clockSkew'))),
-    assertions: (yaml.assertions ?? []).map((text, i) => located(text, valueAt('assertions', i))),
-    rules: new Map(
-      Object.entries(yaml.rules ?? {}).map(([id, severity]) => [id, located(severity as string, keyAt('rules', id))]),
+    ...optionalField(
+      'underlayMtu',
+      network.underlayMtu && located(network.underlayMtu, getValueSpan('network', 'underlayMtu')),
     ),
-    suppress: (yaml.suppress ?? []).map((it, i) => ({
-      rule: it.rule,
-      ...given('entity', it.entity),
-      ...given('until', it.until),
-      ...given('reason', it.reason),
-      span: valueAt('suppress', i),
+    ...optionalField('localRoundTripMillis', parseOptional(network.localRoundTrip, parseConfigDuration)),
+    links: readLinks(yaml, spans),
+    workloads: readWorkloads(yaml, spans),
+    ...optionalField('longestOutageMillis', parseLocatedDuration(yaml.longestOutage, getValueSpan('longestOutage'))),
+    ...readRepair(yaml, spans),
+    ...optionalField('clockSkewMillis', parseLocatedDuration(yaml.clockSkew, getValueSpan('clockSkew'))),
+    assertions: (yaml.assertions ?? []).map((text, i) => located(text, getValueSpan('assertions', i))),
+    rules: new Map(
+      Object.entries(yaml.rules ?? {}).map(([id, severity]) => [
+        id,
+        located(severity as string, getKeySpan('rules', id)),
+      ]),
+    ),
+    suppress: (yaml.suppress ?? []).map((suppression, i) => ({
+      rule: suppression.rule,
+      ...optionalField('entity', suppression.entity),
+      ...optionalField('until', suppression.until),
+      ...optionalField('reason', suppression.reason),
+      span: getValueSpan('suppress', i),
     })),
-    files: filesNamedIn(yaml, places),
+    files: listReferencedFiles(yaml, spans),
   }
 }
 
-function releaseOf(value: string | number | undefined): Release | undefined {
-  return value === undefined ? undefined : parseRelease(String(value))
+function parseOptionalVersion(value: string | number | undefined): CassandraVersion | undefined {
+  return value === undefined ? undefined : parseVersion(String(value))
 }
 
-function inUnit(text: string | undefined, read: (text: string) => number | undefined): number | undefined {
-  return text === undefined ? undefined : read(text)
+function parseOptional(text: string | undefined, parse: (text: string) => number | undefined): number | undefined {
+  return text === undefined ? undefined : parse(text)
 }
 
 /** A duration with its place. */
-function amountAt(text: string | undefined, span: Span): Located<number> | undefined {
-  const millis = inUnit(text, readDurationMillis)
+function parseLocatedDuration(text: string | undefined, span: Span): Located<number> | undefined {
+  const millis = parseOptional(text, parseConfigDuration)
   return millis === undefined ? undefined : located(millis, span)
 }
 
-function datacentersOf({ datacenters = {} }: ForetellYaml, { keyAt, valueAt }: PlacesInFile): Declared['datacenters'] {
+function readDatacenters(
+  { datacenters = {} }: ForetellYaml,
+  { getKeySpan, getValueSpan }: SpanLookup,
+): ProjectConfig['datacenters'] {
   return new Map(
-    Object.entries(datacenters).map(([name, it]): [string, DeclaredDatacenter] => [
+    Object.entries(datacenters).map(([name, datacenter]): [string, DatacenterConfig] => [
       name,
       {
-        ...given('role', it.role),
-        ...given('state', it.state),
-        ...given('release', releaseOf(it.cassandra)),
-        ...given('loadBytes', inUnit(it.load, readSizeBytes)),
-        ...given('readsPerSecond', it.capacity?.readsPerSecond),
-        ...given('writesPerSecond', it.capacity?.writesPerSecond),
-        ...given('rebuildMillis', amountAt(it.windows?.rebuild, valueAt('datacenters', name, 'windows', 'rebuild'))),
-        ...given('replaceMillis', amountAt(it.windows?.replace, valueAt('datacenters', name, 'windows', 'replace'))),
-        span: keyAt('datacenters', name),
+        ...optionalField('role', datacenter.role),
+        ...optionalField('state', datacenter.state),
+        ...optionalField('release', parseOptionalVersion(datacenter.cassandra)),
+        ...optionalField('loadBytes', parseOptional(datacenter.load, parseConfigSize)),
+        ...optionalField('readsPerSecond', datacenter.capacity?.readsPerSecond),
+        ...optionalField('writesPerSecond', datacenter.capacity?.writesPerSecond),
+        ...optionalField(
+          'rebuildMillis',
+          parseLocatedDuration(datacenter.windows?.rebuild, getValueSpan('datacenters', name, 'windows', 'rebuild')),
+        ),
+        ...optionalField(
+          'replaceMillis',
+          parseLocatedDuration(datacenter.windows?.replace, getValueSpan('datacenters', name, 'windows', 'replace')),
+        ),
+        span: getKeySpan('datacenters', name),
       },
     ]),
   )
 }
 
-function nodesOf({ nodes = {} }: ForetellYaml, { keyAt, valueAt }: PlacesInFile): Declared['nodes'] {
+function readNodes({ nodes = {} }: ForetellYaml, { getKeySpan, getValueSpan }: SpanLookup): ProjectConfig['nodes'] {
   return new Map(
-    Object.entries(nodes).map(([name, node]): [string, DeclaredNode] => [
+    Object.entries(nodes).map(([name, node]): [string, NodeConfig] => [
       name,
       {
-        ...given('files', node.files),
-        ...given('address', node.address && located(node.address, valueAt('nodes', name, 'address'))),
-        ...given('datacenter', node.datacenter && located(node.datacenter, valueAt('nodes', name, 'datacenter'))),
-        ...given('rack', node.rack && located(node.rack, valueAt('nodes', name, 'rack'))),
-        ...given('cluster', node.cluster),
-        ...given('memoryBytes', node.memory && readSizeBytes(node.memory)),
-        ...given('cores', node.cores),
-        ...given('java', node.java),
-        ...given('volumes', node.volumes),
-        ...given('tokens', node.tokens),
-        ...given('gateway', node.gateway),
-        ...given('state', node.state),
-        ...given('release', releaseOf(node.cassandra)),
-        ...given('wireguardTools', node.wireguardTools?.toString()),
-        span: keyAt('nodes', name),
+        ...optionalField('files', node.files),
+        ...optionalField('address', node.address && located(node.address, getValueSpan('nodes', name, 'address'))),
+        ...optionalField(
+          'datacenter',
+          node.datacenter && located(node.datacenter, getValueSpan('nodes', name, 'datacenter')),
+        ),
+        ...optionalField('rack', node.rack && located(node.rack, getValueSpan('nodes', name, 'rack'))),
+        ...optionalField('cluster', node.cluster),
+        ...optionalField('memoryBytes', node.memory && parseConfigSize(node.memory)),
+        ...optionalField('cores', node.cores),
+        ...optionalField('java', node.java),
+        ...optionalField('volumes', node.volumes),
+        ...optionalField('tokens', node.tokens),
+        ...optionalField('gateway', node.gateway),
+        ...optionalField('state', node.state),
+        ...optionalField('release', parseOptionalVersion(node.cassandra)),
+        ...optionalField('wireguardTools', node.wireguardTools?.toString()),
+        span: getKeySpan('nodes', name),
       },
     ]),
   )
 }
 
-function linksOf({ network }: ForetellYaml, { valueAt }: PlacesInFile): readonly DeclaredLink[] {
+function readLinks({ network }: ForetellYaml, { getValueSpan }: SpanLookup): readonly LinkConfig[] {
   return (network?.links ?? []).map((link, i) => ({
     between: link.between,
-    ends: [valueAt('network', 'links', i, 'between', 0), valueAt('network', 'links', i, 'between', 1)],
-    ...given('roundTripMillis', link.roundTrip && readDurationMillis(link.roundTrip)),
-    ...given('rateBitsPerSecond', link.rate && readRateBits(link.rate)),
-    ...given('mtu', link.mtu),
-    span: valueAt('network', 'links', i),
+    nameSpans: [getValueSpan('network', 'links', i, 'between', 0), getValueSpan('network', 'links', i, 'between', 1)],
+    ...optionalField('roundTripMillis', link.roundTrip && parseConfigDuration(link.roundTrip)),
+    ...optionalField('rateBitsPerSecond', link.rate && parseConfigRate(link.rate)),
+    ...optionalField('mtu', link.mtu),
+    span: getValueSpan('network', 'links', i),
   }))
 }
 
-function workloadsOf({ workloads = [] }: ForetellYaml, { valueAt }: PlacesInFile): readonly DeclaredWorkload[] {
-  return workloads.map((it, i) => ({
-    keyspace: it.keyspace,
-    ...given('read', it.read),
-    ...given('write', it.write),
-    ...given('serial', it.serial),
-    strong: it.strong ?? false,
-    clients: it.clients ?? [],
-    failover: it.failover ?? [],
-    ...given('writesPerSecond', it.writesPerSecond),
-    ...given('readsPerSecond', it.readsPerSecond),
-    ...given('meanWriteBytes', inUnit(it.meanWriteSize, readSizeBytes)),
-    span: valueAt('workloads', i),
-    places: new Map(placesOfWorkload(it, (...path) => valueAt('workloads', i, ...path))),
+function readWorkloads({ workloads = [] }: ForetellYaml, { getValueSpan }: SpanLookup): readonly WorkloadConfig[] {
+  return workloads.map((workload, i) => ({
+    keyspace: workload.keyspace,
+    ...optionalField('read', workload.read),
+    ...optionalField('write', workload.write),
+    ...optionalField('serial', workload.serial),
+    strong: workload.strong ?? false,
+    clients: workload.clients ?? [],
+    failover: workload.failover ?? [],
+    ...optionalField('writesPerSecond', workload.writesPerSecond),
+    ...optionalField('readsPerSecond', workload.readsPerSecond),
+    ...optionalField('meanWriteBytes', parseOptional(workload.meanWriteSize, parseConfigSize)),
+    span: getValueSpan('workloads', i),
+    spans: new Map(listWorkloadSpans(workload, (...path) => getValueSpan('workloads', i, ...path))),
   }))
 }
 
-function placesOfWorkload(
+function listWorkloadSpans(
   workload: object,
-  valueAt: (...path: readonly PropertyKey[]) => Span,
+  getValueSpan: (...path: readonly PropertyKey[]) => Span,
 ): readonly (readonly [string, Span])[] {
   return Object.entries(workload).flatMap(([key, value]) => {
-    const items = Array.isArray(value) ? value.map((_, at) => [`${key}[${at}]`, valueAt(key, at)] as const) : []
-    return [[key, valueAt(key)] as const, ...items]
+    const items = Array.isArray(value)
+      ? value.map((_, index) => [`${key}[${index}]`, getValueSpan(key, index)] as const)
+      : []
+    return [[key, getValueSpan(key)] as const, ...items]
   })
 }
 
-function repairOf(
+function readRepair(
   { repair }: ForetellYaml,
-  { valueAt }: PlacesInFile,
-): Pick<Declared, 'repairIntervalMillis' | 'repairWindows' | 'validationBytesPerSecond'> {
-  const bits = inUnit(repair?.throughput, readRateBits)
+  { getValueSpan }: SpanLookup,
+): Pick<ProjectConfig, 'repairIntervalMillis' | 'repairWindows' | 'validationBytesPerSecond'> {
+  const bitsPerSecond = parseOptional(repair?.throughput, parseConfigRate)
   return {
-    ...given('repairIntervalMillis', amountAt(repair?.interval, valueAt('repair', 'interval'))),
-    ...given('validationBytesPerSecond', bits === undefined ? undefined : bits / 8),
+    ...optionalField(
+      'repairIntervalMillis',
+      parseLocatedDuration(repair?.interval, getValueSpan('repair', 'interval')),
+    ),
+    ...optionalField('validationBytesPerSecond', bitsPerSecond === undefined ? undefined : bitsPerSecond / 8),
     repairWindows: new Map(
       Object.entries(repair?.windows ?? {}).map(([name, window]) => [
         name,
-        located(window, valueAt('repair', 'windows', name)),
+        located(window, getValueSpan('repair', 'windows', name)),
       ]),
     ),
   }
 }
 
-function filesNamedIn(
+function listReferencedFiles(
   { nodes = {}, baseline }: ForetellYaml,
-  { file, valueAt }: PlacesInFile,
-): readonly DeclaredFile[] {
-  const folder = folderOf(file.path)
-  const tokens = Object.entries(nodes).flatMap(([name, node]): readonly DeclaredFile[] =>
+  { file, getValueSpan }: SpanLookup,
+): readonly ReferencedFile[] {
+  const folder = dirName(file.path)
+  const tokenFiles = Object.entries(nodes).flatMap(([name, node]): readonly ReferencedFile[] =>
     node.tokens === undefined
       ? []
-      : [{ use: 'tokens', path: joinPath(folder, node.tokens), span: valueAt('nodes', name, 'tokens') }],
+      : [{ purpose: 'tokens', path: joinPath(folder, node.tokens), span: getValueSpan('nodes', name, 'tokens') }],
   )
   return baseline === undefined
-    ? tokens
-    : [...tokens, { use: 'baseline', path: joinPath(folder, baseline), span: valueAt('baseline') }]
+    ? tokenFiles
+    : [...tokenFiles, { purpose: 'baseline', path: joinPath(folder, baseline), span: getValueSpan('baseline') }]
 }
 
 /** `{ [key]: value }`, or nothing when there is no value. */
-function given<K extends string, V>(key: K, value: V): { readonly [P in K]?: Exclude<V, undefined | '' | 0> } {
+function optionalField<K extends string, V>(key: K, value: V): { readonly [P in K]?: Exclude<V, undefined | '' | 0> } {
   return (value === undefined || value === '' ? {} : { [key]: value }) as {
     readonly [P in K]?: Exclude<V, undefined | '' | 0>
   }

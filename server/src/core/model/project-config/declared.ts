@@ -1,13 +1,13 @@
 /**
  * What foretell.yaml declares: facts that no other file says. All optional; durations in milliseconds, sizes in bytes.
  */
-import type { Release } from '../../catalog/release.ts'
+import type { CassandraVersion } from '../../catalog/release.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../../syntax/merge-conflict.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 
-export interface DeclaredNode {
+export interface NodeConfig {
   /** Globs of its files, relative to the folder of foretell.yaml. */
   readonly files?: readonly string[]
   readonly address?: Located<string>
@@ -22,15 +22,15 @@ export interface DeclaredNode {
   readonly datacenter?: Located<string>
   readonly rack?: Located<string>
   readonly cluster?: string
-  readonly release?: Release
+  readonly release?: CassandraVersion
   readonly wireguardTools?: string
   readonly span?: Span
 }
 
-export interface DeclaredDatacenter {
+export interface DatacenterConfig {
   readonly role?: 'operational' | 'analytics' | 'search'
   readonly state?: 'new' | 'joining'
-  readonly release?: Release
+  readonly release?: CassandraVersion
   /** On the disks of one node. */
   readonly loadBytes?: number
   /** What one node serves. */
@@ -42,7 +42,7 @@ export interface DeclaredDatacenter {
   readonly span: Span
 }
 
-export interface DeclaredWorkload {
+export interface WorkloadConfig {
   readonly keyspace: string
   readonly read?: string
   readonly write?: string
@@ -57,13 +57,13 @@ export interface DeclaredWorkload {
   readonly meanWriteBytes?: number
   readonly span: Span
   /** Where the value of each key stands (`read`, `clients` …), and each item of a list (`clients[0]`). */
-  readonly places: ReadonlyMap<string, Span>
+  readonly spans: ReadonlyMap<string, Span>
 }
 
-export interface DeclaredLink {
+export interface LinkConfig {
   readonly between: readonly [string, string]
   /** Where the two are named. */
-  readonly ends: readonly [Span, Span]
+  readonly nameSpans: readonly [Span, Span]
   readonly roundTripMillis?: number
   readonly rateBitsPerSecond?: number
   readonly mtu?: number
@@ -71,15 +71,15 @@ export interface DeclaredLink {
 }
 
 /** A file that foretell.yaml names. */
-export interface DeclaredFile {
-  readonly use: 'tokens' | 'baseline'
+export interface ReferencedFile {
+  readonly purpose: 'tokens' | 'baseline'
   /** In the workspace. */
   readonly path: string
   /** Where it is named. */
   readonly span: Span
 }
 
-export interface DeclaredSuppression {
+export interface SuppressionConfig {
   readonly rule: string
   readonly entity?: string
   readonly until?: string
@@ -88,37 +88,37 @@ export interface DeclaredSuppression {
 }
 
 /** YAML that declares something which is not accepted. */
-export interface DeclarationProblem {
+export interface ConfigSchemaProblem {
   /** `unknown-key:datacenters` says which key is meant, it seems. */
   readonly kind: 'foretell' | 'value' | 'unknown-key' | `unknown-key:${string}`
   /** In words, without the full stop. */
   readonly detail: string
   readonly span: Span
   /** What is meant instead of the text there, it seems. */
-  readonly instead?: string
+  readonly replacement?: string
   /** The key that it concerns, dotted and without the numbers of entries. */
   readonly setting?: string
 }
 
-export type DeclaredProblem = DeclarationProblem | YamlProblem | MergeConflict
+export type ProjectConfigProblem = ConfigSchemaProblem | YamlProblem | MergeConflict
 
 /** foretell.yaml as read; `problems` are its own findings (`syntax/foretell-unreadable`). */
-export interface Declared {
+export interface ProjectConfig {
   readonly file: SourceFile | undefined
-  readonly release?: Release
-  readonly upgradeTo?: Release
+  readonly release?: CassandraVersion
+  readonly upgradeTo?: CassandraVersion
   readonly java?: number
   readonly wireguardTools?: string
-  readonly clusters: ReadonlyMap<string, { readonly release?: Release; readonly span: Span }>
-  readonly datacenters: ReadonlyMap<string, DeclaredDatacenter>
-  readonly nodes: ReadonlyMap<string, DeclaredNode>
+  readonly clusters: ReadonlyMap<string, { readonly release?: CassandraVersion; readonly span: Span }>
+  readonly datacenters: ReadonlyMap<string, DatacenterConfig>
+  readonly nodes: ReadonlyMap<string, NodeConfig>
   readonly layout: readonly string[]
   readonly exclude: readonly string[]
   readonly underlayMtu?: Located<number>
   /** Inside a datacenter. */
   readonly localRoundTripMillis?: number
-  readonly links: readonly DeclaredLink[]
-  readonly workloads: readonly DeclaredWorkload[]
+  readonly links: readonly LinkConfig[]
+  readonly workloads: readonly WorkloadConfig[]
   readonly longestOutageMillis?: Located<number>
   readonly repairIntervalMillis?: Located<number>
   readonly repairWindows: ReadonlyMap<string, Located<string>>
@@ -129,7 +129,7 @@ export interface Declared {
   readonly assertions: readonly Located<string>[]
   /** Rule id → `off` or a severity. */
   readonly rules: ReadonlyMap<string, Located<string>>
-  readonly suppress: readonly DeclaredSuppression[]
-  readonly files: readonly DeclaredFile[]
-  readonly problems: readonly DeclaredProblem[]
+  readonly suppress: readonly SuppressionConfig[]
+  readonly files: readonly ReferencedFile[]
+  readonly problems: readonly ProjectConfigProblem[]
 }

@@ -1,6 +1,6 @@
 /** How foretell.yaml writes durations, sizes and rates. Each reader answers undefined for what it does not accept. */
 
-const durationMillis: Readonly<Record<string, number>> = {
+const millisPerUnit: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1e3,
   m: 6e4,
@@ -9,7 +9,7 @@ const durationMillis: Readonly<Record<string, number>> = {
   d: 864e5,
   w: 6048e5,
 }
-const sizeBytes: Readonly<Record<string, number>> = {
+const bytesPerUnit: Readonly<Record<string, number>> = {
   B: 1,
   KB: 1e3,
   kB: 1e3,
@@ -21,7 +21,7 @@ const sizeBytes: Readonly<Record<string, number>> = {
   GiB: 2 ** 30,
   TiB: 2 ** 40,
 }
-const rateBits: Readonly<Record<string, number>> = {
+const bitsPerSecondPerUnit: Readonly<Record<string, number>> = {
   'bit/s': 1,
   'kbit/s': 1e3,
   'Kbit/s': 1e3,
@@ -42,23 +42,23 @@ export const sizePattern = /^\d+(?:\.\d+)? ?(?:B|[kK]B|MB|GB|TB|KiB|MiB|GiB|TiB)
 export const ratePattern = /^\d+(?:\.\d+)? ?(?:[kKMG]?bit\/s|[kKMG]?B\/s|[KMG]iB\/s)$/
 export const datePattern = /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/
 
-function quantity(text: string, units: Readonly<Record<string, number>>): number | undefined {
+function parseQuantity(text: string, units: Readonly<Record<string, number>>): number | undefined {
   const match = /^(\d+(?:\.\d+)?) ?([A-Za-z]+(?:\/s)?)$/.exec(text)
-  const unit = match ? units[match[2]!] : undefined
-  return match && unit !== undefined ? Number(match[1]) * unit : undefined
+  const multiplier = match ? units[match[2]!] : undefined
+  return match && multiplier !== undefined ? Number(match[1]) * multiplier : undefined
 }
 
 /** `80ms`, `6h`, `7d` → milliseconds. */
-export function readDurationMillis(text: string): number | undefined {
-  return quantity(text, durationMillis)
+export function parseConfigDuration(text: string): number | undefined {
+  return parseQuantity(text, millisPerUnit)
 }
 
 /** `64GiB`, `512 MB` → bytes. */
-export function readSizeBytes(text: string): number | undefined {
-  return quantity(text, sizeBytes)
+export function parseConfigSize(text: string): number | undefined {
+  return parseQuantity(text, bytesPerUnit)
 }
 
 /** `1Gbit/s`, `125MB/s` → bits per second. */
-export function readRateBits(text: string): number | undefined {
-  return quantity(text, rateBits)
+export function parseConfigRate(text: string): number | undefined {
+  return parseQuantity(text, bitsPerSecondPerUnit)
 }

@@ -3,27 +3,27 @@
  * the same, so that one mistyped key does not undo a file.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { type Span, spanOf, textAt } from '../../source/span.ts'
-import { nearestName } from '../../strings/nearest-name.ts'
+import { memoize } from '../../cache/memo.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import { findClosestName } from '../../strings/nearest-name.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import { parseAssertion, type UnreadablePromise } from './assertion.ts'
-import type { Declared, DeclaredProblem } from './declared.ts'
-import { declaredOf } from './declared-values.ts'
-import { type ForetellYaml, foretellYaml } from './foretell-yaml-schema.ts'
+import { type InvalidAssertion, parseAssertion } from './assertion.ts'
+import type { ProjectConfig, ProjectConfigProblem } from './declared.ts'
+import { buildProjectConfig } from './declared-values.ts'
+import { type ForetellYaml, foretellYamlSchema } from './foretell-yaml-schema.ts'
 
-type Path = readonly PropertyKey[]
-type Plain = string | number | boolean | null | Plain[] | { [key: string]: Plain }
+type YamlPath = readonly PropertyKey[]
+type PlainValue = string | number | boolean | null | PlainValue[] | { [key: string]: PlainValue }
 
 /** Where each value stands, by its path. */
-interface Places {
+interface SpanIndex {
   readonly keys: Map<string, Span>
   readonly values: Map<string, Span>
 }
 
 /** What is declared when there is no foretell.yaml. */
-export function nothingDeclared(): Declared {
+export function createEmptyProjectConfig(): ProjectConfig {
   return {
     file: undefined,
     clusters: new Map(),
@@ -43,61 +43,66 @@ export function nothingDeclared(): Declared {
 }
 
 /** What a foretell.yaml declares. Total: an unreadable file declares nothing but its problems. */
-export function readForetellYaml(parsed: ParsedForetellYaml): Declared {
-  const problems: DeclaredProblem[] = [...parsed.problems]
-  const places: Places = { keys: new Map(), values: new Map() }
-  const whole = spanOf(parsed.file, 0, Math.min(parsed.file.text.length, 1))
-  const plain = parsed.root ? plainOf(parsed.root, [], places, problems) : {}
-  const { accepted, asWritten } = acceptedPart(plain, places, whole, problems)
-  const valueAt = (...path: Path): Span => places.values.get(pathKey(asWritten(path))) ?? whole
-  const keyAt = (...path: Path): Span => places.keys.get(pathKey(asWritten(path))) ?? valueAt(...path)
-  const declared = declaredOf(accepted, { file: parsed.file, valueAt, keyAt })
-  for (const assertion of declared.assertions) {
-    const read = parseAssertion(assertion)
-    if (read.kind === 'unreadable')
+export function readForetellYaml(parsed: ParsedForetellYaml): ProjectConfig {
+  const problems: ProjectConfigProblem[] = [...parsed.problems]
+  const spans: SpanIndex = { keys: new Map(), values: new Map() }
+  const fileSpan = createSpan(parsed.file, 0, Math.min(parsed.file.text.length, 1))
+  const plain = parsed.root ? toPlainValue(parsed.root, [], spans, problems) : {}
+  const { accepted, toSourcePath } = extractValidPart(plain, spans, fileSpan, problems)
+  const getValueSpan = (...path: YamlPath): Span => spans.values.get(toPathKey(toSourcePath(path))) ?? fileSpan
+  const getKeySpan = (...path: YamlPath): Span => spans.keys.get(toPathKey(toSourcePath(path))) ?? getValueSpan(...path)
+  const config = buildProjectConfig(accepted, { file: parsed.file, getValueSpan, getKeySpan })
+  for (const assertion of config.assertions) {
+    const result = parseAssertion(assertion)
+    if (result.kind === 'unreadable')
       problems.push({
         kind: 'value',
-        detail: sayUnreadable(read),
-        span: read.at,
-        ...(read.instead === undefined ? {} : { instead: read.instead }),
+        detail: describeInvalidAssertion(result),
+        span: result.span,
+        ...(result.replacement === undefined ? {} : { replacement: result.replacement }),
         setting: 'assertions',
       })
   }
   problems.sort((a, b) => a.span.start - b.span.start)
-  return { ...declared, problems }
+  return { ...config, problems }
 }
 
-function sayUnreadable({ at, expected, instead }: UnreadablePromise): string {
-  const unread = 'This promise cannot be read and is not checked'
+function describeInvalidAssertion({ span, expected, replacement }: InvalidAssertion): string {
+  const prefix = 'This promise cannot be read and is not checked'
   // More than one word is no correction of what stands there, but an addition to it.
-  if (instead === undefined || instead.includes(' ')) return `${unread}: expected ${expected}`
-  return `${unread}: "${textAt(at)}" is meant to be ${instead}, it seems`
+  if (replacement === undefined || replacement.includes(' ')) return `${prefix}: expected ${expected}`
+  return `${prefix}: "${getSpanText(span)}" is meant to be ${replacement}, it seems`
 }
 
 /** Without the numbers of list entries: entries move. */
-const dotted = (path: Path) => path.filter(part => typeof part === 'string').join('.')
+const toDottedKey = (path: YamlPath) => path.filter(part => typeof part === 'string').join('.')
 
-const pathKey = (path: Path) => path.map(String).join('\u0000')
+const toPathKey = (path: YamlPath) => path.map(String).join('\u0000')
 
 /** YAML 1.2 values; a number whose text says more than its value (`5.0`, `4.10`) stays text. */
-function plainOf(node: YamlNode | undefined, path: Path, places: Places, problems: DeclaredProblem[]): Plain {
+function toPlainValue(
+  node: YamlNode | undefined,
+  path: YamlPath,
+  spans: SpanIndex,
+  problems: ProjectConfigProblem[],
+): PlainValue {
   if (!node) return null
-  places.values.set(pathKey(path), node.span)
-  if (node.kind === 'sequence') return node.items.map((item, i) => plainOf(item, [...path, i], places, problems))
+  spans.values.set(toPathKey(path), node.span)
+  if (node.kind === 'sequence') return node.items.map((item, i) => toPlainValue(item, [...path, i], spans, problems))
   if (node.kind === 'mapping') {
-    const result: { [key: string]: Plain } = Object.create(null)
+    const result: { [key: string]: PlainValue } = Object.create(null)
     for (const entry of node.entries) {
       const key = entry.key.text
-      const here = [...path, key]
+      const keyPath = [...path, key]
       if (Object.hasOwn(result, key))
         problems.push({
           kind: 'foretell',
           detail: `${key} stands here twice`,
           span: entry.key.span,
-          setting: dotted(here),
+          setting: toDottedKey(keyPath),
         })
-      places.keys.set(pathKey(here), entry.key.span)
-      result[key] = plainOf(entry.value, here, places, problems)
+      spans.keys.set(toPathKey(keyPath), entry.key.span)
+      result[key] = toPlainValue(entry.value, keyPath, spans, problems)
     }
     return result
   }
@@ -108,63 +113,75 @@ function plainOf(node: YamlNode | undefined, path: Path, places: Places, problem
   return /^-?\d/.test(node.text) && String(Number(node.text)) === node.text ? Number(node.text) : node.text
 }
 
-interface AcceptedPart extends Pick<Rest, 'asWritten'> {
+interface ValidatedValue extends Pick<PrunedValue, 'toSourcePath'> {
   readonly accepted: ForetellYaml
 }
 
 /** The part of a value that the schema accepts; the rest becomes problems. */
-function acceptedPart(plain: Plain, places: Places, whole: Span, problems: DeclaredProblem[]): AcceptedPart {
-  const refused = new Set<string>()
-  const refuse = (path: Path, problem: DeclaredProblem) => {
-    refused.add(pathKey(path))
+function extractValidPart(
+  plain: PlainValue,
+  spans: SpanIndex,
+  fileSpan: Span,
+  problems: ProjectConfigProblem[],
+): ValidatedValue {
+  const rejected = new Set<string>()
+  const reject = (path: YamlPath, problem: ProjectConfigProblem) => {
+    rejected.add(toPathKey(path))
     problems.push(problem)
   }
   for (let round = 0; round < 50; round++) {
-    const leftOut = new Set(refused)
-    const { value, asWritten } = without(plain, leftOut)
-    const result = foretellYaml.safeParse(value)
-    if (result.success) return { accepted: result.data, asWritten }
+    const removed = new Set(rejected)
+    const { value, toSourcePath } = prunePaths(plain, removed)
+    const result = foretellYamlSchema.safeParse(value)
+    if (result.success) return { accepted: result.data, toSourcePath }
     for (const issue of result.error.issues) {
-      const path = asWritten(issue.path)
+      const path = toSourcePath(issue.path)
       if (issue.code === 'unrecognized_keys')
-        for (const key of issue.keys) refuse([...path, key], unknownKey(path, key, places, whole))
+        for (const key of issue.keys) reject([...path, key], createUnknownKeyProblem(path, key, spans, fileSpan))
       // Said already, and its block cannot do without it.
-      else if (leftOut.has(pathKey(path))) refused.add(pathKey(path.slice(0, -1)))
-      else refuse(path, wrongValue(path, issue, places, whole))
+      else if (removed.has(toPathKey(path))) rejected.add(toPathKey(path.slice(0, -1)))
+      else reject(path, createInvalidValueProblem(path, issue, spans, fileSpan))
     }
   }
-  return { accepted: {}, asWritten: path => path }
+  return { accepted: {}, toSourcePath: path => path }
 }
 
-interface Issue {
+interface SchemaIssue {
   readonly message: string
   readonly values?: unknown
 }
 
-function unknownKey(path: Path, key: string, places: Places, whole: Span): DeclaredProblem {
-  const here = [...path, key]
-  const suggestion = nearestName(key, knownKeys(path))
+function createUnknownKeyProblem(path: YamlPath, key: string, spans: SpanIndex, fileSpan: Span): ProjectConfigProblem {
+  const keyPath = [...path, key]
+  const suggestion = findClosestName(key, listAllowedKeys(path))
   return {
     kind: suggestion ? `unknown-key:${suggestion}` : 'unknown-key',
-    detail: `${key} is no key of ${nameOf(path)}${suggestion ? `; ${suggestion} is meant, it seems` : ''}`,
-    span: places.keys.get(pathKey(here)) ?? whole,
-    setting: dotted(here),
+    detail: `${key} is no key of ${formatPath(path)}${suggestion ? `; ${suggestion} is meant, it seems` : ''}`,
+    span: spans.keys.get(toPathKey(keyPath)) ?? fileSpan,
+    setting: toDottedKey(keyPath),
   }
 }
 
-function wrongValue(path: Path, issue: Issue, places: Places, whole: Span): DeclaredProblem {
-  const present = places.values.get(pathKey(path))
+function createInvalidValueProblem(
+  path: YamlPath,
+  issue: SchemaIssue,
+  spans: SpanIndex,
+  fileSpan: Span,
+): ProjectConfigProblem {
+  const valueSpan = spans.values.get(toPathKey(path))
   return {
     kind: 'value',
-    detail: present ? `${nameOf(path)} takes ${issue.message}${wordsAt(present)}` : `${nameOf(path)} is missing`,
-    span: present ?? places.keys.get(pathKey(path)) ?? placeAbove(path, places) ?? whole,
-    ...wordMeant(present, issue),
-    setting: dotted(path),
+    detail: valueSpan
+      ? `${formatPath(path)} takes ${issue.message}${describeActualValue(valueSpan)}`
+      : `${formatPath(path)} is missing`,
+    span: valueSpan ?? spans.keys.get(toPathKey(path)) ?? findAncestorSpan(path, spans) ?? fileSpan,
+    ...suggestValue(valueSpan, issue),
+    setting: toDottedKey(path),
   }
 }
 
 /** `workloads[0].read` */
-function nameOf(path: Path): string {
+function formatPath(path: YamlPath): string {
   return (
     path.map((step, i) => (typeof step === 'number' ? `[${step}]` : `${i > 0 ? '.' : ''}${String(step)}`)).join('') ||
     'foretell.yaml'
@@ -172,52 +189,52 @@ function nameOf(path: Path): string {
 }
 
 /** Of a few words that may stand there, the one that is near to what does. */
-function wordMeant(present: Span | undefined, issue: Issue) {
-  if (!present || !Array.isArray(issue.values)) return {}
-  const words = issue.values.filter(word => typeof word === 'string')
-  const instead = nearestName(textAt(present).replace(/^["']|["']$/g, ''), words)
-  return instead === undefined ? {} : { instead }
+function suggestValue(valueSpan: Span | undefined, issue: SchemaIssue) {
+  if (!valueSpan || !Array.isArray(issue.values)) return {}
+  const allowed = issue.values.filter(value => typeof value === 'string')
+  const replacement = findClosestName(getSpanText(valueSpan).replace(/^["']|["']$/g, ''), allowed)
+  return replacement === undefined ? {} : { replacement }
 }
 
-function wordsAt(span: Span): string {
-  const words = textAt(span)
-  return words.length <= 40 && !words.includes('\n') ? `, not ${words}` : ''
+function describeActualValue(span: Span): string {
+  const text = getSpanText(span)
+  return text.length <= 40 && !text.includes('\n') ? `, not ${text}` : ''
 }
 
-function placeAbove(path: Path, places: Places): Span | undefined {
+function findAncestorSpan(path: YamlPath, spans: SpanIndex): Span | undefined {
   for (let length = path.length - 1; length > 0; length--) {
-    const above = path.slice(0, length)
-    const span = places.keys.get(pathKey(above)) ?? places.values.get(pathKey(above))
+    const parent = path.slice(0, length)
+    const span = spans.keys.get(toPathKey(parent)) ?? spans.values.get(toPathKey(parent))
     if (span) return span
   }
   return undefined
 }
 
-interface Rest {
-  readonly value: Plain
+interface PrunedValue {
+  readonly value: PlainValue
   /** A path in it as the file has it: entries of a list move up where one before them is left out. */
-  asWritten(path: Path): Path
+  toSourcePath(path: YamlPath): YamlPath
 }
 
 /** Without what stands at some paths. A key with nothing after it is as good as absent, too. */
-function without(whole: Plain, leftOut: ReadonlySet<string>): Rest {
+function prunePaths(root: PlainValue, removed: ReadonlySet<string>): PrunedValue {
   const indexes = new Map<string, readonly number[]>()
-  const restOf = (value: Plain, path: Path): Plain => {
+  const prune = (value: PlainValue, path: YamlPath): PlainValue => {
     if (value === null || typeof value !== 'object') return value
-    const stays = (step: PropertyKey) => !leftOut.has(pathKey([...path, step]))
+    const isKept = (step: PropertyKey) => !removed.has(toPathKey([...path, step]))
     if (Array.isArray(value)) {
-      const kept = [...value.keys()].filter(stays)
-      indexes.set(pathKey(path), kept)
-      return kept.map(at => restOf(value[at]!, [...path, at]))
+      const kept = [...value.keys()].filter(isKept)
+      indexes.set(toPathKey(path), kept)
+      return kept.map(index => prune(value[index]!, [...path, index]))
     }
-    const kept = Object.entries(value).filter(([key, inner]) => inner !== null && stays(key))
-    return Object.fromEntries(kept.map(([key, inner]) => [key, restOf(inner, [...path, key])]))
+    const kept = Object.entries(value).filter(([key, inner]) => inner !== null && isKept(key))
+    return Object.fromEntries(kept.map(([key, inner]) => [key, prune(inner, [...path, key])]))
   }
-  const below = (above: Path, step: PropertyKey) => [
-    ...above,
-    (typeof step === 'number' ? indexes.get(pathKey(above))?.[step] : undefined) ?? step,
+  const appendSourceStep = (parent: YamlPath, step: PropertyKey) => [
+    ...parent,
+    (typeof step === 'number' ? indexes.get(toPathKey(parent))?.[step] : undefined) ?? step,
   ]
-  return { value: restOf(whole, []), asWritten: path => path.reduce<Path>(below, []) }
+  return { value: prune(root, []), toSourcePath: path => path.reduce<YamlPath>(appendSourceStep, []) }
 }
 
 interface SchemaShape {
@@ -226,15 +243,16 @@ interface SchemaShape {
 }
 
 /** The keys that the schema knows at a path. */
-function knownKeys(path: Path): string[] {
-  let at: SchemaShape | undefined = foretellYaml as unknown as SchemaShape
-  const bare = (schema: unknown): SchemaShape | undefined => {
+function listAllowedKeys(path: YamlPath): string[] {
+  let current: SchemaShape | undefined = foretellYamlSchema as unknown as SchemaShape
+  const unwrap = (schema: unknown): SchemaShape | undefined => {
     const inner = (schema as SchemaShape | undefined)?.def?.innerType
-    return inner ? bare(inner) : (schema as SchemaShape | undefined)
+    return inner ? unwrap(inner) : (schema as SchemaShape | undefined)
   }
-  for (const step of path) at = bare(at?.shape ? at.shape[String(step)] : (at?.def?.element ?? at?.def?.valueType))
-  return Object.keys(at?.shape ?? {})
+  for (const step of path)
+    current = unwrap(current?.shape ? current.shape[String(step)] : (current?.def?.element ?? current?.def?.valueType))
+  return Object.keys(current?.shape ?? {})
 }
 
 /** As `readForetellYaml`, remembered by file. */
-export const declarationsOf: (parsed: ParsedForetellYaml) => Declared = memo(readForetellYaml)
+export const getProjectConfig: (parsed: ParsedForetellYaml) => ProjectConfig = memoize(readForetellYaml)

@@ -3,192 +3,228 @@
  * reader walks it, a misspelt word is compared with what it holds, and completion can offer it.
  */
 import {
-  countUnits,
-  type Draft,
-  duration,
-  type Expectation,
-  keyword,
-  lasting,
-  level,
-  name,
-  nameUnit,
-  number,
-  operation,
-  type Place,
-  type Step,
-  unit,
-  type Word,
+  type AssertionDraft,
+  type AssertionToken,
+  acceptCount,
+  acceptDuration,
+  acceptKeyword,
+  acceptLevel,
+  acceptName,
+  acceptOperation,
+  acceptOutageDuration,
+  acceptUnit,
+  addCountedFailure,
+  addNamedFailure,
+  type GrammarState,
+  type GrammarTransition,
+  type StateDefinition,
 } from './promise-steps.ts'
 
-const useSteps: readonly Step[] = [
-  { ...keyword(['at', 'with'], 'use'), offered: [] },
-  operation,
-  level,
-  keyword(['from'], 'clients'),
-  keyword(['survives', 'survive'], 'loss'),
-  keyword(['stays', 'stay'], 'local'),
+const requestTransitions: readonly GrammarTransition[] = [
+  { ...acceptKeyword(['at', 'with'], 'use'), completions: [] },
+  acceptOperation,
+  acceptLevel,
+  acceptKeyword(['from'], 'clients'),
+  acceptKeyword(['survives', 'survive'], 'loss'),
+  acceptKeyword(['stays', 'stay'], 'local'),
 ]
 
-const lossSteps: readonly Step[] = [
-  { ...keyword(['the', 'loss', 'of', 'losing'], 'loss'), offered: [] },
-  keyword(['any'], 'number'),
-  number,
-  unit('name of a thing'),
+const failureTransitions: readonly GrammarTransition[] = [
+  { ...acceptKeyword(['the', 'loss', 'of', 'losing'], 'loss'), completions: [] },
+  acceptKeyword(['any'], 'number'),
+  acceptCount,
+  acceptUnit('name of a thing'),
 ]
 
 /** A node or a datacenter at one end of a way. */
-function endSteps(every: Place, named: Place, next: Place): readonly Step[] {
-  const unitOfEnd = (words: readonly string[], of: 'datacenter' | 'node') =>
-    keyword(words, named, draft => {
-      draft.unit = of
+function createEndpointTransitions(
+  everyState: GrammarState,
+  nameState: GrammarState,
+  next: GrammarState,
+): readonly GrammarTransition[] {
+  const endpointUnit = (keywords: readonly string[], unit: 'datacenter' | 'node') =>
+    acceptKeyword(keywords, nameState, draft => {
+      draft.unit = unit
     })
   return [
-    keyword(['every', 'each', 'any'], every),
-    unitOfEnd(['datacenter', 'dc'], 'datacenter'),
-    unitOfEnd(['node'], 'node'),
-    name('datacenter or node', next, (draft, called) =>
-      draft.ends.push({ kind: 'one', unit: undefined, name: called }),
+    acceptKeyword(['every', 'each', 'any'], everyState),
+    endpointUnit(['datacenter', 'dc'], 'datacenter'),
+    endpointUnit(['node'], 'node'),
+    acceptName('datacenter or node', next, (draft, name) =>
+      draft.endpoints.push({ kind: 'one', unit: undefined, name }),
     ),
   ]
 }
 
-const everyDatacenter = (next: Place) =>
-  keyword(['datacenter', 'datacenters', 'dc', 'dcs'], next, draft =>
-    draft.ends.push({ kind: 'every', unit: 'datacenter' }),
+const everyDatacenter = (next: GrammarState) =>
+  acceptKeyword(['datacenter', 'datacenters', 'dc', 'dcs'], next, draft =>
+    draft.endpoints.push({ kind: 'every', unit: 'datacenter' }),
   )
-const everyNode = (next: Place) =>
-  keyword(['node', 'nodes'], next, draft => draft.ends.push({ kind: 'every', unit: 'node' }))
-const endNamed = (next: Place) =>
-  name('thing of the unit', next, (draft, called) =>
-    draft.ends.push({ kind: 'one', unit: draft.unit === 'node' ? 'node' : 'datacenter', name: called }),
+const everyNode = (next: GrammarState) =>
+  acceptKeyword(['node', 'nodes'], next, draft => draft.endpoints.push({ kind: 'every', unit: 'node' }))
+const namedEndpoint = (next: GrammarState) =>
+  acceptName('thing of the unit', next, (draft, name) =>
+    draft.endpoints.push({ kind: 'one', unit: draft.unit === 'node' ? 'node' : 'datacenter', name }),
   )
 /** "every other": of what the first end is. */
-const sameAsFirst = (draft: Draft) => {
-  draft.ends.push({ kind: 'every', unit: draft.ends[0]?.unit ?? 'datacenter' })
+const addEveryOther = (draft: AssertionDraft) => {
+  draft.endpoints.push({ kind: 'every', unit: draft.endpoints[0]?.unit ?? 'datacenter' })
 }
-const withoutWords = ['without', 'despite', 'after']
+const withoutKeywords = ['without', 'despite', 'after']
 
-const someLoss = 'a number and node, rack, datacenter, tunnel or gateway, as in "any 1 rack"'
-const aLoss = '"any 1" and node, rack, datacenter, tunnel or gateway, or one of them with its name'
-const aUse = 'a consistency level, an operation, "from" and a datacenter, or "survives"'
-const aDuration = 'a duration such as 6h or 7d'
+const expectedCount = 'a number and node, rack, datacenter, tunnel or gateway, as in "any 1 rack"'
+const expectedFailure = '"any 1" and node, rack, datacenter, tunnel or gateway, or one of them with its name'
+const expectedRequest = 'a consistency level, an operation, "from" and a datacenter, or "survives"'
+const expectedDuration = 'a duration such as 6h or 7d'
 
-export const grammar: { readonly [P in Place]: Expectation } = {
+export const assertionGrammar: { readonly [P in GrammarState]: StateDefinition } = {
   promise: {
     expected: 'a keyspace and "survives", or "every datacenter reaches every other"',
-    steps: [
-      keyword(['every', 'each'], 'keyspace'),
-      keyword(['keyspace'], 'name of a keyspace'),
-      name('keyspace', 'use', (draft, called) => {
-        draft.keyspace = called
+    transitions: [
+      acceptKeyword(['every', 'each'], 'keyspace'),
+      acceptKeyword(['keyspace'], 'name of a keyspace'),
+      acceptName('keyspace', 'use', (draft, name) => {
+        draft.keyspace = name
       }),
     ],
   },
-  keyspace: { expected: '"keyspace", as in "every keyspace"', steps: [keyword(['keyspace', 'keyspaces'], 'use')] },
+  keyspace: {
+    expected: '"keyspace", as in "every keyspace"',
+    transitions: [acceptKeyword(['keyspace', 'keyspaces'], 'use')],
+  },
   'name of a keyspace': {
     expected: 'the name of a keyspace',
-    steps: [
-      name('keyspace', 'use', (draft, called) => {
-        draft.keyspace = called
+    transitions: [
+      acceptName('keyspace', 'use', (draft, name) => {
+        draft.keyspace = name
       }),
     ],
   },
-  use: { expected: aUse, steps: useSteps },
+  use: { expected: expectedRequest, transitions: requestTransitions },
   clients: {
     expected: 'the name of a datacenter',
-    steps: [
-      { ...keyword(['datacenter', 'dc'], 'clients'), offered: [] },
-      name('datacenter', 'after clients', (draft, called) => draft.from.push(called)),
+    transitions: [
+      { ...acceptKeyword(['datacenter', 'dc'], 'clients'), completions: [] },
+      acceptName('datacenter', 'after clients', (draft, name) => draft.clientDatacenters.push(name)),
     ],
   },
-  'after clients': { expected: aUse, steps: [keyword(['and', ','], 'clients'), ...useSteps] },
-  loss: { expected: aLoss, steps: lossSteps },
-  number: { expected: someLoss, steps: [number, unit('after a loss', countUnits)] },
-  unit: { expected: someLoss, steps: [unit('after a loss', countUnits)] },
-  'name of a thing': { expected: 'its name', steps: [name('thing of the unit', 'after a thing', nameUnit)] },
+  'after clients': {
+    expected: expectedRequest,
+    transitions: [acceptKeyword(['and', ','], 'clients'), ...requestTransitions],
+  },
+  loss: { expected: expectedFailure, transitions: failureTransitions },
+  number: { expected: expectedCount, transitions: [acceptCount, acceptUnit('after a loss', addCountedFailure)] },
+  unit: { expected: expectedCount, transitions: [acceptUnit('after a loss', addCountedFailure)] },
+  'name of a thing': {
+    expected: 'its name',
+    transitions: [acceptName('thing of the unit', 'after a thing', addNamedFailure)],
+  },
   'after a thing': {
     expected: '"and", "for" and a duration, or nothing more',
-    steps: [keyword(['and', ','], 'further thing'), keyword(['for'], 'duration')],
-    mayEnd: true,
+    transitions: [acceptKeyword(['and', ','], 'further thing'), acceptKeyword(['for'], 'duration')],
+    isFinal: true,
   },
-  'further thing': { expected: aLoss, steps: [...lossSteps, name('thing of the unit', 'after a thing', nameUnit)] },
+  'further thing': {
+    expected: expectedFailure,
+    transitions: [...failureTransitions, acceptName('thing of the unit', 'after a thing', addNamedFailure)],
+  },
   'after a loss': {
     expected: '"and", "for" and a duration, or nothing more',
-    steps: [keyword(['and', ','], 'loss'), keyword(['for'], 'duration')],
-    mayEnd: true,
+    transitions: [acceptKeyword(['and', ','], 'loss'), acceptKeyword(['for'], 'duration')],
+    isFinal: true,
   },
-  duration: { expected: aDuration, steps: [lasting('end')] },
+  duration: { expected: expectedDuration, transitions: [acceptOutageDuration('end')] },
   'first end': {
     expected: '"every datacenter", "every node", or the name of one',
-    steps: endSteps('every end', 'name of an end', 'reaches'),
+    transitions: createEndpointTransitions('every end', 'name of an end', 'reaches'),
   },
   'every end': {
     expected: '"every datacenter" or "every node"',
-    steps: [everyDatacenter('reaches'), everyNode('reaches')],
+    transitions: [everyDatacenter('reaches'), everyNode('reaches')],
   },
-  'name of an end': { expected: 'its name', steps: [endNamed('reaches')] },
-  reaches: { expected: '"reaches"', steps: [keyword(['reaches', 'reach'], 'second end')] },
+  'name of an end': { expected: 'its name', transitions: [namedEndpoint('reaches')] },
+  reaches: { expected: '"reaches"', transitions: [acceptKeyword(['reaches', 'reach'], 'second end')] },
   'second end': {
     expected: '"every other", or the name of a datacenter or node',
-    steps: endSteps('every other end', 'name of the second end', 'without'),
+    transitions: createEndpointTransitions('every other end', 'name of the second end', 'without'),
   },
   'every other end': {
     expected: '"every other", "every datacenter" or "every node"',
-    steps: [keyword(['other'], 'every other'), everyDatacenter('without'), everyNode('without')],
+    transitions: [acceptKeyword(['other'], 'every other'), everyDatacenter('without'), everyNode('without')],
   },
   'every other': {
     expected: '"without" and what is lost, or nothing more',
-    steps: [everyDatacenter('without'), everyNode('without'), keyword(withoutWords, 'loss', sameAsFirst)],
-    mayEnd: true,
+    transitions: [
+      everyDatacenter('without'),
+      everyNode('without'),
+      acceptKeyword(withoutKeywords, 'loss', addEveryOther),
+    ],
+    isFinal: true,
   },
-  'name of the second end': { expected: 'its name', steps: [endNamed('without')] },
+  'name of the second end': { expected: 'its name', transitions: [namedEndpoint('without')] },
   without: {
     expected: '"without" and what is lost, or nothing more',
-    steps: [keyword(withoutWords, 'loss')],
-    mayEnd: true,
+    transitions: [acceptKeyword(withoutKeywords, 'loss')],
+    isFinal: true,
   },
-  local: { expected: '"local"', steps: [keyword(['local'], 'end')] },
-  hints: { expected: '"hints of"', steps: [keyword(['hints'], 'hints of')] },
-  'hints of': { expected: '"of", as in "hints of a 2h loss"', steps: [keyword(['of'], 'length of a loss')] },
+  local: { expected: '"local"', transitions: [acceptKeyword(['local'], 'end')] },
+  hints: { expected: '"hints of"', transitions: [acceptKeyword(['hints'], 'hints of')] },
+  'hints of': {
+    expected: '"of", as in "hints of a 2h loss"',
+    transitions: [acceptKeyword(['of'], 'length of a loss')],
+  },
   'length of a loss': {
-    expected: aDuration,
-    steps: [{ ...keyword(['a', 'an'], 'length of a loss'), offered: [] }, lasting('a loss')],
-  },
-  'a loss': { expected: '"loss of"', steps: [keyword(['loss', 'outage'], 'what is lost')] },
-  'what is lost': {
-    expected: '"of" and the name of a datacenter, or a node or rack with its name',
-    steps: [
-      keyword(['of'], 'what is lost'),
-      unit('name of what is lost'),
-      name('datacenter', 'delivered', (draft, called) => draft.named.push({ unit: 'datacenter', name: called })),
+    expected: expectedDuration,
+    transitions: [
+      { ...acceptKeyword(['a', 'an'], 'length of a loss'), completions: [] },
+      acceptOutageDuration('a loss'),
     ],
   },
-  'name of what is lost': { expected: 'its name', steps: [name('thing of the unit', 'delivered', nameUnit)] },
+  'a loss': { expected: '"loss of"', transitions: [acceptKeyword(['loss', 'outage'], 'what is lost')] },
+  'what is lost': {
+    expected: '"of" and the name of a datacenter, or a node or rack with its name',
+    transitions: [
+      acceptKeyword(['of'], 'what is lost'),
+      acceptUnit('name of what is lost'),
+      acceptName('datacenter', 'delivered', (draft, name) => draft.named.push({ unit: 'datacenter', name })),
+    ],
+  },
+  'name of what is lost': {
+    expected: 'its name',
+    transitions: [acceptName('thing of the unit', 'delivered', addNamedFailure)],
+  },
   delivered: {
     expected: '"are delivered within"',
-    steps: [{ ...keyword(['are', 'is'], 'delivered'), offered: ['are'] }, keyword(['delivered'], 'within')],
+    transitions: [
+      { ...acceptKeyword(['are', 'is'], 'delivered'), completions: ['are'] },
+      acceptKeyword(['delivered'], 'within'),
+    ],
   },
   rebuilt: {
     expected: 'the name of a datacenter',
-    steps: [
-      { ...keyword(['datacenter', 'dc'], 'rebuilt'), offered: [] },
-      name('datacenter', 'rebuilds', (draft, called) => draft.named.push({ unit: 'datacenter', name: called })),
+    transitions: [
+      { ...acceptKeyword(['datacenter', 'dc'], 'rebuilt'), completions: [] },
+      acceptName('datacenter', 'rebuilds', (draft, name) => draft.named.push({ unit: 'datacenter', name })),
     ],
   },
-  rebuilds: { expected: '"rebuilds"', steps: [keyword(['rebuilds'], 'within')] },
-  within: { expected: '"within"', steps: [keyword(['within', 'in'], 'time')] },
+  rebuilds: { expected: '"rebuilds"', transitions: [acceptKeyword(['rebuilds'], 'within')] },
+  within: { expected: '"within"', transitions: [acceptKeyword(['within', 'in'], 'time')] },
   time: {
-    expected: aDuration,
-    steps: [
-      duration('end', (draft, millis) => {
+    expected: expectedDuration,
+    transitions: [
+      acceptDuration('end', (draft, millis) => {
         draft.withinMillis = millis
       }),
     ],
   },
-  end: { expected: 'nothing more', steps: [], mayEnd: true },
+  end: { expected: 'nothing more', transitions: [], isFinal: true },
 }
 
 /** The step that takes a word at a place; what it says is in the draft then. */
-export function stepFor(place: Place, draft: Draft, word: Word): Step | undefined {
-  return grammar[place].steps.find(step => step.take(draft, word))
+export function applyTransition(
+  state: GrammarState,
+  draft: AssertionDraft,
+  token: AssertionToken,
+): GrammarTransition | undefined {
+  return assertionGrammar[state].transitions.find(transition => transition.accept(draft, token))
 }

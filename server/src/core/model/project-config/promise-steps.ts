@@ -6,23 +6,23 @@ import {
   type Operation,
 } from '../../analysis/requests/consistency-level.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
-import { readDurationMillis } from './foretell-yaml-values.ts'
+import { parseConfigDuration } from './foretell-yaml-values.ts'
 
 export type AssertedUnit = 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'
-export type PromisedOperation = Exclude<Operation, 'truncate'>
+export type AssertedOperation = Exclude<Operation, 'truncate'>
 
 /** What is lost: any so many of each kind, and the named ones, all at once. */
-export interface AssertedLoss {
-  readonly any: readonly { readonly number: number; readonly unit: AssertedUnit }[]
+export interface AssertedFailure {
+  readonly any: readonly { readonly count: number; readonly unit: AssertedUnit }[]
   readonly named: readonly { readonly unit: AssertedUnit; readonly name: Located<string> }[]
 }
 
 /** A datacenter or a node; `every`: each of them. `unit` undefined: whichever has that name. */
-export type AssertedEnd =
+export type AssertedEndpoint =
   | { readonly kind: 'every'; readonly unit: 'datacenter' | 'node' }
   | { readonly kind: 'one'; readonly unit: 'datacenter' | 'node' | undefined; readonly name: Located<string> }
 
-export interface Word {
+export interface AssertionToken {
   readonly text: string
   readonly lower: string
   readonly quoted: boolean
@@ -30,36 +30,36 @@ export interface Word {
 }
 
 /** A promise while it is read. */
-export interface Draft {
+export interface AssertionDraft {
   keyspace: Located<string> | undefined
-  operation: Located<PromisedOperation> | undefined
+  operation: Located<AssertedOperation> | undefined
   level: Located<ConsistencyLevel> | undefined
-  readonly from: Located<string>[]
-  readonly ends: AssertedEnd[]
-  readonly any: AssertedLoss['any'][number][]
-  readonly named: AssertedLoss['named'][number][]
-  forMillis: Located<number> | undefined
+  readonly clientDatacenters: Located<string>[]
+  readonly endpoints: AssertedEndpoint[]
+  readonly any: AssertedFailure['any'][number][]
+  readonly named: AssertedFailure['named'][number][]
+  outageMillis: Located<number> | undefined
   withinMillis: Located<number> | undefined
   /** Of the loss that is being read. */
-  number: number
+  count: number
   unit: AssertedUnit | undefined
 }
 
-export const emptyDraft = (): Draft => ({
+export const createAssertionDraft = (): AssertionDraft => ({
   keyspace: undefined,
   operation: undefined,
   level: undefined,
-  from: [],
-  ends: [],
+  clientDatacenters: [],
+  endpoints: [],
   any: [],
   named: [],
-  forMillis: undefined,
+  outageMillis: undefined,
   withinMillis: undefined,
-  number: 1,
+  count: 1,
   unit: undefined,
 })
 
-export type Place =
+export type GrammarState =
   | 'promise'
   | 'keyspace'
   | 'name of a keyspace'
@@ -97,27 +97,27 @@ export type Place =
   | 'time'
   | 'end'
 
-export interface Step {
+export interface GrammarTransition {
   /** Keywords that it takes; none for a step that takes names, numbers or durations. */
-  readonly words: readonly string[]
+  readonly keywords: readonly string[]
   /** Those of them that are offered to whoever writes; others say the same. */
-  readonly offered: readonly string[]
+  readonly completions: readonly string[]
   /** What it takes instead of keywords. */
-  readonly takes?: 'keyspace' | 'datacenter' | 'datacenter or node' | 'thing of the unit' | 'number' | 'duration'
-  readonly next: Place
+  readonly valueKind?: 'keyspace' | 'datacenter' | 'datacenter or node' | 'thing of the unit' | 'number' | 'duration'
+  readonly next: GrammarState
   /** Enters what the word says; false: the word does not belong here. */
-  readonly take: (draft: Draft, word: Word) => boolean
+  readonly accept: (draft: AssertionDraft, token: AssertionToken) => boolean
 }
 
-export interface Expectation {
+export interface StateDefinition {
   /** In words, for a sentence that begins with "expected". */
   readonly expected: string
-  readonly steps: readonly Step[]
+  readonly transitions: readonly GrammarTransition[]
   /** The promise may be over here. */
-  readonly mayEnd?: true
+  readonly isFinal?: true
 }
 
-const units: Readonly<Record<string, AssertedUnit>> = {
+const unitWords: Readonly<Record<string, AssertedUnit>> = {
   node: 'node',
   nodes: 'node',
   rack: 'rack',
@@ -131,7 +131,7 @@ const units: Readonly<Record<string, AssertedUnit>> = {
   gateway: 'gateway',
   gateways: 'gateway',
 }
-const operationWords: Readonly<Record<string, PromisedOperation>> = {
+const operationWords: Readonly<Record<string, AssertedOperation>> = {
   read: 'read',
   reads: 'read',
   write: 'write',
@@ -147,121 +147,131 @@ const operationWords: Readonly<Record<string, PromisedOperation>> = {
 }
 const numberWords: Readonly<Record<string, number>> = { one: 1, two: 2, three: 3, four: 4, five: 5, a: 1, single: 1 }
 /** Words that are never a bare name: in quotes they are. */
-const keywords = new Set(['survives', 'survive', 'reaches', 'reach', 'from', 'any', 'and', ',', 'without', 'for'])
+const reservedWords = new Set(['survives', 'survive', 'reaches', 'reach', 'from', 'any', 'and', ',', 'without', 'for'])
 
-const isKeyword = ({ quoted, lower }: Word) => !quoted && keywords.has(lower)
-const valueIn = <V>(words: Readonly<Record<string, V>>, { quoted, lower }: Word): V | undefined =>
-  !quoted && Object.hasOwn(words, lower) ? words[lower] : undefined
+const isReserved = ({ quoted, lower }: AssertionToken) => !quoted && reservedWords.has(lower)
+const lookUpWord = <V>(table: Readonly<Record<string, V>>, { quoted, lower }: AssertionToken): V | undefined =>
+  !quoted && Object.hasOwn(table, lower) ? table[lower] : undefined
 
 /** The first word is the one that is offered. */
-export function keyword(words: readonly string[], next: Place, also: (draft: Draft) => void = () => undefined): Step {
+export function acceptKeyword(
+  keywords: readonly string[],
+  next: GrammarState,
+  onAccept: (draft: AssertionDraft) => void = () => undefined,
+): GrammarTransition {
   return {
-    words,
-    offered: words.slice(0, 1),
+    keywords,
+    completions: keywords.slice(0, 1),
     next,
-    take: (draft, word) => {
-      if (word.quoted || !words.includes(word.lower)) return false
-      also(draft)
+    accept: (draft, token) => {
+      if (token.quoted || !keywords.includes(token.lower)) return false
+      onAccept(draft)
       return true
     },
   }
 }
 
 /** A name as it is; in quotes where it is a keyword. */
-export function name(
-  takes: Exclude<Step['takes'], undefined | 'number' | 'duration'>,
-  next: Place,
-  enter: (draft: Draft, name: Located<string>) => void,
-): Step {
+export function acceptName(
+  valueKind: Exclude<GrammarTransition['valueKind'], undefined | 'number' | 'duration'>,
+  next: GrammarState,
+  onAccept: (draft: AssertionDraft, name: Located<string>) => void,
+): GrammarTransition {
   return {
-    words: [],
-    offered: [],
-    takes,
+    keywords: [],
+    completions: [],
+    valueKind,
     next,
-    take: (draft, word) => {
-      if (isKeyword(word)) return false
-      enter(draft, located(word.text, word.span))
+    accept: (draft, token) => {
+      if (isReserved(token)) return false
+      onAccept(draft, located(token.text, token.span))
       return true
     },
   }
 }
 
 /** The unit of a loss; behind it may stand a name. */
-export function unit(next: Place, also: (draft: Draft) => void = () => undefined): Step {
+export function acceptUnit(
+  next: GrammarState,
+  onAccept: (draft: AssertionDraft) => void = () => undefined,
+): GrammarTransition {
   return {
-    words: Object.keys(units),
-    offered: ['node', 'rack', 'datacenter', 'tunnel', 'gateway'],
+    keywords: Object.keys(unitWords),
+    completions: ['node', 'rack', 'datacenter', 'tunnel', 'gateway'],
     next,
-    take: (draft, word) => {
-      const found = valueIn(units, word)
-      if (found === undefined) return false
-      draft.unit = found
-      also(draft)
+    accept: (draft, token) => {
+      const value = lookUpWord(unitWords, token)
+      if (value === undefined) return false
+      draft.unit = value
+      onAccept(draft)
       return true
     },
   }
 }
 
-export const number: Step = {
-  words: [],
-  offered: [],
-  takes: 'number',
+export const acceptCount: GrammarTransition = {
+  keywords: [],
+  completions: [],
+  valueKind: 'number',
   next: 'unit',
-  take: (draft, word) => {
-    const found = /^[1-9]\d{0,3}$/.test(word.text) ? Number(word.text) : valueIn(numberWords, word)
-    if (found === undefined) return false
-    draft.number = found
+  accept: (draft, token) => {
+    const value = /^[1-9]\d{0,3}$/.test(token.text) ? Number(token.text) : lookUpWord(numberWords, token)
+    if (value === undefined) return false
+    draft.count = value
     return true
   },
 }
 
-export const countUnits = (draft: Draft) => {
-  draft.any.push({ number: draft.number, unit: draft.unit! })
-  draft.number = 1
+export const addCountedFailure = (draft: AssertionDraft) => {
+  draft.any.push({ count: draft.count, unit: draft.unit! })
+  draft.count = 1
 }
-export const nameUnit = (draft: Draft, called: Located<string>) => {
-  draft.named.push({ unit: draft.unit!, name: called })
+export const addNamedFailure = (draft: AssertionDraft, name: Located<string>) => {
+  draft.named.push({ unit: draft.unit!, name })
 }
 
-export const operation: Step = {
-  words: Object.keys(operationWords),
-  offered: ['read', 'write', 'lwt', 'batch', 'counter', 'scan'],
+export const acceptOperation: GrammarTransition = {
+  keywords: Object.keys(operationWords),
+  completions: ['read', 'write', 'lwt', 'batch', 'counter', 'scan'],
   next: 'use',
-  take: (draft, word) => {
-    const found = valueIn(operationWords, word)
-    if (found === undefined || draft.operation) return false
-    draft.operation = located(found, word.span)
+  accept: (draft, token) => {
+    const value = lookUpWord(operationWords, token)
+    if (value === undefined || draft.operation) return false
+    draft.operation = located(value, token.span)
     return true
   },
 }
 
-export const level: Step = {
-  words: consistencyLevels,
-  offered: consistencyLevels,
+export const acceptLevel: GrammarTransition = {
+  keywords: consistencyLevels,
+  completions: consistencyLevels,
   next: 'use',
-  take: (draft, word) => {
-    const upper = word.text.toUpperCase()
-    if (word.quoted || !isConsistencyLevel(upper) || draft.level) return false
-    draft.level = located(upper, word.span)
+  accept: (draft, token) => {
+    const upper = token.text.toUpperCase()
+    if (token.quoted || !isConsistencyLevel(upper) || draft.level) return false
+    draft.level = located(upper, token.span)
     return true
   },
 }
 
-export function duration(next: Place, enter: (draft: Draft, millis: Located<number>) => void): Step {
+export function acceptDuration(
+  next: GrammarState,
+  onAccept: (draft: AssertionDraft, millis: Located<number>) => void,
+): GrammarTransition {
   return {
-    words: [],
-    offered: [],
-    takes: 'duration',
+    keywords: [],
+    completions: [],
+    valueKind: 'duration',
     next,
-    take: (draft, word) => {
-      const millis = readDurationMillis(word.text)
+    accept: (draft, token) => {
+      const millis = parseConfigDuration(token.text)
       if (millis === undefined) return false
-      enter(draft, located(millis, word.span))
+      onAccept(draft, located(millis, token.span))
       return true
     },
   }
 }
-export const lasting = (next: Place) =>
-  duration(next, (draft, millis) => {
-    draft.forMillis = millis
+export const acceptOutageDuration = (next: GrammarState) =>
+  acceptDuration(next, (draft, millis) => {
+    draft.outageMillis = millis
   })

@@ -5,169 +5,180 @@
 
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { say, sentences } from '../../format/say.ts'
-import { list } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatList } from '../../format/words.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { declare, draftsOf, writeSetting } from '../file-drafts.ts'
-import { alterStatement, copiesOf, writeCopies } from '../keyspace-maps.ts'
-import { type NewNode, whyNotCopied, writeNodeFiles } from '../new-host-files.ts'
+import { createFileDrafts, writeProjectConfig, writeSetting } from '../file-drafts.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplication } from '../keyspace-maps.ts'
+import { type NewNode, validateReferenceNode, writeNodeFiles } from '../new-host-files.ts'
 import { nodetool } from '../operator-commands.ts'
-import type { PlanRequest, ProcedureKind, Situation, Step } from '../procedure.ts'
-import { seedsAmong, takeUpSeeds, writeSeeds } from '../seed-lists.ts'
-import { openTunnels } from './add-site.ts'
+import type { ClusterState, PlanRequest, Procedure, Step } from '../procedure.ts'
+import { buildSeedReloadActions, chooseSeeds, writeSeeds } from '../seed-lists.ts'
+import { createTunnelStep } from './add-site.ts'
 
 /** What the plan is about, once names are checked. */
-interface Aim {
+interface PlanParameters {
   readonly datacenter: string
   /** Those that are to come: of a plan that is half done, what is left of them. */
   readonly hosts: readonly NewNode[]
-  readonly like: Node
+  readonly reference: Node
   /** The datacenter that the new one is filled from. */
   readonly source: string
 }
 
-export const addDatacenter: ProcedureKind = {
+export const addDatacenter: Procedure = {
   name: 'add-datacenter',
   summary: 'add a datacenter, and fill it before clients read there',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
-  plan(request, now) {
-    const result = aimOf(request, now)
+  plan(request, state) {
+    const result = resolveParameters(request, state)
     if (!result.ok) return result
-    const aim = result.value
-    const { datacenter } = aim
+    const params = result.value
+    const { datacenter } = params
     return ok({
       title: `Add the datacenter ${datacenter}`,
-      why: sentences(
+      rationale: joinSentences(
         `${datacenter} answers reads with nothing until it is filled: nobody may read there,`,
         'and no level may count its copies, before the last node is done.',
       ),
       steps: [
-        ...(now.cluster.mesh ? [openTunnels(now, datacenter, aim)] : []),
-        startNodes(aim),
-        nameInKeyspaces(aim),
-        fill(aim),
-        makeOrdinary(aim),
+        ...(state.cluster.mesh ? [createTunnelStep(state, datacenter, params)] : []),
+        createStartStep(params),
+        createReplicationStep(params),
+        createRebuildStep(params),
+        createFinalStep(params),
       ],
     })
   },
 }
 
-function aimOf({ datacenter, hosts }: PlanRequest, now: Situation): Result<Aim> {
-  const { cluster } = now
+function resolveParameters({ datacenter, hosts }: PlanRequest, state: ClusterState): Result<PlanParameters> {
+  const { cluster } = state
   if (datacenter === undefined) return err('add-datacenter needs --dc NAME')
-  const there = cluster.datacenters.find(({ name }) => name === datacenter)
-  if (!there && hosts.length === 0) return err('add-datacenter needs its nodes: --new NAME=ADDRESS,RACK for each')
-  const source = fullest(cluster, datacenter)
-  const like = source === undefined ? undefined : cluster.datacenters.find(({ name }) => name === source)?.nodes[0]
-  if (source === undefined || !like) return err('no datacenter is here that the new one could be filled from')
-  const isThere = ({ name }: { readonly name: string }) => there?.nodes.some(node => node.name === name) === true
-  const coming = hosts.filter(host => !isThere(host))
-  const taken = coming.find(({ name, address }) =>
-    cluster.nodes.some(node => node.name === name || node.knownAs.includes(address)),
+  const existing = cluster.datacenters.find(({ name }) => name === datacenter)
+  if (!existing && hosts.length === 0) return err('add-datacenter needs its nodes: --new NAME=ADDRESS,RACK for each')
+  const source = findRebuildSource(cluster, datacenter)
+  const reference = source === undefined ? undefined : cluster.datacenters.find(({ name }) => name === source)?.nodes[0]
+  if (source === undefined || !reference) return err('no datacenter is here that the new one could be filled from')
+  const exists = ({ name }: { readonly name: string }) => existing?.nodes.some(node => node.name === name) === true
+  const newHosts = hosts.filter(host => !exists(host))
+  const conflicting = newHosts.find(({ name, address }) =>
+    cluster.nodes.some(node => node.name === name || node.knownAddresses.includes(address)),
   )
-  if (taken) return err(`the name or address of ${taken.name} is that of a node already`)
-  const problem = coming.length === 0 ? undefined : whyNotCopied(now, like)
+  if (conflicting) return err(`the name or address of ${conflicting.name} is that of a node already`)
+  const problem = newHosts.length === 0 ? undefined : validateReferenceNode(state, reference)
   if (problem !== undefined) return err(problem)
   return ok({
     datacenter,
     source,
-    like,
-    hosts: coming.map((host, at) => ({ ...host, datacenter, rack: host.rack ?? `r${at + 1}`, bootstraps: false })),
+    reference,
+    hosts: newHosts.map((host, index) => ({
+      ...host,
+      datacenter,
+      rack: host.rack ?? `r${index + 1}`,
+      bootstraps: false,
+    })),
   })
 }
 
 /** The datacenter that has copies of most keyspaces. */
-function fullest(cluster: Cluster, besides: string): string | undefined {
-  const heldBy = (name: string) => cluster.keyspaces.filter(each => (copiesOf(each)?.get(name) ?? 0) > 0).length
-  const names = cluster.datacenters.flatMap(({ name, nodes }) => (name !== besides && nodes.length > 0 ? [name] : []))
-  return names.sort((a, b) => heldBy(b) - heldBy(a))[0]
+function findRebuildSource(cluster: Cluster, excluded: string): string | undefined {
+  const countKeyspaces = (name: string) =>
+    cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0).length
+  const names = cluster.datacenters.flatMap(({ name, nodes }) => (name !== excluded && nodes.length > 0 ? [name] : []))
+  return names.sort((a, b) => countKeyspaces(b) - countKeyspaces(a))[0]
 }
 
-const startNodes = ({ datacenter, hosts, like }: Aim): Step => ({
-  do: `Start the nodes of ${datacenter}`,
-  promise: 'as before',
-  isPart: true,
-  holds: ({ cluster }) => [
-    { says: `the new nodes reach every other one, and are reached, on storage_port ${portOf(cluster)}` },
-    levelsThatCountAnywhere(cluster),
-    { says: `drivers name their own datacenter, so that they do not turn to ${datacenter} by themselves` },
+const createStartStep = ({ datacenter, hosts, reference }: PlanParameters): Step => ({
+  title: `Start the nodes of ${datacenter}`,
+  guarantee: 'as before',
+  isCombinable: true,
+  preconditions: ({ cluster }) => [
+    { description: `the new nodes reach every other one, and are reached, on storage_port ${getStoragePort(cluster)}` },
+    checkReadLevels(cluster),
+    { description: `drivers name their own datacenter, so that they do not turn to ${datacenter} by themselves` },
   ],
-  edit(now) {
-    const drafts = draftsOf(now)
-    const coming = hosts.filter(({ name }) => !now.cluster.nodes.some(node => node.name === name))
-    for (const host of coming) writeNodeFiles(drafts, now, like, host)
-    if (coming.length > 0) declare(drafts, now, ['datacenters', datacenter, 'state'], 'joining')
-    return drafts.texts
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    const newHosts = hosts.filter(({ name }) => !state.cluster.nodes.some(node => node.name === name))
+    for (const host of newHosts) writeNodeFiles(drafts, state, reference, host)
+    if (newHosts.length > 0) writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], 'joining')
+    return drafts.contents
   },
   actions: () => [
     {
       kind: 'do',
-      says: say`Start Cassandra on ${hosts}, one after another: wait until nodetool status shows each as UN.`,
+      instruction: msg`Start Cassandra on ${hosts}, one after another: wait until nodetool status shows each as UN.`,
     },
   ],
-  outOfOrder: sentences(
+  outOfOrder: joinSentences(
     `From 4.0 on a keyspace that names ${datacenter} before a node of it is up is refused:`,
     'Unrecognized strategy option.',
   ),
 })
 
-const portOf = ({ nodes }: Cluster) => knownValue(nodes[0]!.storagePort) ?? 7000
+const getStoragePort = ({ nodes }: Cluster) => knownValue(nodes[0]!.storagePort) ?? 7000
 
 /** Levels that count copies anywhere may be met by empty ones. */
-function levelsThatCountAnywhere({ keyspaces, declared }: Cluster) {
-  const counted = declared.workloads.filter(
+function checkReadLevels({ keyspaces, config }: Cluster) {
+  const nonLocalReads = config.workloads.filter(
     ({ keyspace, read }) =>
       read !== undefined && !read.startsWith('LOCAL_') && keyspaces.some(({ name }) => name === keyspace),
   )
-  if (counted.length === 0)
-    return { says: 'clients read at LOCAL_ONE or LOCAL_QUORUM, which count no copy of another datacenter' }
+  if (nonLocalReads.length === 0)
+    return { description: 'clients read at LOCAL_ONE or LOCAL_QUORUM, which count no copy of another datacenter' }
   return {
-    says: sentences(
-      say`reads at ${[...new Set(counted.map(({ read }) => read!))]} may be answered by empty copies`,
+    description: joinSentences(
+      msg`reads at ${[...new Set(nonLocalReads.map(({ read }) => read!))]} may be answered by empty copies`,
       'once keyspaces name the datacenter: read at LOCAL_QUORUM until it is filled',
     ),
-    holds: false,
+    isMet: false,
   }
 }
 
 /** Keyspaces that get copies there, and how many: as many as where most are. */
-function wantedCopies({ cluster }: Situation, datacenter: string): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
-  const size = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes.length ?? 0
+function computeNewReplication(
+  { cluster }: ClusterState,
+  datacenter: string,
+): ReadonlyMap<Keyspace, ReadonlyMap<string, number>> {
+  const nodeCount = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes.length ?? 0
   return new Map(
     cluster.keyspaces.flatMap(keyspace => {
-      const copies = copiesOf(keyspace)
-      if (!copies || copies.size === 0 || (copies.get(datacenter) ?? 0) > 0) return []
-      const most = Math.max(...copies.values())
-      return [[keyspace, new Map([...copies, [datacenter, size === 0 ? most : Math.min(size, most)]])] as const]
+      const factors = findRfByDatacenter(keyspace)
+      if (!factors || factors.size === 0 || (factors.get(datacenter) ?? 0) > 0) return []
+      const maxRf = Math.max(...factors.values())
+      return [
+        [keyspace, new Map([...factors, [datacenter, nodeCount === 0 ? maxRf : Math.min(nodeCount, maxRf)]])] as const,
+      ]
     }),
   )
 }
 
-const nameInKeyspaces = ({ datacenter }: Aim): Step => ({
-  do: `Keep copies in ${datacenter}`,
-  promise: 'any one node',
-  holds: () => [
-    { says: `every node of ${datacenter} is up: UN in the first column`, ask: nodetool.status },
-    { says: 'all nodes agree on one schema version', ask: nodetool.describeCluster },
+const createReplicationStep = ({ datacenter }: PlanParameters): Step => ({
+  title: `Keep copies in ${datacenter}`,
+  guarantee: 'any one node',
+  preconditions: () => [
+    { description: `every node of ${datacenter} is up: UN in the first column`, verifyWith: nodetool.status },
+    { description: 'all nodes agree on one schema version', verifyWith: nodetool.describeCluster },
   ],
-  edit(now) {
-    const drafts = draftsOf(now)
-    writeCopies(drafts, now, wantedCopies(now, datacenter))
-    return drafts.texts
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    writeReplication(drafts, state, computeNewReplication(state, datacenter))
+    return drafts.contents
   },
   actions({ cluster }) {
-    const named = cluster.keyspaces.filter(keyspace => (copiesOf(keyspace)?.get(datacenter) ?? 0) > 0)
-    const missing = replicatedSystemKeyspaces.filter(name => !named.some(keyspace => keyspace.name === name))
+    const replicated = cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(datacenter) ?? 0) > 0)
+    const missing = replicatedSystemKeyspaces.filter(name => !replicated.some(keyspace => keyspace.name === name))
     return [
-      ...named.flatMap(keyspace => alterStatement(keyspace) ?? []),
+      ...replicated.flatMap(keyspace => buildAlterAction(keyspace) ?? []),
       ...(missing.length === 0
         ? []
         : [
             {
               kind: 'do' as const,
-              says: `Name ${datacenter} in ${list(missing)}, too: which map they have now, DESCRIBE KEYSPACE tells.`,
+              instruction: `Name ${datacenter} in ${formatList(missing)}, too: which map they have now, DESCRIBE KEYSPACE tells.`,
             },
           ]),
     ]
@@ -175,36 +186,38 @@ const nameInKeyspaces = ({ datacenter }: Aim): Step => ({
   outOfOrder: `nodetool rebuild copies only what a keyspace keeps in ${datacenter}: before this step, nothing.`,
 })
 
-const fill = ({ datacenter, source }: Aim): Step => ({
-  do: `Fill ${datacenter} from ${source}`,
-  promise: 'as before',
-  holds: () => [{ says: `nobody reads in ${datacenter}` }],
-  edit(now) {
-    const drafts = draftsOf(now)
-    declare(drafts, now, ['datacenters', datacenter, 'state'], undefined)
-    return drafts.texts
+const createRebuildStep = ({ datacenter, source }: PlanParameters): Step => ({
+  title: `Fill ${datacenter} from ${source}`,
+  guarantee: 'as before',
+  preconditions: () => [{ description: `nobody reads in ${datacenter}` }],
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], undefined)
+    return drafts.contents
   },
   actions: () => [
     { kind: 'run', on: `each node of ${datacenter}`, command: nodetool.rebuildFrom(source) },
     { kind: 'run', on: `each node of ${datacenter}, until no stream is left`, command: nodetool.netstats },
-    { kind: 'do', says: `Now clients may read and write in ${datacenter}.` },
+    { kind: 'do', instruction: `Now clients may read and write in ${datacenter}.` },
   ],
   outOfOrder: `Clients that read in ${datacenter} before it has ended get nothing for what was written before.`,
 })
 
-const makeOrdinary = ({ datacenter }: Aim): Step => ({
-  do: `Let ${datacenter} have seeds, and let its next nodes copy their data`,
-  promise: 'as before',
-  edit(now) {
-    const drafts = draftsOf(now)
-    const nodes = now.cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
+const createFinalStep = ({ datacenter }: PlanParameters): Step => ({
+  title: `Let ${datacenter} have seeds, and let its next nodes copy their data`,
+  guarantee: 'as before',
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    const nodes = state.cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
     writeSetting(drafts, nodes, ['auto_bootstrap'], undefined)
-    const known = new Set(nodes.flatMap(({ knownAs }) => knownAs))
-    writeSeeds(drafts, now, seeds => (seeds.some(seed => known.has(seed)) ? seeds : [...seeds, ...seedsAmong(nodes)]))
-    return drafts.texts
+    const addresses = new Set(nodes.flatMap(({ knownAddresses }) => knownAddresses))
+    writeSeeds(drafts, state, seeds =>
+      seeds.some(seed => addresses.has(seed)) ? seeds : [...seeds, ...chooseSeeds(nodes)],
+    )
+    return drafts.contents
   },
-  actions: takeUpSeeds,
-  outOfOrder: sentences(
+  actions: buildSeedReloadActions,
+  outOfOrder: joinSentences(
     `A node that joins ${datacenter} later with auto_bootstrap: false copies nothing,`,
     'and answers reads with nothing.',
   ),

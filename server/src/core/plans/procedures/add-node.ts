@@ -1,66 +1,66 @@
 /** Nodes that join a datacenter with data: one after another, each copying what will be its own. */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { say } from '../../format/say.ts'
-import { unknownNameText } from '../../help/unknown-name.ts'
+import { msg } from '../../format/say.ts'
+import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { draftsOf } from '../file-drafts.ts'
-import { type NewNode, whyNotCopied, writeNodeFiles } from '../new-host-files.ts'
+import { createFileDrafts } from '../file-drafts.ts'
+import { type NewNode, validateReferenceNode, writeNodeFiles } from '../new-host-files.ts'
 import { nodetool } from '../operator-commands.ts'
-import type { Condition, ProcedureKind, Step } from '../procedure.ts'
-import { openTunnels } from './add-site.ts'
+import type { Precondition, Procedure, Step } from '../procedure.ts'
+import { createTunnelStep } from './add-site.ts'
 
-export const addNode: ProcedureKind = {
+export const addNode: Procedure = {
   name: 'add-node',
   summary: 'add nodes to a datacenter that has data',
   usage: '--dc amsterdam --new db7=10.20.1.14,r1,198.51.100.14',
-  plan({ datacenter, hosts }, now) {
-    const { datacenters, nodes, mesh } = now.cluster
+  plan({ datacenter, hosts }, state) {
+    const { datacenters, nodes, mesh } = state.cluster
     const names = datacenters.map(({ name }) => name as string)
     const name = datacenter ?? (names.length === 1 ? names[0] : undefined)
     if (name === undefined || hosts.length === 0)
       return err('add-node needs --dc NAME, and --new NAME=ADDRESS,RACK for each node')
-    const there = datacenters.find(each => each.name === name)
-    const like = there?.nodes[0]
-    if (!there || !like) return err(unknownNameText('datacenter', name, names))
-    const rackless = hosts.find(({ rack }) => rack === undefined)
-    if (rackless) return err(`--new ${rackless.name}=${rackless.address},RACK: its rack decides what it holds`)
-    const coming = hosts.filter(host => !nodes.some(node => node.name === host.name))
-    const problem = whyNotCopied(now, like)
+    const existing = datacenters.find(candidate => candidate.name === name)
+    const reference = existing?.nodes[0]
+    if (!existing || !reference) return err(formatUnknownName('datacenter', name, names))
+    const withoutRack = hosts.find(({ rack }) => rack === undefined)
+    if (withoutRack) return err(`--new ${withoutRack.name}=${withoutRack.address},RACK: its rack decides what it holds`)
+    const newHosts = hosts.filter(host => !nodes.some(node => node.name === host.name))
+    const problem = validateReferenceNode(state, reference)
     if (problem !== undefined) return err(problem)
-    const joining = coming.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
+    const joining = newHosts.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
     return ok({
-      title: say`Add ${hosts} to ${name}`,
-      why: 'A node that joins copies the ranges that become its own. Two at once may take them from each other.',
+      title: msg`Add ${hosts} to ${name}`,
+      rationale: 'A node that joins copies the ranges that become its own. Two at once may take them from each other.',
       steps: [
-        ...(mesh ? [openTunnels(now, say`${hosts}`, { hosts: joining, like })] : []),
-        ...joining.map(host => join(host, like.name)),
-        cleanUp(name),
+        ...(mesh ? [createTunnelStep(state, msg`${hosts}`, { hosts: joining, reference })] : []),
+        ...joining.map(host => createJoinStep(host, reference.name)),
+        createCleanupStep(name),
       ],
     })
   },
 }
 
-const join = (host: NewNode, likeName: string): Step => ({
-  do: `Let ${host.name} join`,
-  promise: 'any one node',
-  isPart: true,
-  holds: ({ cluster }) => [
-    { says: 'every node is up, and none joins, leaves or moves', ask: nodetool.status },
-    { says: `${host.name} reaches every other host` },
-    evenRacks(cluster, host),
+const createJoinStep = (host: NewNode, referenceName: string): Step => ({
+  title: `Let ${host.name} join`,
+  guarantee: 'any one node',
+  isCombinable: true,
+  preconditions: ({ cluster }) => [
+    { description: 'every node is up, and none joins, leaves or moves', verifyWith: nodetool.status },
+    { description: `${host.name} reaches every other host` },
+    checkRackBalance(cluster, host),
   ],
-  edit(now) {
-    const drafts = draftsOf(now)
-    const like = now.cluster.nodes.find(({ name }) => name === likeName)
-    const isThere = now.cluster.nodes.some(({ name }) => name === host.name)
-    if (like && !isThere) writeNodeFiles(drafts, now, like, host)
-    return drafts.texts
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    const reference = state.cluster.nodes.find(({ name }) => name === referenceName)
+    const exists = state.cluster.nodes.some(({ name }) => name === host.name)
+    if (reference && !exists) writeNodeFiles(drafts, state, reference, host)
+    return drafts.contents
   },
   actions: () => [
     {
       kind: 'do',
-      says: `Start Cassandra on ${host.name}, with empty folders, and wait until nodetool status shows it as UN.`,
+      instruction: `Start Cassandra on ${host.name}, with empty folders, and wait until nodetool status shows it as UN.`,
     },
     { kind: 'run', on: `${host.name}, to see what it still copies`, command: nodetool.netstats },
   ],
@@ -68,21 +68,21 @@ const join = (host: NewNode, likeName: string): Step => ({
 })
 
 /** Racks hold a copy each: the nodes of a smaller one hold more. */
-function evenRacks({ datacenters }: Cluster, { datacenter, rack }: NewNode): Condition {
+function checkRackBalance({ datacenters }: Cluster, { datacenter, rack }: NewNode): Precondition {
   const racks = datacenters.find(({ name }) => name === datacenter)?.racks ?? []
   const sizes = new Map(racks.map(({ name, nodes }) => [name as string, nodes.length]))
-  const own = (sizes.get(rack) ?? 0) + 1
-  const others = [...sizes].flatMap(([name, size]) => (name === rack ? [] : [size]))
-  const isEven = others.every(size => Math.abs(size - own) <= 1) && sizes.has(rack)
+  const newSize = (sizes.get(rack) ?? 0) + 1
+  const otherSizes = [...sizes].flatMap(([name, size]) => (name === rack ? [] : [size]))
+  const isBalanced = otherSizes.every(size => Math.abs(size - newSize) <= 1) && sizes.has(rack)
   return {
-    says: `the racks of ${datacenter} stay even: ${own} in ${rack}, ${others.join(', ') || 'none'} in the others`,
-    holds: isEven,
+    description: `the racks of ${datacenter} stay even: ${newSize} in ${rack}, ${otherSizes.join(', ') || 'none'} in the others`,
+    isMet: isBalanced,
   }
 }
 
-const cleanUp = (datacenter: string): Step => ({
-  do: 'Free what the others no longer own',
-  promise: 'as before',
+const createCleanupStep = (datacenter: string): Step => ({
+  title: 'Free what the others no longer own',
+  guarantee: 'as before',
   actions: () => [
     { kind: 'run', on: `each node of ${datacenter} that was there, one after another`, command: nodetool.cleanup },
   ],

@@ -1,62 +1,68 @@
 /** Hosts that join the mesh: their own end first, then a block for each in the file of every other host. */
 import { err, ok } from '../../control-flow/result.ts'
 import type { Node } from '../../model/node/node.ts'
-import { draftsOf } from '../file-drafts.ts'
-import { type NewNode, whyNotCopied } from '../new-host-files.ts'
-import { fullMeshOf, tunnelCommands, writeTunnels } from '../new-tunnels.ts'
-import type { ProcedureKind, Situation, Step } from '../procedure.ts'
+import { createFileDrafts } from '../file-drafts.ts'
+import { type NewNode, validateReferenceNode } from '../new-host-files.ts'
+import { buildTunnelCommands, findFullMeshInterfaces, writeTunnels } from '../new-tunnels.ts'
+import type { ClusterState, Procedure, Step } from '../procedure.ts'
 
-export const addSite: ProcedureKind = {
+export const addSite: Procedure = {
   name: 'add-site',
   summary: 'add hosts to the mesh that run no Cassandra yet',
   usage: '--dc milan --new gw1=10.20.9.1,,203.0.113.9',
-  plan({ datacenter, hosts }, now) {
+  plan({ datacenter, hosts }, state) {
     if (datacenter === undefined || hosts.length === 0)
       return err('add-site needs --dc NAME and its hosts: --new NAME=ADDRESS,,ENDPOINT for each')
-    const like = fullMeshOf(now.cluster.mesh)?.[0]?.node
-    if (!like) return err('not every host here has a tunnel to every other: which ones a new host needs, no file tells')
-    const problem = whyNotCopied(now, like)
+    const reference = findFullMeshInterfaces(state.cluster.mesh)?.[0]?.node
+    if (!reference)
+      return err('not every host here has a tunnel to every other: which ones a new host needs, no file tells')
+    const problem = validateReferenceNode(state, reference)
     if (problem !== undefined) return err(problem)
-    const coming = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
+    const newHosts = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
     return ok({
       title: `Add ${datacenter} to the mesh`,
-      why: 'A tunnel comes up when both ends know each other; those that are there go on meanwhile.',
-      steps: [openTunnels(now, datacenter, { hosts: coming, like })],
+      rationale: 'A tunnel comes up when both ends know each other; those that are there go on meanwhile.',
+      steps: [createTunnelStep(state, datacenter, { hosts: newHosts, reference })],
     })
   },
 }
 
-interface Coming {
+interface TunnelParameters {
   readonly hosts: readonly NewNode[]
-  readonly like: Node
+  readonly reference: Node
 }
 
 /** The step by which new hosts reach all others; where the mesh has gateways, the operator writes the files. */
-export function openTunnels({ cluster }: Situation, to: string, { hosts, like }: Coming): Step {
+export function createTunnelStep(
+  { cluster }: ClusterState,
+  subject: string,
+  { hosts, reference }: TunnelParameters,
+): Step {
   const step = {
-    do: `Open tunnels to ${to}`,
-    promise: 'as before',
+    title: `Open tunnels to ${subject}`,
+    guarantee: 'as before',
     // Tunnels and nodes may come in one edit: who reaches whom, other rules tell.
-    isPart: true,
+    isCombinable: true,
     outOfOrder: 'A node that reaches some of the others only is up for these and down for the rest.',
   } as const
-  if (!fullMeshOf(cluster.mesh))
+  if (!findFullMeshInterfaces(cluster.mesh))
     return {
       ...step,
       actions: () => [
         {
           kind: 'do',
-          says: 'Not every host has a tunnel to every other here: write the new ones as your gateways need them.',
+          instruction:
+            'Not every host has a tunnel to every other here: write the new ones as your gateways need them.',
         },
       ],
     }
   return {
     ...step,
-    edit(now) {
-      const drafts = draftsOf(now)
-      writeTunnels(drafts, now, like, hosts)
-      return drafts.texts
+    edit(state) {
+      const drafts = createFileDrafts(state)
+      writeTunnels(drafts, state, reference, hosts)
+      return drafts.contents
     },
-    actions: now => (hosts.length === 0 ? [] : tunnelCommands(now, like, hosts)),
+    actions: state => (hosts.length === 0 ? [] : buildTunnelCommands(state, reference, hosts)),
   }
 }

@@ -1,112 +1,122 @@
 /** More or fewer copies of a keyspace: up one by one, each filled before the next; down at once. */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { sentences } from '../../format/say.ts'
-import { noneNamed, unknownNameText } from '../../help/unknown-name.ts'
+import { joinSentences } from '../../format/say.ts'
+import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { draftsOf } from '../file-drafts.ts'
-import { alterStatement, copiesOf, writeCopies } from '../keyspace-maps.ts'
+import { createFileDrafts } from '../file-drafts.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplication } from '../keyspace-maps.ts'
 import { nodetool } from '../operator-commands.ts'
-import type { PlanRequest, ProcedureKind, Situation, Step } from '../procedure.ts'
+import type { ClusterState, PlanRequest, Procedure, Step } from '../procedure.ts'
 
-interface Aim {
+interface PlanParameters {
   readonly keyspace: string
   readonly datacenter: string
-  readonly copies: number
+  readonly rf: number
 }
 
-export const changeFactor: ProcedureKind = {
+export const changeFactor: Procedure = {
   name: 'change-factor',
   summary: 'raise or lower the number of copies of a keyspace',
   usage: '--keyspace shop --dc amsterdam --to 5',
-  plan(request, now) {
-    const result = aimOf(request, now)
+  plan(request, state) {
+    const result = resolveParameters(request, state)
     if (!result.ok) return result
-    const { aim, from } = result.value
-    const { keyspace, datacenter, copies } = aim
-    const title = `Keep ${copies} instead of ${from} copies of ${keyspace} in ${datacenter}`
-    if (copies < from)
+    const { params, currentRf } = result.value
+    const { keyspace, datacenter, rf } = params
+    const title = `Keep ${rf} instead of ${currentRf} copies of ${keyspace} in ${datacenter}`
+    if (rf < currentRf)
       return ok({
         title,
-        why: 'What is no longer a copy stays on the disks until it is cleaned up.',
-        steps: [lower(aim)],
+        rationale: 'What is no longer a copy stays on the disks until it is cleaned up.',
+        steps: [createLowerStep(params)],
       })
-    const why = 'A new copy is empty until it is repaired. One at a time, the full ones still outvote it.'
+    const rationale = 'A new copy is empty until it is repaired. One at a time, the full ones still outvote it.'
     return ok({
       title,
-      why,
-      steps: Array.from({ length: copies - from }, (_, at) => raise({ ...aim, copies: from + at + 1 })),
+      rationale,
+      steps: Array.from({ length: rf - currentRf }, (_, index) =>
+        createRaiseStep({ ...params, rf: currentRf + index + 1 }),
+      ),
     })
   },
 }
 
-function aimOf(
+function resolveParameters(
   { keyspace, datacenter, to }: PlanRequest,
-  { cluster }: Situation,
-): Result<{ readonly aim: Aim; readonly from: number }> {
+  { cluster }: ClusterState,
+): Result<{ readonly params: PlanParameters; readonly currentRf: number }> {
   if (keyspace === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to COPIES')
-  const found = cluster.keyspaces.find(({ name }) => name === keyspace)
-  if (!found) return noneNamed('keyspace', keyspace, cluster.keyspaces)
-  const held = copiesOf(found)
-  if (!held) return err(`${keyspace} has no number of copies for each datacenter: use NetworkTopologyStrategy first`)
-  const name = datacenter ?? (held.size === 1 ? [...held.keys()][0] : undefined)
-  const from = name === undefined ? undefined : held.get(name)
-  if (name === undefined || from === undefined) return err(unknownNameText('datacenter', name ?? '', held.keys()))
-  const copies = Number(to)
+  const target = cluster.keyspaces.find(({ name }) => name === keyspace)
+  if (!target) return createUnknownNameError('keyspace', keyspace, cluster.keyspaces)
+  const factors = findRfByDatacenter(target)
+  if (!factors) return err(`${keyspace} has no number of copies for each datacenter: use NetworkTopologyStrategy first`)
+  const name = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
+  const currentRf = name === undefined ? undefined : factors.get(name)
+  if (name === undefined || currentRf === undefined)
+    return err(formatUnknownName('datacenter', name ?? '', factors.keys()))
+  const rf = Number(to)
   if (!/^[1-9]\d{0,2}$/.test(to)) return err(`--to takes a number of copies, not "${to}"`)
-  if (copies === from) return err(`${keyspace} has ${from} copies in ${name} already`)
-  return ok({ aim: { keyspace, datacenter: name, copies }, from })
+  if (rf === currentRf) return err(`${keyspace} has ${currentRf} copies in ${name} already`)
+  return ok({ params: { keyspace, datacenter: name, rf }, currentRf })
 }
 
-function edit({ keyspace, datacenter, copies }: Aim, now: Situation) {
-  const drafts = draftsOf(now)
-  const found = named(now, keyspace)
-  const held = found && copiesOf(found)
-  if (found && held && held.get(datacenter) !== copies)
-    writeCopies(drafts, now, new Map([[found, new Map([...held, [datacenter, copies]])]]))
-  return drafts.texts
+function editReplication({ keyspace, datacenter, rf }: PlanParameters, state: ClusterState) {
+  const drafts = createFileDrafts(state)
+  const target = findKeyspace(state, keyspace)
+  const factors = target && findRfByDatacenter(target)
+  if (target && factors && factors.get(datacenter) !== rf)
+    writeReplication(drafts, state, new Map([[target, new Map([...factors, [datacenter, rf]])]]))
+  return drafts.contents
 }
 
-const named = ({ cluster }: Situation, name: string): Keyspace | undefined =>
+const findKeyspace = ({ cluster }: ClusterState, name: string): Keyspace | undefined =>
   cluster.keyspaces.find(keyspace => keyspace.name === name)
 
-const alter = (now: Situation, name: string) => {
-  const keyspace = named(now, name)
-  return (keyspace && alterStatement(keyspace)) ?? []
+const findAlterAction = (state: ClusterState, name: string) => {
+  const keyspace = findKeyspace(state, name)
+  return (keyspace && buildAlterAction(keyspace)) ?? []
 }
 
-const raise = (aim: Aim): Step => ({
-  do: `Keep ${aim.copies} copies of ${aim.keyspace} in ${aim.datacenter}`,
-  promise: 'any one node',
-  holds({ cluster }) {
-    const size = cluster.datacenters.find(({ name }) => name === aim.datacenter)?.nodes.length ?? 0
+const createRaiseStep = (params: PlanParameters): Step => ({
+  title: `Keep ${params.rf} copies of ${params.keyspace} in ${params.datacenter}`,
+  guarantee: 'any one node',
+  preconditions({ cluster }) {
+    const nodeCount = cluster.datacenters.find(({ name }) => name === params.datacenter)?.nodes.length ?? 0
     return [
-      { says: `${aim.datacenter} has a node for each copy: ${size} for ${aim.copies}`, holds: size >= aim.copies },
-      { says: 'no node joins, leaves or moves', ask: nodetool.status },
+      {
+        description: `${params.datacenter} has a node for each copy: ${nodeCount} for ${params.rf}`,
+        isMet: nodeCount >= params.rf,
+      },
+      { description: 'no node joins, leaves or moves', verifyWith: nodetool.status },
     ]
   },
-  edit: now => edit(aim, now),
-  actions: now => [
-    ...[alter(now, aim.keyspace)].flat(),
-    { kind: 'run', on: `each node of ${aim.datacenter}, one after another`, command: nodetool.repair(aim.keyspace) },
+  edit: state => editReplication(params, state),
+  actions: state => [
+    ...[findAlterAction(state, params.keyspace)].flat(),
+    {
+      kind: 'run',
+      on: `each node of ${params.datacenter}, one after another`,
+      command: nodetool.repair(params.keyspace),
+    },
   ],
-  outOfOrder: sentences(
+  outOfOrder: joinSentences(
     'Until the repair has ended, reads may miss what only the older copies have.',
     'Two new copies at once may make up a quorum that has nothing.',
   ),
 })
 
-const lower = (aim: Aim): Step => ({
-  do: `Keep ${aim.copies} [copy|copies] of ${aim.keyspace} in ${aim.datacenter}`.replace(
+const createLowerStep = (params: PlanParameters): Step => ({
+  title: `Keep ${params.rf} [copy|copies] of ${params.keyspace} in ${params.datacenter}`.replace(
     '[copy|copies]',
-    aim.copies === 1 ? 'copy' : 'copies',
+    params.rf === 1 ? 'copy' : 'copies',
   ),
-  promise: 'any one node',
-  holds: () => [{ says: 'no node joins, leaves or moves', ask: nodetool.status }],
-  edit: now => edit(aim, now),
-  actions: now => [
-    ...[alter(now, aim.keyspace)].flat(),
-    { kind: 'run', on: `each node of ${aim.datacenter}, one after another`, command: nodetool.cleanup },
+  guarantee: 'any one node',
+  preconditions: () => [{ description: 'no node joins, leaves or moves', verifyWith: nodetool.status }],
+  edit: state => editReplication(params, state),
+  actions: state => [
+    ...[findAlterAction(state, params.keyspace)].flat(),
+    { kind: 'run', on: `each node of ${params.datacenter}, one after another`, command: nodetool.cleanup },
   ],
   outOfOrder: 'Without the cleanup the disks stay as full as they are.',
 })

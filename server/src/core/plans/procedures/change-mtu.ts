@@ -1,72 +1,75 @@
 /** Another MTU of the tunnels: a smaller one at any time, a greater one only where every path carries it. */
 
 import { err, ok } from '../../control-flow/result.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { outerFamilyOf } from '../../model/mesh/mesh-facts.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { getOuterFamily } from '../../model/mesh/mesh-facts.ts'
 import { knownValue } from '../../source/fact.ts'
-import { draftsOf } from '../file-drafts.ts'
-import { shellWord } from '../operator-commands.ts'
-import type { Condition, ProcedureKind, Situation, Step } from '../procedure.ts'
+import { createFileDrafts } from '../file-drafts.ts'
+import { quoteShellWord } from '../operator-commands.ts'
+import type { ClusterState, Precondition, Procedure, Step } from '../procedure.ts'
 
-export const changeMtu: ProcedureKind = {
+export const changeMtu: Procedure = {
   name: 'change-mtu',
   summary: 'change the MTU of the mesh',
   usage: '--to 1380',
-  plan({ to = '' }, now) {
-    const wanted = Number(to)
-    if (!/^\d{3,5}$/.test(to) || wanted < 576 || wanted > 65535) return err(`--to takes an MTU in bytes, not "${to}"`)
-    const ends = now.cluster.mesh?.ends ?? []
-    if (ends.length === 0) return err('no file of WireGuard is here')
-    if (ends.every(end => mtuOf(end) === wanted)) return err(`every interface has an MTU of ${to} already`)
+  plan({ to = '' }, state) {
+    const newMtu = Number(to)
+    if (!/^\d{3,5}$/.test(to) || newMtu < 576 || newMtu > 65535) return err(`--to takes an MTU in bytes, not "${to}"`)
+    const interfaces = state.cluster.mesh?.interfaces ?? []
+    if (interfaces.length === 0) return err('no file of WireGuard is here')
+    if (interfaces.every(iface => getMtu(iface) === newMtu)) return err(`every interface has an MTU of ${to} already`)
     return ok({
       title: `Change the MTU of the mesh to ${to}`,
-      why: 'A packet that is too big for the way is dropped in silence: small ones pass, and streams hang.',
-      steps: [write(wanted)],
+      rationale: 'A packet that is too big for the way is dropped in silence: small ones pass, and streams hang.',
+      steps: [createMtuStep(newMtu)],
     })
   },
 }
 
-const mtuOf = ({ file }: MeshEnd) => knownValue(file.interface.mtu)
+const getMtu = ({ file }: MeshInterface) => knownValue(file.interface.mtu)
 
 /** Bytes that WireGuard adds around a packet, by the family of the addresses outside. */
-const overhead = { 4: 60, 6: 80 } as const
+const overheadByFamily = { 4: 60, 6: 80 } as const
 
-const write = (wanted: number): Step => ({
-  do: `Write MTU = ${wanted} on every host`,
-  promise: 'as before',
-  holds: now => [fits(now, wanted)],
-  edit(now) {
-    const drafts = draftsOf(now)
-    for (const end of now.cluster.mesh?.ends ?? []) {
-      const { file, interface: section, settings } = end.file
-      const written = settings.findLast(({ key }) => key === 'MTU')
-      const [start, stop] = written
-        ? [written.valueSpan.start, written.valueSpan.end]
+const createMtuStep = (newMtu: number): Step => ({
+  title: `Write MTU = ${newMtu} on every host`,
+  guarantee: 'as before',
+  preconditions: state => [checkUnderlayMtu(state, newMtu)],
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    for (const iface of state.cluster.mesh?.interfaces ?? []) {
+      const { file, interface: section, settings } = iface.file
+      const existing = settings.findLast(({ key }) => key === 'MTU')
+      const [start, stop] = existing
+        ? [existing.valueSpan.start, existing.valueSpan.end]
         : [section.insertAt.end, section.insertAt.end]
-      const text = written ? String(wanted) : `\nMTU = ${wanted}`
-      if (mtuOf(end) !== wanted) drafts.write(file.path, file.text.slice(0, start) + text + file.text.slice(stop))
+      const text = existing ? String(newMtu) : `\nMTU = ${newMtu}`
+      if (getMtu(iface) !== newMtu) drafts.write(file.path, file.text.slice(0, start) + text + file.text.slice(stop))
     }
-    return drafts.texts
+    return drafts.contents
   },
   actions: ({ cluster }) =>
-    [...new Set(cluster.mesh?.ends.map(end => end.interfaceName))].map(name => ({
+    [...new Set(cluster.mesh?.interfaces.map(iface => iface.interfaceName))].map(name => ({
       kind: 'run',
       on: 'each host, one after another',
-      command: `ip link set dev ${shellWord(name)} mtu ${wanted}`,
+      command: `ip link set dev ${quoteShellWord(name)} mtu ${newMtu}`,
     })),
   outOfOrder:
     'Until both ends have it, foretell check tells them apart; as long as the greater one fits the way, nothing is lost.',
 })
 
 /** The narrowest way that foretell.yaml tells of, less what WireGuard adds. */
-function fits({ cluster: { declared, mesh } }: Situation, wanted: number): Condition {
-  const ways = [declared.underlayMtu?.value, ...declared.links.map(({ mtu }) => mtu)].filter(mtu => mtu !== undefined)
-  const isSix = mesh?.ends.some(({ peers }) => peers.some(peer => outerFamilyOf(peer) === 6))
-  const added = overhead[isSix ? 6 : 4]
-  const probe = wanted + added - (isSix ? 48 : 28)
-  const ask = `ping -M do -s ${probe} HOST, between all hosts, outside of the tunnels`
-  if (ways.length === 0) return { says: `every way carries packets of ${wanted + added} bytes`, ask }
-  const narrowest = Math.min(...ways)
-  const says = `every way carries packets of ${wanted + added} bytes: the narrowest one has ${narrowest}`
-  return { says, holds: narrowest >= wanted + added, ask }
+function checkUnderlayMtu({ cluster: { config, mesh } }: ClusterState, newMtu: number): Precondition {
+  const underlayMtus = [config.underlayMtu?.value, ...config.links.map(({ mtu }) => mtu)].filter(
+    mtu => mtu !== undefined,
+  )
+  const isIpv6 = mesh?.interfaces.some(({ peers }) => peers.some(peer => getOuterFamily(peer) === 6))
+  const overhead = overheadByFamily[isIpv6 ? 6 : 4]
+  const pingSize = newMtu + overhead - (isIpv6 ? 48 : 28)
+  const verifyWith = `ping -M do -s ${pingSize} HOST, between all hosts, outside of the tunnels`
+  if (underlayMtus.length === 0)
+    return { description: `every way carries packets of ${newMtu + overhead} bytes`, verifyWith }
+  const minMtu = Math.min(...underlayMtus)
+  const description = `every way carries packets of ${newMtu + overhead} bytes: the narrowest one has ${minMtu}`
+  return { description, isMet: minMtu >= newMtu + overhead, verifyWith }
 }

@@ -1,110 +1,111 @@
 /** A node that leaves a cluster which serves: it hands its data over, and only then its files and tunnels go. */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { say } from '../../format/say.ts'
-import { noneNamed } from '../../help/unknown-name.ts'
+import { msg } from '../../format/say.ts'
+import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { type Drafts, draftsOf, whyNotWritten } from '../file-drafts.ts'
-import { copiesOf } from '../keyspace-maps.ts'
-import { areSeeds, withoutNodeFiles, withoutSeeds, withoutTunnels } from '../leaving-nodes.ts'
+import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { findRfByDatacenter } from '../keyspace-maps.ts'
+import { includesSeed, removeFromSeedLists, removeNodeFiles, removeTunnels } from '../leaving-nodes.ts'
 import { nodetool } from '../operator-commands.ts'
-import type { Action, Condition, ProcedureKind, Situation, Step } from '../procedure.ts'
-import { takeUpSeeds } from '../seed-lists.ts'
-import { syncTunnels } from '../sync-tunnels.ts'
+import type { ClusterState, Precondition, Procedure, Step, StepAction } from '../procedure.ts'
+import { buildSeedReloadActions } from '../seed-lists.ts'
+import { buildTunnelSyncActions } from '../sync-tunnels.ts'
 
-export const decommission: ProcedureKind = {
+export const decommission: Procedure = {
   name: 'decommission',
   summary: 'take a live node out of the cluster',
   usage: '--node db3',
-  plan({ node: name }, now) {
+  plan({ node: name }, state) {
     if (name === undefined) return err('decommission needs --node NAME')
-    const node = now.cluster.nodes.find(one => one.name === name)
-    if (!node) return noneNamed('node', name, now.cluster.nodes)
-    const problem = whyNotWritten(now, [node])
+    const node = state.cluster.nodes.find(candidate => candidate.name === name)
+    if (!node) return createUnknownNameError('node', name, state.cluster.nodes)
+    const problem = validateNodesEditable(state, [node])
     if (problem !== undefined) return err(problem)
     return ok({
       title: `Take ${name} out of the cluster`,
-      why: 'A node that is only switched off stays in the ring as down, its copies are missing, and levels go on counting them.',
-      steps: [...(areSeeds(now, [node]) ? [leaveSeeds([node])] : []), handOver([node])],
+      rationale:
+        'A node that is only switched off stays in the ring as down, its copies are missing, and levels go on counting them.',
+      steps: [...(includesSeed(state, [node]) ? [createSeedRemovalStep([node])] : []), createDecommissionStep([node])],
     })
   },
 }
 
-const present = ({ cluster }: Situation, nodes: readonly Node[]) => {
+const findCurrentNodes = ({ cluster }: ClusterState, nodes: readonly Node[]) => {
   const names = new Set(nodes.map(({ name }) => name))
   return cluster.nodes.filter(({ name }) => names.has(name))
 }
 
-export const leaveSeeds = (nodes: readonly Node[]): Step => ({
-  do: say`Take ${nodes} out of the lists of seeds`,
-  promise: 'as before',
-  edit(now) {
-    const drafts = draftsOf(now)
-    withoutSeeds(drafts, now, present(now, nodes))
-    return drafts.texts
+export const createSeedRemovalStep = (nodes: readonly Node[]): Step => ({
+  title: msg`Take ${nodes} out of the lists of seeds`,
+  guarantee: 'as before',
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    removeFromSeedLists(drafts, state, findCurrentNodes(state, nodes))
+    return drafts.contents
   },
-  actions: takeUpSeeds,
+  actions: buildSeedReloadActions,
   outOfOrder: 'A node that starts later asks seeds that are gone, and does not start where it finds no other.',
 })
 
 /** What else happens when a whole datacenter goes. */
-interface Farewell {
+interface DatacenterRemoval {
   /**
    * The last node leaves although a keyspace has a copy on it, which nodetool refuses otherwise: others have it, too.
    */
   readonly isForced: boolean
-  readonly edit: (drafts: Drafts, now: Situation) => void
-  readonly actions: (after: Situation) => readonly Action[]
+  readonly edit: (drafts: FileDrafts, state: ClusterState) => void
+  readonly actions: (after: ClusterState) => readonly StepAction[]
 }
 
-export const handOver = (nodes: readonly Node[], farewell?: Farewell): Step => ({
-  do: say`Let ${nodes} hand over [its|their] data and leave`,
-  promise: 'any one node',
-  holds: now => [
-    { says: 'every node is up, and none joins, leaves or moves', ask: nodetool.status },
-    ...enoughNodesLeft(now.cluster, present(now, nodes)),
-    { says: 'the disks of the others have room for what they take over', ask: nodetool.status },
+export const createDecommissionStep = (nodes: readonly Node[], removal?: DatacenterRemoval): Step => ({
+  title: msg`Let ${nodes} hand over [its|their] data and leave`,
+  guarantee: 'any one node',
+  preconditions: state => [
+    { description: 'every node is up, and none joins, leaves or moves', verifyWith: nodetool.status },
+    ...checkRemainingNodes(state.cluster, findCurrentNodes(state, nodes)),
+    { description: 'the disks of the others have room for what they take over', verifyWith: nodetool.status },
   ],
-  edit(now) {
-    const drafts = draftsOf(now)
-    withoutNodeFiles(drafts, now, present(now, nodes))
-    withoutTunnels(drafts, now, new Set(nodes.map(({ name }) => name)))
-    farewell?.edit(drafts, now)
-    return drafts.texts
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    removeNodeFiles(drafts, state, findCurrentNodes(state, nodes))
+    removeTunnels(drafts, state, new Set(nodes.map(({ name }) => name)))
+    removal?.edit(drafts, state)
+    return drafts.contents
   },
   actions: after => [
-    ...leaveCommands(nodes, farewell?.isForced === true),
+    ...buildDecommissionCommands(nodes, removal?.isForced === true),
     {
       kind: 'do',
-      says: say`Only when nodetool status shows [it|them] no more, stop Cassandra on ${nodes} and remove the files.`,
+      instruction: msg`Only when nodetool status shows [it|them] no more, stop Cassandra on ${nodes} and remove the files.`,
     },
-    ...syncTunnels(after.cluster.mesh?.ends ?? [], 'each host that is left'),
-    ...(farewell?.actions(after) ?? []),
+    ...buildTunnelSyncActions(after.cluster.mesh?.interfaces ?? [], 'each host that is left'),
+    ...(removal?.actions(after) ?? []),
   ],
   outOfOrder: 'Files and tunnels that go first leave a node that runs, and cannot hand over its data.',
 })
 
-function leaveCommands(nodes: readonly Node[], isForced: boolean): readonly Action[] {
-  const ordinary = isForced ? nodes.slice(0, -1) : nodes
+function buildDecommissionCommands(nodes: readonly Node[], isForced: boolean): readonly StepAction[] {
+  const unforced = isForced ? nodes.slice(0, -1) : nodes
   const last = isForced ? nodes.at(-1) : undefined
   const command = nodetool.decommission
   return [
-    ...(ordinary.length > 0
-      ? [{ kind: 'run' as const, on: say`${ordinary}${ordinary.length > 1 && ', one after another'}`, command }]
+    ...(unforced.length > 0
+      ? [{ kind: 'run' as const, on: msg`${unforced}${unforced.length > 1 && ', one after another'}`, command }]
       : []),
     ...(last ? [{ kind: 'run' as const, on: `${last.name}, the last one`, command: `${command} --force` }] : []),
   ]
 }
 
 /** Each datacenter keeps at least as many nodes as a keyspace has copies there. */
-function enoughNodesLeft({ datacenters, keyspaces }: Cluster, leaving: readonly Node[]): readonly Condition[] {
-  const gone = new Set(leaving)
-  return datacenters.flatMap(({ name, nodes }): readonly Condition[] => {
-    const left = nodes.filter(node => !gone.has(node)).length
-    if (left === nodes.length || left === 0) return []
-    const most = Math.max(0, ...keyspaces.map(keyspace => copiesOf(keyspace)?.get(name) ?? 0))
-    const says = `${name} keeps as many nodes as a keyspace has copies there: ${left} for ${most}`
-    return [{ says, holds: left >= most }]
+function checkRemainingNodes({ datacenters, keyspaces }: Cluster, leaving: readonly Node[]): readonly Precondition[] {
+  const leavingSet = new Set(leaving)
+  return datacenters.flatMap(({ name, nodes }): readonly Precondition[] => {
+    const remaining = nodes.filter(node => !leavingSet.has(node)).length
+    if (remaining === nodes.length || remaining === 0) return []
+    const maxRf = Math.max(0, ...keyspaces.map(keyspace => findRfByDatacenter(keyspace)?.get(name) ?? 0))
+    const description = `${name} keeps as many nodes as a keyspace has copies there: ${remaining} for ${maxRf}`
+    return [{ description, isMet: remaining >= maxRf }]
   })
 }

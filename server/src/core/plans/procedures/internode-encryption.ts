@@ -5,107 +5,109 @@
 
 import { isCertainlySince } from '../../catalog/release.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { list } from '../../format/words.ts'
-import { fallsBackFromTls, type InternodeEncryption, internodeEncryption } from '../../model/node/encryption.ts'
+import { formatList } from '../../format/words.ts'
+import { getInternodeEncryption, type InternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, textSetting } from '../../model/node/setting.ts'
+import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { whyNotWrittenForAll, writeSetting } from '../file-drafts.ts'
-import { missingStores, usualKeystore } from '../key-stores.ts'
-import type { ProcedureKind, Step } from '../procedure.ts'
-import { type RollingChange, rollingStep } from '../rolling-restart.ts'
+import { validateClusterEditable, writeSetting } from '../file-drafts.ts'
+import { defaultKeystorePath, listMissingStoreSettings } from '../key-stores.ts'
+import type { Procedure, Step } from '../procedure.ts'
+import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
 
-const words: readonly InternodeEncryption[] = ['none', 'dc', 'rack', 'all']
-const options = 'server_encryption_options'
+const encryptionModes: readonly InternodeEncryption[] = ['none', 'dc', 'rack', 'all']
+const section = 'server_encryption_options'
 
-const dials = (node: Node) => knownValue(internodeEncryption(node)) !== 'none'
-const isOptional = (node: Node) => knownValue(booleanSetting(node, `${options}.optional`))
+const connectsWithTls = (node: Node) => knownValue(getInternodeEncryption(node)) !== 'none'
+const isOptional = (node: Node) => knownValue(getBooleanSetting(node, `${section}.optional`))
 /** The shipped file names the usual place, whether there is a keystore or not. */
-const hasOwnStore = (node: Node) => {
-  const path = knownValue(textSetting(node, `${options}.keystore`))
-  return path !== undefined && path !== usualKeystore
+const hasCustomKeystore = (node: Node) => {
+  const path = knownValue(getStringSetting(node, `${section}.keystore`))
+  return path !== undefined && path !== defaultKeystorePath
 }
 /** It takes TLS from others: it says so, or it has a keystore and does not say the contrary. */
-const accepts = (node: Node) =>
-  dials(node) || isOptional(node) === true || (hasOwnStore(node) && isOptional(node) !== false)
+const acceptsTls = (node: Node) =>
+  connectsWithTls(node) || isOptional(node) === true || (hasCustomKeystore(node) && isOptional(node) !== false)
 
-export const internodeEncryptionProcedure: ProcedureKind = {
+export const internodeEncryptionProcedure: Procedure = {
   name: 'internode-encryption',
   summary: 'switch TLS between nodes on or off',
   usage: '--to all | dc | rack | none',
-  plan({ to = 'all' }, now) {
-    const { nodes } = now.cluster
-    const wanted = words.find(word => word === to)
-    if (!wanted) return err(`--to takes ${list(words, 4)}, not "${to}"`)
-    const open = nodes.find(node => internodeEncryption(node).kind === 'unknown')
-    const problem = open
-      ? `whether ${open.name} uses TLS now is not known: a template fills it in`
-      : whyNotWrittenForAll(now)
+  plan({ to = 'all' }, state) {
+    const { nodes } = state.cluster
+    const mode = encryptionModes.find(candidate => candidate === to)
+    if (!mode) return err(`--to takes ${formatList(encryptionModes, 4)}, not "${to}"`)
+    const undetermined = nodes.find(node => getInternodeEncryption(node).kind === 'unknown')
+    const problem = undetermined
+      ? `whether ${undetermined.name} uses TLS now is not known: a template fills it in`
+      : validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
-    if (!nodes.every(({ release }) => isCertainlySince(release, '4.0')))
+    if (!nodes.every(({ version }) => isCertainlySince(version, '4.0')))
       return err(
         'before 4.0 a node takes TLS or plain connections from the others, never both: upgrade to 4.0 first, or stop all nodes, write the setting into every file, and start them',
       )
     return ok({
-      title: wanted === 'none' ? 'Switch TLS between nodes off' : `Switch TLS between nodes on (${wanted})`,
-      why: 'The nodes must go on talking to each other while some are restarted and some are not yet: each rolling restart changes only what the other side accepts already.',
-      steps: wanted === 'none' ? switchOff : switchOn(wanted, nodes.every(fallsBackFromTls)),
+      title: mode === 'none' ? 'Switch TLS between nodes off' : `Switch TLS between nodes on (${mode})`,
+      rationale:
+        'The nodes must go on talking to each other while some are restarted and some are not yet: each rolling restart changes only what the other side accepts already.',
+      steps: mode === 'none' ? disableSteps : createEnableSteps(mode, nodes.every(supportsTlsFallback)),
     })
   },
 }
 
 /** Values of the options written on some nodes, and all restarted. */
-const rolling = (
+const createOptionsStep = (
   step: Omit<RollingChange, 'write'>,
-  concerned: (node: Node) => boolean,
-  values: (node: Node) => readonly (readonly [string, string])[],
+  isAffected: (node: Node) => boolean,
+  getValues: (node: Node) => readonly (readonly [string, string])[],
 ): Step =>
-  rollingStep({
+  createRollingStep({
     ...step,
-    write(drafts, now) {
-      for (const node of now.cluster.nodes.filter(concerned))
-        for (const [key, value] of values(node)) writeSetting(drafts, [node], [options, key], value)
+    write(drafts, state) {
+      for (const node of state.cluster.nodes.filter(isAffected))
+        for (const [key, value] of getValues(node)) writeSetting(drafts, [node], [section, key], value)
     },
   })
 
 /** `fallsBack`: the first two steps may be one edit. */
-const switchOn = (wanted: InternodeEncryption, fallsBack: boolean): readonly Step[] => [
-  rolling(
+const createEnableSteps = (mode: InternodeEncryption, fallsBack: boolean): readonly Step[] => [
+  createOptionsStep(
     {
-      do: 'Give every node its keystore and truststore, and go on dialling without TLS',
-      isPart: fallsBack,
-      holds: [
+      title: 'Give every node its keystore and truststore, and go on dialling without TLS',
+      isCombinable: fallsBack,
+      preconditions: [
         {
-          says: 'each node has a keystore with its own certificate, and a truststore with the authority of all of them',
+          description:
+            'each node has a keystore with its own certificate, and a truststore with the authority of all of them',
         },
       ],
       outOfOrder:
         'Before 5.0 the first node that dials TLS reaches nobody and does not even start, with `optional: true` either: Unable to gossip with any peers. From 5.0 on it dials again without TLS.',
     },
-    node => !accepts(node),
+    node => !acceptsTls(node),
     node => [
       ['internode_encryption', 'none'],
-      ...missingStores(node, options, ['keystore', 'truststore']),
+      ...listMissingStoreSettings(node, section, ['keystore', 'truststore']),
       ['optional', 'true'],
     ],
   ),
-  rolling(
+  createOptionsStep(
     {
-      do: 'Dial TLS, and still take connections without it',
-      isPart: fallsBack,
+      title: 'Dial TLS, and still take connections without it',
+      isCombinable: fallsBack,
       outOfOrder: 'Without `optional: true` a restarted node refuses all that are not restarted yet.',
     },
-    node => knownValue(internodeEncryption(node)) !== wanted,
+    node => knownValue(getInternodeEncryption(node)) !== mode,
     () => [
-      ['internode_encryption', wanted],
+      ['internode_encryption', mode],
       ['optional', 'true'],
     ],
   ),
-  ...(wanted === 'all'
+  ...(mode === 'all'
     ? [
-        rolling(
+        createOptionsStep(
           {
-            do: 'Take TLS alone',
+            title: 'Take TLS alone',
             outOfOrder: 'Done while some node still dials without TLS, it cuts that node off.',
           },
           node => isOptional(node) !== false,
@@ -115,29 +117,29 @@ const switchOn = (wanted: InternodeEncryption, fallsBack: boolean): readonly Ste
     : []),
 ]
 
-const switchOff: readonly Step[] = [
-  rolling(
+const disableSteps: readonly Step[] = [
+  createOptionsStep(
     {
-      do: 'Take connections without TLS, too',
+      title: 'Take connections without TLS, too',
       outOfOrder: 'The first node that dials without TLS is refused by all others.',
     },
-    node => dials(node) && isOptional(node) !== true,
+    node => connectsWithTls(node) && isOptional(node) !== true,
     () => [['optional', 'true']],
   ),
-  rolling(
+  createOptionsStep(
     {
-      do: 'Dial without TLS, and still take it',
+      title: 'Dial without TLS, and still take it',
       outOfOrder: 'A node that takes no TLS any more refuses all that are not restarted yet.',
     },
-    dials,
+    connectsWithTls,
     () => [
       ['internode_encryption', 'none'],
       ['optional', 'true'],
     ],
   ),
-  rolling(
+  createOptionsStep(
     {
-      do: 'Take no TLS any more',
+      title: 'Take no TLS any more',
       outOfOrder: 'Done while some node still dials TLS, it cuts that node off.',
     },
     node => isOptional(node) !== false,

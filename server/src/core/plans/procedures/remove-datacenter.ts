@@ -1,49 +1,52 @@
 /** A datacenter taken out of a cluster that serves: clients first, copies next, and the nodes last. */
 
-import { replicationBehaves } from '../../catalog/cql-replication.ts'
+import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { sentences } from '../../format/say.ts'
-import { unknownNameText } from '../../help/unknown-name.ts'
-import { type Drafts, draftsOf, whyNotWritten } from '../file-drafts.ts'
-import { alterStatement, copiesOf, writeCopies } from '../keyspace-maps.ts'
-import { areSeeds } from '../leaving-nodes.ts'
-import { clientStatistics, nodetool } from '../operator-commands.ts'
-import type { ProcedureKind, Situation, Step } from '../procedure.ts'
-import { withoutLinks, writeClients } from '../workload-clients.ts'
-import { handOver, leaveSeeds } from './decommission.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatUnknownName } from '../../help/unknown-name.ts'
+import { createFileDrafts, type FileDrafts, validateNodesEditable } from '../file-drafts.ts'
+import { buildAlterAction, findRfByDatacenter, writeReplication } from '../keyspace-maps.ts'
+import { includesSeed } from '../leaving-nodes.ts'
+import { getClientStatsCommand, nodetool } from '../operator-commands.ts'
+import type { ClusterState, Procedure, Step } from '../procedure.ts'
+import { removeDatacenterLinks, writeWorkloadClients } from '../workload-clients.ts'
+import { createDecommissionStep, createSeedRemovalStep } from './decommission.ts'
 
-export const removeDatacenter: ProcedureKind = {
+export const removeDatacenter: Procedure = {
   name: 'remove-datacenter',
   summary: 'take a datacenter out, without a copy or a client lost',
   usage: '--dc frankfurt',
-  plan({ datacenter, to }, now) {
-    const { datacenters } = now.cluster
+  plan({ datacenter, to }, state) {
+    const { datacenters } = state.cluster
     if (datacenter === undefined) return err('remove-datacenter needs --dc NAME')
     const names = datacenters.map(({ name }) => name as string)
     const nodes = datacenters.find(({ name }) => name === datacenter)?.nodes
-    if (!nodes) return err(unknownNameText('datacenter', datacenter, names))
+    if (!nodes) return err(formatUnknownName('datacenter', datacenter, names))
     const others = names.filter(name => name !== datacenter)
-    const [next = undefined] = to === undefined ? others : others.filter(name => name === to)
-    if (next === undefined) return err(`no datacenter is left for the clients of ${datacenter}`)
-    const problem = whyNotWritten(now, nodes)
+    const [successor = undefined] = to === undefined ? others : others.filter(name => name === to)
+    if (successor === undefined) return err(`no datacenter is left for the clients of ${datacenter}`)
+    const problem = validateNodesEditable(state, nodes)
     if (problem !== undefined) return err(problem)
     return ok({
       title: `Take the datacenter ${datacenter} out`,
-      why: 'Nodes or files that go first leave a datacenter that levels still count: QUORUM waits for copies that nobody has.',
+      rationale:
+        'Nodes or files that go first leave a datacenter that levels still count: QUORUM waits for copies that nobody has.',
       steps: [
-        moveClients(datacenter, next),
-        bringOver(datacenter, next),
-        keepNoCopies(datacenter),
-        ...(areSeeds(now, nodes) ? [leaveSeeds(nodes)] : []),
-        handOver(nodes, {
-          isForced: namesEveryDatacenter(now),
-          edit(drafts, there) {
-            writeCopiesThere(drafts, there, datacenter, () => 0)
-            withoutLinks(drafts, there, datacenter)
+        createMoveClientsStep(datacenter, successor),
+        createRepairStep(datacenter, successor),
+        createDropReplicasStep(datacenter),
+        ...(includesSeed(state, nodes) ? [createSeedRemovalStep(nodes)] : []),
+        createDecommissionStep(nodes, {
+          isForced: requiresAuthEverywhere(state),
+          edit(drafts, current) {
+            writeDatacenterRf(drafts, current, datacenter, () => 0)
+            removeDatacenterLinks(drafts, current, datacenter)
           },
           actions: ({ cluster }) =>
-            namesEveryDatacenter(now)
-              ? cluster.keyspaces.flatMap(each => (each.name === 'system_auth' ? (alterStatement(each) ?? []) : []))
+            requiresAuthEverywhere(state)
+              ? cluster.keyspaces.flatMap(keyspace =>
+                  keyspace.name === 'system_auth' ? (buildAlterAction(keyspace) ?? []) : [],
+                )
               : [],
         }),
       ],
@@ -51,27 +54,27 @@ export const removeDatacenter: ProcedureKind = {
   },
 }
 
-const moveClients = (datacenter: string, next: string): Step => ({
-  do: `Send the clients of ${datacenter} to ${next}`,
-  promise: 'as before',
-  edit(now) {
-    const drafts = draftsOf(now)
-    writeClients(drafts, now, ({ clients, failover }) => {
-      const left = clients.filter(name => name !== datacenter)
+const createMoveClientsStep = (datacenter: string, successor: string): Step => ({
+  title: `Send the clients of ${datacenter} to ${successor}`,
+  guarantee: 'as before',
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    writeWorkloadClients(drafts, state, ({ clients, failover }) => {
+      const remaining = clients.filter(name => name !== datacenter)
       return {
-        clients: left.length > 0 || clients.length === 0 ? left : [next],
+        clients: remaining.length > 0 || clients.length === 0 ? remaining : [successor],
         failover: failover.filter(name => name !== datacenter),
       }
     })
-    return drafts.texts
+    return drafts.contents
   },
   actions: ({ cluster }) => {
-    const command = clientStatistics(cluster.release.line)
+    const command = getClientStatsCommand(cluster.version.series)
     const on = `each node of ${datacenter}, until only your own sessions are left`
     return [
       {
         kind: 'do',
-        says: `Point clients at nodes of ${next}, and name ${next} as the local datacenter of their drivers.`,
+        instruction: `Point clients at nodes of ${successor}, and name ${successor} as the local datacenter of their drivers.`,
       },
       ...(command === undefined ? [] : [{ kind: 'run' as const, on, command }]),
     ]
@@ -79,59 +82,62 @@ const moveClients = (datacenter: string, next: string): Step => ({
   outOfOrder: `LOCAL_ONE and LOCAL_QUORUM fail in ${datacenter} from the moment on at which no keyspace names it.`,
 })
 
-const bringOver = (datacenter: string, next: string): Step => ({
-  do: `Bring the last writes of ${datacenter} over`,
-  promise: 'as before',
-  actions: now =>
-    keptThere(now, datacenter).map(({ name }) => ({
+const createRepairStep = (datacenter: string, successor: string): Step => ({
+  title: `Bring the last writes of ${datacenter} over`,
+  guarantee: 'as before',
+  actions: state =>
+    listReplicatedKeyspaces(state, datacenter).map(({ name }) => ({
       kind: 'run',
-      on: `each node of ${next}, one after another`,
+      on: `each node of ${successor}, one after another`,
       command: nodetool.repair(name),
     })),
   outOfOrder: `What only ${datacenter} took, hints that expired among it, is lost with its copies.`,
 })
 
-const keptThere = ({ cluster }: Situation, datacenter: string) =>
-  cluster.keyspaces.filter(keyspace => (copiesOf(keyspace)?.get(datacenter) ?? 0) > 0)
+const listReplicatedKeyspaces = ({ cluster }: ClusterState, datacenter: string) =>
+  cluster.keyspaces.filter(keyspace => (findRfByDatacenter(keyspace)?.get(datacenter) ?? 0) > 0)
 
 /** From 4.1 on system_auth has to name every datacenter that has nodes. */
-const namesEveryDatacenter = ({ cluster }: Situation) =>
-  replicationBehaves('system-auth-names-every-datacenter', cluster.release.line)
+const requiresAuthEverywhere = ({ cluster }: ClusterState) =>
+  hasReplicationBehavior('system-auth-names-every-datacenter', cluster.version.series)
 
 /** Each keyspace with so many copies in the datacenter; those with none are not named there. */
-function writeCopiesThere(
-  drafts: Drafts,
-  now: Situation,
+function writeDatacenterRf(
+  drafts: FileDrafts,
+  state: ClusterState,
   datacenter: string,
-  copiesIn: (name: string) => number,
+  getRf: (name: string) => number,
 ): void {
-  const changed = keptThere(now, datacenter).map(keyspace => {
-    const copies = [...copiesOf(keyspace)!].filter(([name]) => name !== datacenter)
-    const there = copiesIn(keyspace.name)
-    return [keyspace, new Map(there > 0 ? [...copies, [datacenter, there]] : copies)] as const
+  const changed = listReplicatedKeyspaces(state, datacenter).map(keyspace => {
+    const factors = [...findRfByDatacenter(keyspace)!].filter(([name]) => name !== datacenter)
+    const rf = getRf(keyspace.name)
+    return [keyspace, new Map(rf > 0 ? [...factors, [datacenter, rf]] : factors)] as const
   })
-  writeCopies(drafts, now, new Map(changed))
+  writeReplication(drafts, state, new Map(changed))
 }
 
-const keepNoCopies = (datacenter: string): Step => ({
-  do: `Keep no copies in ${datacenter}`,
-  promise: 'any one node',
-  edit(now) {
-    const drafts = draftsOf(now)
-    writeCopiesThere(drafts, now, datacenter, name => (name === 'system_auth' && namesEveryDatacenter(now) ? 1 : 0))
-    return drafts.texts
+const createDropReplicasStep = (datacenter: string): Step => ({
+  title: `Keep no copies in ${datacenter}`,
+  guarantee: 'any one node',
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    writeDatacenterRf(drafts, state, datacenter, name =>
+      name === 'system_auth' && requiresAuthEverywhere(state) ? 1 : 0,
+    )
+    return drafts.contents
   },
-  actions: now => [
-    ...now.cluster.keyspaces.flatMap(keyspace => alterStatement(keyspace) ?? []),
+  actions: state => [
+    ...state.cluster.keyspaces.flatMap(keyspace => buildAlterAction(keyspace) ?? []),
     {
       kind: 'do',
-      says: sentences(
+      instruction: joinSentences(
         `Take ${datacenter} out of the maps of every other keyspace that names it, too: DESCRIBE SCHEMA tells.`,
-        namesEveryDatacenter(now) && `system_auth keeps one copy there: it must name every datacenter that has nodes.`,
+        requiresAuthEverywhere(state) &&
+          `system_auth keeps one copy there: it must name every datacenter that has nodes.`,
       ),
     },
   ],
-  outOfOrder: sentences(
+  outOfOrder: joinSentences(
     `A node of ${datacenter} that leaves while keyspaces name it gives its data to the others there,`,
     'until nodetool refuses: Not enough live nodes to maintain replication factor.',
   ),

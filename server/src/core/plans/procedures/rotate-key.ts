@@ -1,86 +1,94 @@
 /** A new WireGuard key for a host: an interface has one key, so its tunnels are down while the change is made. */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { noneNamed } from '../../help/unknown-name.ts'
-import { showAddress } from '../../ip/ip-network.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { draftsOf } from '../file-drafts.ts'
-import { conditionWithout, owedAfter } from '../lost-meanwhile.ts'
-import { toFillIn } from '../new-tunnels.ts'
-import { shellWord } from '../operator-commands.ts'
-import type { ProcedureKind, Situation, Step } from '../procedure.ts'
-import { keyFileOf, syncTunnels } from '../sync-tunnels.ts'
+import { createUnknownNameError } from '../../help/unknown-name.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { createFileDrafts } from '../file-drafts.ts'
+import { buildOutagePrecondition, listRecoveryActions } from '../lost-meanwhile.ts'
+import { formatHostPlaceholder } from '../new-tunnels.ts'
+import { quoteShellWord } from '../operator-commands.ts'
+import type { ClusterState, Procedure, Step } from '../procedure.ts'
+import { buildTunnelSyncActions, findPrivateKeyFile } from '../sync-tunnels.ts'
 
-export const rotateKey: ProcedureKind = {
+export const rotateKey: Procedure = {
   name: 'rotate-key',
   summary: 'give a host another WireGuard key',
   usage: '--node db3',
-  plan({ node: name }, now) {
-    const hosts = now.cluster.mesh?.hosts ?? []
+  plan({ node: name }, state) {
+    const hosts = state.cluster.mesh?.hosts ?? []
     if (name === undefined) return err('rotate-key needs --node NAME')
-    const host = hosts.find(one => one.name === name)
-    if (!host) return noneNamed('host', name, hosts)
-    if (host.ends.length !== 1) return err(`${name} has several interfaces: plan for one at a time by hand`)
+    const host = hosts.find(candidate => candidate.name === name)
+    if (!host) return createUnknownNameError('host', name, hosts)
+    if (host.interfaces.length !== 1) return err(`${name} has several interfaces: plan for one at a time by hand`)
     return ok({
       title: `Give ${name} another WireGuard key`,
-      why: 'An interface has one private key. From the moment it changes until a peer knows the new one, that tunnel is down.',
-      steps: [change(name, host.ends[0]!)],
+      rationale:
+        'An interface has one private key. From the moment it changes until a peer knows the new one, that tunnel is down.',
+      steps: [createRotationStep(name, host.interfaces[0]!)],
     })
   },
 }
 
-const change = (name: string, end: MeshEnd): Step => ({
-  do: `Change the key of ${name}, and tell every peer`,
-  promise: 'as before',
-  holds: now => [
-    ...(end.node ? [conditionWithout(now, name, [`node:${name}`])] : []),
-    { says: 'you reach every host on another way than through its tunnels' },
+const createRotationStep = (name: string, iface: MeshInterface): Step => ({
+  title: `Change the key of ${name}, and tell every peer`,
+  guarantee: 'as before',
+  preconditions: state => [
+    ...(iface.node ? [buildOutagePrecondition(state, name, [`node:${name}`])] : []),
+    { description: 'you reach every host on another way than through its tunnels' },
   ],
-  edit: now => withNewKey(now, name),
-  actions: now => [
-    { kind: 'run', on: name, command: `umask 077; wg genkey > ${keyPath(end)}.new; wg pubkey < ${keyPath(end)}.new` },
+  edit: state => writeKeyPlaceholders(state, name),
+  actions: state => [
     {
       kind: 'run',
       on: name,
-      command: `wg set ${shellWord(end.interfaceName)} private-key ${keyPath(end)}.new`,
+      command: `umask 077; wg genkey > ${getKeyPath(iface)}.new; wg pubkey < ${getKeyPath(iface)}.new`,
     },
-    ...syncTunnels(
-      (now.cluster.mesh?.ends ?? []).filter(({ host }) => host.name !== name),
+    {
+      kind: 'run',
+      on: name,
+      command: `wg set ${quoteShellWord(iface.interfaceName)} private-key ${getKeyPath(iface)}.new`,
+    },
+    ...buildTunnelSyncActions(
+      (state.cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== name),
       'each other host, at once',
     ),
-    keyFileOf(end) === undefined
-      ? { kind: 'do', says: `Write the new private key into ${end.file.file.path} on ${name}.` }
-      : { kind: 'run', on: name, command: `mv ${keyPath(end)}.new ${keyPath(end)}` },
-    ...(end.node ? owedAfter(now, [`node:${name}`]) : []),
+    findPrivateKeyFile(iface) === undefined
+      ? { kind: 'do', instruction: `Write the new private key into ${iface.file.file.path} on ${name}.` }
+      : { kind: 'run', on: name, command: `mv ${getKeyPath(iface)}.new ${getKeyPath(iface)}` },
+    ...(iface.node ? listRecoveryActions(state, [`node:${name}`]) : []),
   ],
   outOfOrder:
     'A peer that still has the old key ignores the host: its handshakes fail, and the tunnel ends within 3 minutes.',
 })
 
-const keyPath = (end: MeshEnd) => shellWord(keyFileOf(end) ?? `/etc/wireguard/${end.interfaceName}.key`)
+const getKeyPath = (iface: MeshInterface) =>
+  quoteShellWord(findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`)
 
 /** Both halves as placeholders: the public one in the files of the peers, the private one where a file has it. */
-function withNewKey({ cluster, snapshot }: Situation, name: string) {
-  const drafts = draftsOf({ cluster, snapshot })
-  const ends = cluster.mesh?.ends ?? []
-  const own = ends.filter(({ host }) => host.name === name)
-  const addresses = new Set(own.flatMap(end => end.addresses.map(({ address }) => showAddress(address))))
-  const newKey = toFillIn(name, 'PUBLIC_KEY')
-  for (const { file } of own) {
-    const written = file.settings.findLast(({ key }) => key === 'PrivateKey')?.valueSpan
-    if (!written) continue
-    const text = drafts.textOf(file.file.path)
-    const privateKey = toFillIn(name, 'PRIVATE_KEY')
-    drafts.write(file.file.path, text.slice(0, written.start) + privateKey + text.slice(written.end))
+function writeKeyPlaceholders({ cluster, snapshot }: ClusterState, name: string) {
+  const drafts = createFileDrafts({ cluster, snapshot })
+  const interfaces = cluster.mesh?.interfaces ?? []
+  const hostInterfaces = interfaces.filter(({ host }) => host.name === name)
+  const addresses = new Set(
+    hostInterfaces.flatMap(iface => iface.addresses.map(({ address }) => formatIpAddress(address))),
+  )
+  const publicKey = formatHostPlaceholder(name, 'PUBLIC_KEY')
+  for (const { file } of hostInterfaces) {
+    const keySpan = file.settings.findLast(({ key }) => key === 'PrivateKey')?.valueSpan
+    if (!keySpan) continue
+    const text = drafts.read(file.file.path)
+    const privateKey = formatHostPlaceholder(name, 'PRIVATE_KEY')
+    drafts.write(file.file.path, text.slice(0, keySpan.start) + privateKey + text.slice(keySpan.end))
   }
-  for (const { file } of ends) {
-    const blocks = file.peers.filter(
-      ({ allowedIps }) => allowedIps.length > 0 && allowedIps.some(prefix => addresses.has(showAddress(prefix))),
+  for (const { file } of interfaces) {
+    const peers = file.peers.filter(
+      ({ allowedIps }) => allowedIps.length > 0 && allowedIps.some(prefix => addresses.has(formatIpAddress(prefix))),
     )
-    let text = drafts.textOf(file.file.path)
-    for (const { publicKeySpan: span } of blocks.toReversed())
-      if (span) text = text.slice(0, span.start) + newKey + text.slice(span.end)
-    if (blocks.length > 0) drafts.write(file.file.path, text)
+    let text = drafts.read(file.file.path)
+    for (const { publicKeySpan: span } of peers.toReversed())
+      if (span) text = text.slice(0, span.start) + publicKey + text.slice(span.end)
+    if (peers.length > 0) drafts.write(file.file.path, text)
   }
-  return drafts.texts
+  return drafts.contents
 }

@@ -2,104 +2,108 @@
 
 import { isSince } from '../../catalog/release.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { unknownNameText } from '../../help/unknown-name.ts'
-import type { DeclaredWorkload } from '../../model/project-config/declared.ts'
-import { draftsOf } from '../file-drafts.ts'
-import { copiesOf } from '../keyspace-maps.ts'
-import { clockWithout, conditionWithout, owedAfter } from '../lost-meanwhile.ts'
+import { formatUnknownName } from '../../help/unknown-name.ts'
+import type { WorkloadConfig } from '../../model/project-config/declared.ts'
+import { createFileDrafts } from '../file-drafts.ts'
+import { findRfByDatacenter } from '../keyspace-maps.ts'
+import { buildOutagePrecondition, getOutageDeadlines, listRecoveryActions } from '../lost-meanwhile.ts'
 import { nodetool } from '../operator-commands.ts'
-import type { Action, Condition, ProcedureKind, Situation, Step } from '../procedure.ts'
-import { writeClients } from '../workload-clients.ts'
+import type { ClusterState, Precondition, Procedure, Step, StepAction } from '../procedure.ts'
+import { writeWorkloadClients } from '../workload-clients.ts'
 
-export const switchClients: ProcedureKind = {
+export const switchClients: Procedure = {
   name: 'switch-clients',
   summary: 'send clients to another datacenter, and back',
   usage: '--dc amsterdam --to frankfurt',
-  plan({ datacenter: from, to }, now) {
-    const names = now.cluster.datacenters.map(({ name }) => name as string)
+  plan({ datacenter: from, to }, state) {
+    const names = state.cluster.datacenters.map(({ name }) => name as string)
     if (from === undefined || to === undefined) return err('switch-clients needs --dc NAME and --to NAME')
     const unknown = [from, to].find(name => !names.includes(name))
-    if (unknown !== undefined) return err(unknownNameText('datacenter', unknown, names))
+    if (unknown !== undefined) return err(formatUnknownName('datacenter', unknown, names))
     if (from === to) return err(`the clients are in ${from} already`)
     return ok({
       title: `Send the clients of ${from} to ${to}, and back`,
-      why: `${to} may not have the last writes of ${from} yet, and ${from} misses what is written while it is down.`,
-      steps: [away(from, to), work(from), back(from, now.cluster.declared.workloads)],
+      rationale: `${to} may not have the last writes of ${from} yet, and ${from} misses what is written while it is down.`,
+      steps: [
+        createSwitchAwayStep(from, to),
+        createMaintenanceStep(from),
+        createSwitchBackStep(from, state.cluster.config.workloads),
+      ],
     })
   },
 }
 
-const away = (from: string, to: string): Step => ({
-  do: `Send clients to ${to}`,
-  promise: 'as before',
-  holds: now => [holdsCopies(now, from, to)],
-  edit(now) {
-    const drafts = draftsOf(now)
-    writeClients(drafts, now, ({ clients, failover }) => ({
+const createSwitchAwayStep = (from: string, to: string): Step => ({
+  title: `Send clients to ${to}`,
+  guarantee: 'as before',
+  preconditions: state => [checkTargetReplicas(state, from, to)],
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    writeWorkloadClients(drafts, state, ({ clients, failover }) => ({
       clients: clients.includes(from) ? [...new Set(clients.map(name => (name === from ? to : name)))] : clients,
       failover,
     }))
-    return drafts.texts
+    return drafts.contents
   },
   actions: () => [
-    { kind: 'do', says: `Name ${to} as the local datacenter of the drivers, and its nodes as contact points.` },
-    { kind: 'do', says: `Reads in ${to} may miss the last writes of ${from} until they have arrived.` },
+    { kind: 'do', instruction: `Name ${to} as the local datacenter of the drivers, and its nodes as contact points.` },
+    { kind: 'do', instruction: `Reads in ${to} may miss the last writes of ${from} until they have arrived.` },
   ],
   outOfOrder: `What happens to ${from} before is noticed by its clients.`,
 })
 
-const work = (from: string): Step => ({
-  do: `Do what is to be done in ${from}`,
-  promise: 'as before',
-  holds: now => [conditionWithout(now, from, [`dc:${from}`])],
-  actions: now => owedAfter(now, [`dc:${from}`]),
+const createMaintenanceStep = (from: string): Step => ({
+  title: `Do what is to be done in ${from}`,
+  guarantee: 'as before',
+  preconditions: state => [buildOutagePrecondition(state, from, [`dc:${from}`])],
+  actions: state => listRecoveryActions(state, [`dc:${from}`]),
   outOfOrder: `Clients that are still in ${from} lose it.`,
 })
 
 /** LOCAL_ONE and LOCAL_QUORUM need copies where the clients are. */
-function holdsCopies({ cluster }: Situation, from: string, to: string): Condition {
+function checkTargetReplicas({ cluster }: ClusterState, from: string, to: string): Precondition {
   const missing = cluster.keyspaces.filter(keyspace => {
-    const copies = copiesOf(keyspace)
-    return copies !== undefined && (copies.get(from) ?? 0) > 0 && (copies.get(to) ?? 0) === 0
+    const factors = findRfByDatacenter(keyspace)
+    return factors !== undefined && (factors.get(from) ?? 0) > 0 && (factors.get(to) ?? 0) === 0
   })
   return missing.length === 0
-    ? { says: `${to} has copies of everything that ${from} has`, holds: true }
-    : { says: `${to} has no copies of ${missing.map(({ name }) => name).join(', ')}`, holds: false }
+    ? { description: `${to} has copies of everything that ${from} has`, isMet: true }
+    : { description: `${to} has no copies of ${missing.map(({ name }) => name).join(', ')}`, isMet: false }
 }
 
 /** `before`: where the clients were. */
-const back = (from: string, before: readonly DeclaredWorkload[]): Step => ({
-  do: `Send clients back to ${from}`,
-  promise: 'as before',
-  holds: now => [
-    { says: `every node of ${from} is up: UN in the first column`, ask: nodetool.status },
-    ...missedWrites(now, from),
+const createSwitchBackStep = (from: string, original: readonly WorkloadConfig[]): Step => ({
+  title: `Send clients back to ${from}`,
+  guarantee: 'as before',
+  preconditions: state => [
+    { description: `every node of ${from} is up: UN in the first column`, verifyWith: nodetool.status },
+    ...listCatchUpPreconditions(state, from),
   ],
-  edit(now) {
-    const drafts = draftsOf(now)
-    writeClients(drafts, now, (workload, at) => before[at] ?? workload)
-    return drafts.texts
+  edit(state) {
+    const drafts = createFileDrafts(state)
+    writeWorkloadClients(drafts, state, (workload, index) => original[index] ?? workload)
+    return drafts.contents
   },
-  actions: (): readonly Action[] => [
-    { kind: 'do', says: `Name ${from} as the local datacenter of the drivers again.` },
+  actions: (): readonly StepAction[] => [
+    { kind: 'do', instruction: `Name ${from} as the local datacenter of the drivers again.` },
   ],
   outOfOrder: `Clients that go back too early read in ${from} what was true when it went down.`,
 })
 
 /** By how long it was away: hints, a repair, or a start from nothing. */
-function missedWrites(now: Situation, from: string): readonly Condition[] {
-  const { hintsUntil, tombstonesUntil } = clockWithout(now, [`dc:${from}`])
-  const pending = isSince(now.cluster.release.line, '4.1') ? { ask: 'nodetool listpendinghints' } : {}
+function listCatchUpPreconditions(state: ClusterState, from: string): readonly Precondition[] {
+  const { hintWindow, gcGrace } = getOutageDeadlines(state, [`dc:${from}`])
+  const hintCheck = isSince(state.cluster.version.series, '4.1') ? { verifyWith: 'nodetool listpendinghints' } : {}
   return [
-    ...(hintsUntil === undefined
+    ...(hintWindow === undefined
       ? []
-      : [{ says: `away for less than ${hintsUntil}: the others have sent it their hints`, ...pending }]),
-    { says: `away for longer: each node of ${from} is repaired`, ask: 'nodetool repair -full' },
-    ...(tombstonesUntil === undefined
+      : [{ description: `away for less than ${hintWindow}: the others have sent it their hints`, ...hintCheck }]),
+    { description: `away for longer: each node of ${from} is repaired`, verifyWith: 'nodetool repair -full' },
+    ...(gcGrace === undefined
       ? []
       : [
           {
-            says: `away for more than ${tombstonesUntil}: it was filled anew from nothing, else deleted rows return`,
+            description: `away for more than ${gcGrace}: it was filled anew from nothing, else deleted rows return`,
           },
         ]),
   ]

@@ -1,30 +1,31 @@
 /** Facts of foretell.yaml that a file tells otherwise. */
 
-import { normaliseAddress } from '../../ip/ip-network.ts'
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingIn } from '../../model/thing.ts'
+import { settingEntity } from '../../model/thing.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
-import { type Report, rule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'assertions/contradicts-files',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'fact of foretell.yaml that a file tells otherwise',
-  why: 'foretell.yaml adds what no file says. Where a file of the node says something else, the file counts, and the line in foretell.yaml is out of date or about another node.',
+  rationale:
+    'foretell.yaml adds what no file says. Where a file of the node says something else, the file counts, and the line in foretell.yaml is out of date or about another node.',
   remedy: 'Correct the one that is wrong; where the file is right, the line in foretell.yaml can go.',
   sources: ['Foretell: files count over foretell.yaml'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- foretell.yaml
 nodes:
   db3: { rack: r9 }
 #              ^^ 💡 warning[assertions/contradicts-files]: r3
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- foretell.yaml
 nodes:
@@ -32,32 +33,42 @@ nodes:
 `,
   *check(cluster) {
     for (const node of cluster.nodes) {
-      const { declared, location } = node
-      if (declared.datacenter) yield* differing(node, 'datacenter', declared.datacenter, location.datacenter)
-      if (declared.rack) yield* differing(node, 'rack', declared.rack, location.rack)
-      const address = declared.address && normaliseAddress(declared.address.value)
+      const { config, location } = node
+      if (config.datacenter) yield* checkProperty(node, 'datacenter', config.datacenter, location.datacenter)
+      if (config.rack) yield* checkProperty(node, 'rack', config.rack, location.rack)
+      const address = config.address && normalizeIpAddress(config.address.value)
       // With WireGuard files it may be the address of the host, outside the tunnels.
-      if (declared.address && address !== undefined && node.wireguard.length === 0) {
-        const known = [node.addresses.listen, node.addresses.rpc, node.addresses.broadcastRpc].some(
+      if (config.address && address !== undefined && node.wireguard.length === 0) {
+        const isNodeAddress = [node.addresses.listen, node.addresses.rpc, node.addresses.broadcastRpc].some(
           fact => fact.kind === 'known' && fact.value === address,
         )
-        if (!known)
-          yield* differing(node, 'address', { ...declared.address, value: address }, node.addresses.effectiveBroadcast)
+        if (!isNodeAddress)
+          yield* checkProperty(
+            node,
+            'address',
+            { ...config.address, value: address },
+            node.addresses.effectiveBroadcast,
+          )
       }
     }
   },
 })
 
-function* differing(node: Node, what: string, declared: Located<string>, file: Fact<string>): Generator<Report> {
-  if (file.kind !== 'known' || !file.span || file.span.file === declared.span.file || file.value === declared.value)
+function* checkProperty(
+  node: Node,
+  property: string,
+  configured: Located<string>,
+  fact: Fact<string>,
+): Generator<Violation> {
+  if (fact.kind !== 'known' || !fact.span || fact.span.file === configured.span.file || fact.value === configured.value)
     return
-  const { span, value } = file
+  const { span, value } = fact
   yield {
-    at: declared.span,
-    message: `foretell.yaml gives ${node.name} the ${what} ${declared.value}, ${span.file.path} says ${value}; the file counts.`,
-    see: [{ at: span, message: `${what} of ${node.name}` }],
-    about: [settingIn(node, what)],
-    concerns: [node],
-    fixes: () => [{ title: `Write ${value} here`, safe: false, edits: [{ at: declared.span, newText: value }] }],
+    span: configured.span,
+    message: `foretell.yaml gives ${node.name} the ${property} ${configured.value}, ${span.file.path} says ${value}; the file counts.`,
+    related: [{ span, message: `${property} of ${node.name}` }],
+    entities: [settingEntity(node, property)],
+    relatedEntities: [node],
+    fixes: () => [{ title: `Write ${value} here`, safe: false, edits: [{ span: configured.span, newText: value }] }],
   }
 }

@@ -1,26 +1,32 @@
 /** Names in foretell.yaml that stand for nothing. */
 
-import { existsIn, type NamedThing, namedIn, namesOf } from '../../assertions/things-of-a-promise.ts'
-import { sentences } from '../../format/say.ts'
-import { list } from '../../format/words.ts'
+import {
+  type AssertedEntity,
+  checkEntityExists,
+  listAssertableNames,
+  listAssertedEntities,
+} from '../../assertions/things-of-a-promise.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatList } from '../../format/words.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
-import type { Declared } from '../../model/project-config/declared.ts'
-import { missingIn } from '../../model/thing.ts'
-import { textAt } from '../../source/span.ts'
-import { nearestName } from '../../strings/nearest-name.ts'
-import { type Fix, rule } from '../rule.ts'
+import type { ProjectConfig } from '../../model/project-config/declared.ts'
+import { missingEntity } from '../../model/thing.ts'
+import { getSpanText } from '../../source/span.ts'
+import { findClosestName } from '../../strings/nearest-name.ts'
+import { defineRule, type Fix } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'assertions/names-nothing',
   scope: 'foretell',
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'name in foretell.yaml that stands for nothing',
-  why: 'A promise or a workload about a keyspace, datacenter, rack or node that does not exist is never checked: a mistyped name looks like a kept promise. A promise about something that is nowhere is broken; of a workload it is a warning.',
+  rationale:
+    'A promise or a workload about a keyspace, datacenter, rack or node that does not exist is never checked: a mistyped name looks like a kept promise. A promise about something that is nowhere is broken; of a workload it is a warning.',
   remedy: 'Use the name as the files have it; case counts.',
   sources: ['Foretell: names of foretell.yaml are those of the files'],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -29,7 +35,7 @@ assertions:
   - shop LOCAL_QUORUM from dc-1 survives any 1 rack
 #                          ^^^^ 💡 error[assertions/names-nothing]: dc1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 2x3
 #- schema.cql
@@ -41,7 +47,7 @@ workloads:
 #                                                      ^^^^ 💡 warning[assertions/names-nothing]: dc1 is meant
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -49,60 +55,60 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 assertions:
   - shop LOCAL_QUORUM from dc1 survives any 1 rack
 `,
-  *check({ declared, clusters }) {
+  *check({ config, clusters }) {
     if (clusters.length === 0) return
-    const said = new Set<string>()
-    const named = [
-      ...namedInAssertions(declared).map(thing => ({ thing, isPromise: true })),
-      ...namedElsewhere(declared).map(thing => ({ thing, isPromise: false })),
+    const reported = new Set<string>()
+    const references = [
+      ...listAssertionReferences(config).map(entity => ({ entity, isInAssertion: true })),
+      ...listOtherReferences(config).map(entity => ({ entity, isInAssertion: false })),
     ]
-    for (const { thing, isPromise } of named) {
-      const { unit, name, span } = thing
-      const isNowhere = clusters.every(cluster => existsIn(cluster, unit, name) === 'no')
-      if (!isNowhere || said.has(`${span.start} ${name}`)) continue
-      said.add(`${span.start} ${name}`)
-      const names = [...new Set(clusters.flatMap(cluster => namesOf(cluster, unit)))]
-      const nearest = nearestName(
+    for (const { entity, isInAssertion } of references) {
+      const { unit, name, span } = entity
+      const isNonexistent = clusters.every(cluster => checkEntityExists(cluster, unit, name) === 'no')
+      if (!isNonexistent || reported.has(`${span.start} ${name}`)) continue
+      reported.add(`${span.start} ${name}`)
+      const names = [...new Set(clusters.flatMap(cluster => listAssertableNames(cluster, unit)))]
+      const suggestion = findClosestName(
         name,
-        names.filter(each => !isAnother(name, each)),
+        names.filter(candidate => !differsOnlyInNumbers(name, candidate)),
       )
       yield {
-        at: span,
-        message: sentences(
-          `There is no ${unit} "${name}"${whatThereIs(nearest, names)}.`,
-          isPromise ? 'The promise is not kept.' : 'What is said of it has no effect.',
+        span,
+        message: joinSentences(
+          `There is no ${unit} "${name}"${formatSuggestion(suggestion, names)}.`,
+          isInAssertion ? 'The promise is not kept.' : 'What is said of it has no effect.',
         ),
-        effect: isPromise ? 'breaks-promise' : 'breaks-later',
-        about: [missingIn(clusters[0]!, unit === 'datacenter or node' ? 'datacenter' : unit, name)],
-        concerns: clusters,
-        fixes: () => (nearest === undefined ? [] : writeInstead(thing, nearest)),
+        effect: isInAssertion ? 'breaks-promise' : 'breaks-later',
+        entities: [missingEntity(clusters[0]!, unit === 'datacenter or node' ? 'datacenter' : unit, name)],
+        relatedEntities: clusters,
+        fixes: () => (suggestion === undefined ? [] : createRenameFixes(entity, suggestion)),
       }
     }
   },
 })
 
-function whatThereIs(nearest: string | undefined, names: readonly string[]): string {
-  if (nearest !== undefined) return `; ${nearest} is meant, it seems`
-  return names.length > 0 && names.length <= 12 ? ` (known: ${list(names, 12)})` : ''
+function formatSuggestion(suggestion: string | undefined, names: readonly string[]): string {
+  if (suggestion !== undefined) return `; ${suggestion} is meant, it seems`
+  return names.length > 0 && names.length <= 12 ? ` (known: ${formatList(names, 12)})` : ''
 }
 
-function writeInstead({ name, span }: NamedThing, nearest: string): readonly Fix[] {
-  const text = textAt(span)
+function createRenameFixes({ name, span }: AssertedEntity, suggestion: string): readonly Fix[] {
+  const text = getSpanText(span)
   if (text !== name && text !== `"${name}"`) return []
-  const newText = text === name ? nearest : `"${nearest}"`
-  return [{ title: `Write ${nearest}`, safe: false, edits: [{ at: span, newText }] }]
+  const newText = text === name ? suggestion : `"${suggestion}"`
+  return [{ title: `Write ${suggestion}`, safe: false, edits: [{ span, newText }] }]
 }
 
 /** `dc3` is no misspelt `dc1`. */
-function isAnother(name: string, other: string): boolean {
-  const digits = (text: string) => text.replace(/\D+/g, ' ').trim()
-  return name.replace(/\d+/g, '') === other.replace(/\d+/g, '') && digits(name) !== digits(other)
+function differsOnlyInNumbers(name: string, other: string): boolean {
+  const getNumbers = (text: string) => text.replace(/\D+/g, ' ').trim()
+  return name.replace(/\d+/g, '') === other.replace(/\d+/g, '') && getNumbers(name) !== getNumbers(other)
 }
 
-function namedInAssertions({ assertions }: Declared): readonly NamedThing[] {
-  return assertions.flatMap(declared => {
-    const assertion = parseAssertion(declared)
-    return assertion.kind === 'unreadable' ? [] : namedIn(assertion)
+function listAssertionReferences({ assertions }: ProjectConfig): readonly AssertedEntity[] {
+  return assertions.flatMap(source => {
+    const assertion = parseAssertion(source)
+    return assertion.kind === 'unreadable' ? [] : listAssertedEntities(assertion)
   })
 }
 
@@ -110,20 +116,21 @@ function namedInAssertions({ assertions }: Declared): readonly NamedThing[] {
  * Names in workloads, links, repair windows and the settings of datacenters. What is declared as new or joining need
  * not be here yet.
  */
-function namedElsewhere(declared: Declared): readonly NamedThing[] {
-  const things: NamedThing[] = []
-  const soon = new Set([...declared.datacenters].flatMap(([name, { state }]) => (state ? [name] : [])))
-  const datacenter = (name: string, span: NamedThing['span'] | undefined) => {
-    if (span && !soon.has(name)) things.push({ unit: 'datacenter', name, span })
+function listOtherReferences(config: ProjectConfig): readonly AssertedEntity[] {
+  const entities: AssertedEntity[] = []
+  const pendingDatacenters = new Set([...config.datacenters].flatMap(([name, { state }]) => (state ? [name] : [])))
+  const addDatacenter = (name: string, span: AssertedEntity['span'] | undefined) => {
+    if (span && !pendingDatacenters.has(name)) entities.push({ unit: 'datacenter', name, span })
   }
-  for (const [name, { span }] of declared.datacenters) datacenter(name, span)
-  for (const workload of declared.workloads) {
-    things.push({ unit: 'keyspace', name: workload.keyspace, span: workload.places.get('keyspace') ?? workload.span })
+  for (const [name, { span }] of config.datacenters) addDatacenter(name, span)
+  for (const workload of config.workloads) {
+    entities.push({ unit: 'keyspace', name: workload.keyspace, span: workload.spans.get('keyspace') ?? workload.span })
     for (const key of ['clients', 'failover'] as const)
-      for (const [at, name] of workload[key].entries())
-        datacenter(name, workload.places.get(`${key}[${at}]`) ?? workload.places.get(key) ?? workload.span)
+      for (const [index, name] of workload[key].entries())
+        addDatacenter(name, workload.spans.get(`${key}[${index}]`) ?? workload.spans.get(key) ?? workload.span)
   }
-  for (const { between, ends } of declared.links) for (const [at, name] of between.entries()) datacenter(name, ends[at])
-  for (const [name, { span }] of declared.repairWindows) datacenter(name, span)
-  return things
+  for (const { between, nameSpans } of config.links)
+    for (const [index, name] of between.entries()) addDatacenter(name, nameSpans[index])
+  for (const [name, { span }] of config.repairWindows) addDatacenter(name, span)
+  return entities
 }

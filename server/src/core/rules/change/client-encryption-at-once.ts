@@ -1,26 +1,27 @@
 /** Clients and nodes have to change to TLS one after the other. */
 
-import { sentences } from '../../format/say.ts'
-import { clientEncryption } from '../../model/node/encryption.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getClientEncryption } from '../../model/node/encryption.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/client-encryption-at-once',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'TLS for clients that is switched in one step',
-  why: 'From its restart on a node takes clients with TLS only, or without TLS only: the others lose their connections, node after node.',
+  rationale:
+    'From its restart on a node takes clients with TLS only, or without TLS only: the others lose their connections, node after node.',
   remedy: 'Write `optional: true` first, which takes both; change the clients; then write `optional: false`.',
   sources: [
     'cassandra.yaml: client_encryption_options',
     'Measured: plain clients after a restart, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
@@ -30,7 +31,7 @@ client_encryption_options:
   keystore: /etc/cassandra/keystore.jks
   keystore_password: example
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
@@ -43,18 +44,18 @@ client_encryption_options:
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(clientEncryption(node)))
-      const isSwitched = (was === 'off' && is === 'on') || (was === 'on' && is === 'off')
+      const [oldMode, newMode] = [before, after].map(node => knownValue(getClientEncryption(node)))
+      const isSwitched = (oldMode === 'off' && newMode === 'on') || (oldMode === 'on' && newMode === 'off')
       if (!isSwitched) continue
-      const name = 'client_encryption_options.enabled'
+      const settingName = 'client_encryption_options.enabled'
       yield {
-        at: placeOfSetting(after, name),
-        message: sentences(
-          `${nodeFirst(after)} cuts off clients ${is === 'on' ? 'without' : 'with'} TLS from its restart on.`,
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} cuts off clients ${newMode === 'on' ? 'without' : 'with'} TLS from its restart on.`,
           'Write enabled: true and optional: true first, change the clients, then take the last step.',
         ),
-        about: [settingOf(after, 'client_encryption_options')],
-        concerns: [after],
+        entities: [nodeSettingEntity(after, 'client_encryption_options')],
+        relatedEntities: [after],
       }
     }
   },

@@ -1,33 +1,34 @@
 /** Clients dial the port that they have been told. */
 
-import { sentences } from '../../format/say.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { placeOfSetting, restoredSetting } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNode } from '../words.ts'
+import { createSettingRevertFixes, getSettingSpan } from './change-words.ts'
 
-const name = 'native_transport_port'
+const settingName = 'native_transport_port'
 
-export default rule({
+export default defineRule({
   id: 'change/client-port-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'another port for clients',
-  why: 'Contact points of clients, firewalls and load balancers have the old port. Drivers that learned the ports of nodes lose each one as it restarts.',
+  rationale:
+    'Contact points of clients, firewalls and load balancers have the old port. Drivers that learned the ports of nodes lose each one as it restarts.',
   remedy: 'Open the new port everywhere and tell the clients both, then restart one node after another.',
   sources: ['cassandra.yaml: native_transport_port', 'Measured: restarts of nodes, 3.11.19, 4.1.10 and 5.0.9'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
 native_transport_port: 9142
 #                      ^^^^ warning[change/client-port-moved]: 9042
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
@@ -36,17 +37,17 @@ native_transport_port: 9042
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(numberSetting(node, name)))
-      if (was === undefined || is === undefined || was === is) continue
+      const [oldPort, newPort] = [before, after].map(node => knownValue(getNumberSetting(node, settingName)))
+      if (oldPort === undefined || newPort === undefined || oldPort === newPort) continue
       yield {
-        at: placeOfSetting(after, name),
-        message: sentences(
-          `Clients find ${sayNode(after)} at port ${is} instead of ${was} from its restart on.`,
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `Clients find ${describeNode(after)} at port ${newPort} instead of ${oldPort} from its restart on.`,
           'Change their contact points, firewalls and load balancers first.',
         ),
-        about: [settingOf(after, name)],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, name),
+        entities: [nodeSettingEntity(after, settingName)],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, settingName),
       }
     }
   },

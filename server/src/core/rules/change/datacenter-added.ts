@@ -1,27 +1,28 @@
 /** A datacenter that a keyspace names from now on answers with nothing until it is rebuilt. */
-import { blockFor, isLocal } from '../../analysis/requests/consistency-level.ts'
-import { type ChangedFactor, changedFactors } from '../../changes/changed-factors.ts'
-import { say, sentences } from '../../format/say.ts'
+import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { type ChangedFactor, listChangedFactors } from '../../changes/changed-factors.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
+import { datacenterEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/datacenter-added',
   scope: 'change',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'new datacenter in a keyspace before it holds data',
-  why: 'From the statement on, the nodes of the new datacenter are replicas, and they are empty. A level that they can meet by themselves finds nothing there; LOCAL_QUORUM elsewhere never asks them.',
+  rationale:
+    'From the statement on, the nodes of the new datacenter are replicas, and they are empty. A level that they can meet by themselves finds nothing there; LOCAL_QUORUM elsewhere never asks them.',
   remedy:
     'In this order: the nodes with `auto_bootstrap: false`, this statement, `nodetool rebuild -- OLD` on each new node, then clients there. Until then clients ask at LOCAL_QUORUM.',
   sources: [
     'Cassandra: AlterKeyspaceStatement',
     'Apache Cassandra documentation: adding a datacenter (nodetool rebuild)',
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- foretell.yaml
 workloads: [{ keyspace: shop, read: THREE, write: THREE, clients: [dc1] }]
@@ -34,7 +35,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/datacenter-added]: THREE
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 2x3
 #- foretell.yaml
@@ -49,7 +50,7 @@ CREATE KEYSPACE shop WITH replication =
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/datacenter-added]: rebuild -- dc1
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
@@ -59,24 +60,24 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check({ after: cluster, keyspaces }) {
     for (const pair of keyspaces.pairs) {
-      const factors = changedFactors(pair) ?? []
-      const source = sourceOf(pair.before)
+      const rfChanges = listChangedFactors(pair) ?? []
+      const source = findRebuildSource(pair.before)
       if (source === undefined || pair.after.isSystem) continue
-      for (const factor of factors) {
-        const { datacenter, before, after } = factor
-        if (before > 0 || !cluster.datacenters.some(({ name }) => name === datacenter)) continue
-        const level = levelMetByItAlone(pair.after, factor)
-        const rebuilt = `until \`nodetool rebuild -- ${source}\` has run on each node there`
+      for (const rfChange of rfChanges) {
+        const { datacenter, before: oldRf, after: newRf } = rfChange
+        if (oldRf > 0 || !cluster.datacenters.some(({ name }) => name === datacenter)) continue
+        const level = findLevelMetByNewReplicas(pair.after, rfChange)
+        const untilRebuilt = `until \`nodetool rebuild -- ${source}\` has run on each node there`
         yield {
-          at: pair.after.replication.span,
+          span: pair.after.replication.span,
           effect: level === undefined ? 'informs' : 'breaks-later',
-          message: sentences(
+          message: joinSentences(
             level === undefined
-              ? say`${pair.after} gets ${after} [copy|copies] in ${datacenter}, which [is|are] empty ${rebuilt}.`
-              : `${level} of ${pair.after.name} may be answered by ${datacenter} alone, which is empty ${rebuilt}.`,
+              ? msg`${pair.after} gets ${newRf} [copy|copies] in ${datacenter}, which [is|are] empty ${untilRebuilt}.`
+              : `${level} of ${pair.after.name} may be answered by ${datacenter} alone, which is empty ${untilRebuilt}.`,
             level === undefined ? 'Let clients ask there only then.' : 'Until then let clients ask at LOCAL_QUORUM.',
           ),
-          about: [pair.after, datacenterNamed(cluster, datacenter)],
+          entities: [pair.after, datacenterEntity(cluster, datacenter)],
         }
       }
     }
@@ -84,18 +85,21 @@ CREATE KEYSPACE shop WITH replication =
 })
 
 /** Where most copies are already. */
-function sourceOf(keyspace: Keyspace): string | undefined {
-  const replication = placedReplication(keyspace)
+function findRebuildSource(keyspace: Keyspace): string | undefined {
+  const replication = getRingReplication(keyspace)
   if (replication?.kind !== 'networkTopology') return undefined
-  const held = [...replication.factors].filter(([, { all }]) => all > 0)
-  return held.sort(([a, one], [b, other]) => other.all - one.all || (a < b ? -1 : 1))[0]?.[0]
+  const replicated = [...replication.rfByDatacenter].filter(([, { total }]) => total > 0)
+  return replicated.sort(([nameA, rfA], [nameB, rfB]) => rfB.total - rfA.total || (nameA < nameB ? -1 : 1))[0]?.[0]
 }
 
 /** A level of the keyspace's clients elsewhere that copies of the new datacenter can meet without any other. */
-function levelMetByItAlone(keyspace: Keyspace, { datacenter, after }: ChangedFactor): string | undefined {
-  const replication = placedReplication(keyspace)
+function findLevelMetByNewReplicas(
+  keyspace: Keyspace,
+  { datacenter, after: newRf }: ChangedFactor,
+): string | undefined {
+  const replication = getRingReplication(keyspace)
   if (!replication) return undefined
-  const uses = workloadsOf(keyspace).flatMap(({ uses, clients }) =>
+  const uses = getWorkloads(keyspace).flatMap(({ uses, clients }) =>
     clients.flatMap(client =>
       uses.filter(({ kinds }) => kinds.includes('read')).map(({ level }) => ({ level, client })),
     ),
@@ -103,8 +107,8 @@ function levelMetByItAlone(keyspace: Keyspace, { datacenter, after }: ChangedFac
   return uses.find(
     ({ level, client }) =>
       client !== datacenter &&
-      !isLocal(level) &&
+      !isLocalLevel(level) &&
       level !== 'EACH_QUORUM' &&
-      blockFor(level, replication, client) <= after,
+      computeBlockFor(level, replication, client) <= newRf,
   )?.level
 }

@@ -1,33 +1,34 @@
 /** Nodes hold silent ones for dead sooner. */
-import { convictionSeconds } from '../../analysis/failure/failure-detection.ts'
-import { sentences } from '../../format/say.ts'
-import { trimNumber } from '../../format/words.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatDecimal } from '../../format/words.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-words.ts'
 
-const name = 'phi_convict_threshold'
+const settingName = 'phi_convict_threshold'
 
-export default rule({
+export default defineRule({
   id: 'change/detection-faster',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes that are held for dead sooner',
-  why: 'A lower phi_convict_threshold shortens the silence after which others mark a node down. Short losses of a link then take a whole datacenter down and up again.',
+  rationale:
+    'A lower phi_convict_threshold shortens the silence after which others mark a node down. Short losses of a link then take a whole datacenter down and up again.',
   remedy: 'Keep 12 where datacenters are far apart.',
   sources: ['Cassandra: FailureDetector', 'cassandra.yaml: phi_convict_threshold'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
 phi_convict_threshold: 6
 #                      ^ info[change/detection-faster]: 13.8 s
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
@@ -37,18 +38,18 @@ phi_convict_threshold: 8
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [before, after].map(node => knownValue(numberSetting(node, name)))
-      if (was === undefined || is === undefined || is >= was) continue
-      const seconds = (phi: number) => `${trimNumber(convictionSeconds(phi))} s`
+      const [oldPhi, newPhi] = [before, after].map(node => knownValue(getNumberSetting(node, settingName)))
+      if (oldPhi === undefined || newPhi === undefined || newPhi >= oldPhi) continue
+      const formatDelay = (phi: number) => `${formatDecimal(computeConvictionSeconds(phi))} s`
       yield {
-        at: placeOfSetting(after, name),
-        message: sentences(
-          `${nodeFirst(after)} marks others down after ${seconds(is)} of silence instead of ${seconds(was)}.`,
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} marks others down after ${formatDelay(newPhi)} of silence instead of ${formatDelay(oldPhi)}.`,
           'A short loss of a link between datacenters may be enough.',
         ),
-        about: [settingOf(after, name)],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, name),
+        entities: [nodeSettingEntity(after, settingName)],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, settingName),
       }
     }
   },

@@ -1,24 +1,25 @@
 /** During a rolling restart nodes of both kinds have to talk to each other. */
 import { isCertainlyBefore } from '../../catalog/release.ts'
-import { sentences } from '../../format/say.ts'
-import { fallsBackFromTls, internodeEncryption } from '../../model/node/encryption.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getInternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, setting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNodeCapitalized, getSettingSpan } from './change-words.ts'
 
-const mode = 'server_encryption_options.internode_encryption'
+const settingName = 'server_encryption_options.internode_encryption'
 
-export default rule({
+export default defineRule({
   id: 'change/encryption-at-once',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'encryption between nodes that is switched in one step',
-  why: 'A node that was restarted with encryption dials its peers by TLS, and those that were not restarted yet do not take it: it finds no peer and refuses to start. Before 5.0 `optional: true` helps only the side that accepts a connection; from 5.0 on a node that has it dials again without TLS.',
+  rationale:
+    'A node that was restarted with encryption dials its peers by TLS, and those that were not restarted yet do not take it: it finds no peer and refuses to start. Before 5.0 `optional: true` helps only the side that accepts a connection; from 5.0 on a node that has it dials again without TLS.',
   remedy:
     'From 4.0 on three rolling restarts: keystores with `internode_encryption: none`; then `all` with `optional: true`; then `optional: false`. Back in the reverse order. 3.11 needs a planned stop of all nodes, or a new datacenter.',
   sources: [
@@ -26,8 +27,8 @@ export default rule({
     'cassandra.yaml: server_encryption_options',
     'Measured: a rolling restart of two nodes of 4.1.10 and 5.0.9',
   ],
-  yieldsTo: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
-  bad: `
+  supersededBy: [{ rule: 'security/internode-encryption-differs', sharing: 'setting' }],
+  invalid: `
 #- cluster: 1x2
 #- foretell.yaml
 cassandra: "4.1"
@@ -47,7 +48,7 @@ server_encryption_options:
   keystore_password: example
   optional: true
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- dc1/*/cassandra.yaml (patch)
 server_encryption_options:
@@ -67,53 +68,58 @@ server_encryption_options:
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
       if (before === after) continue
-      const [was, is] = [speechOf(before), speechOf(after)]
-      if (!was || !is || (understands(was, is) && understands(is, was))) continue
-      const isOld = isCertainlyBefore(after.release, '4.0')
+      const [oldTls, newTls] = [getTlsSupport(before), getTlsSupport(after)]
+      if (!oldTls || !newTls || (canAccept(oldTls, newTls) && canAccept(newTls, oldTls))) continue
+      const isBeforeVersion4 = isCertainlyBefore(after.version, '4.0')
       yield {
-        at: placeOfSetting(after, mode),
-        message: sentences(
-          `${nodeFirst(after)} ${is.dialsTls ? 'dials its peers by TLS' : 'dials its peers without TLS'} after its restart,`,
+        span: getSettingSpan(after, settingName),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} ${newTls.initiatesTls ? 'dials its peers by TLS' : 'dials its peers without TLS'} after its restart,`,
           'and those that were not restarted yet refuse that: it finds no peer and does not start.',
-          isOld
+          isBeforeVersion4
             ? 'This release has no way between: stop all nodes for it, or move to a new datacenter.'
-            : sentences(
+            : joinSentences(
                 'Take three rolling restarts: keystores with internode_encryption: none, then all with optional: true,',
-                `then optional: false${is.dialsTls ? '' : '; here in the reverse order'}.`,
+                `then optional: false${newTls.initiatesTls ? '' : '; here in the reverse order'}.`,
               ),
         ),
-        about: [settingOf(after, 'server_encryption_options')],
-        concerns: [after],
+        entities: [nodeSettingEntity(after, 'server_encryption_options')],
+        relatedEntities: [after],
       }
     }
   },
 })
 
 /** How a node talks to others, and what it takes from them. */
-interface Speech {
-  readonly dialsTls: boolean
-  readonly dialsPlain: boolean
-  readonly takesTls: boolean
-  readonly takesPlain: boolean
+interface TlsSupport {
+  readonly initiatesTls: boolean
+  readonly initiatesPlaintext: boolean
+  readonly acceptsTls: boolean
+  readonly acceptsPlaintext: boolean
 }
 
-const understands = (listener: Speech, caller: Speech) =>
-  (caller.dialsTls && listener.takesTls) || (caller.dialsPlain && listener.takesPlain)
+const canAccept = (server: TlsSupport, client: TlsSupport) =>
+  (client.initiatesTls && server.acceptsTls) || (client.initiatesPlaintext && server.acceptsPlaintext)
 
-function speechOf(node: Node): Speech | undefined {
-  const encryption = internodeEncryption(node)
+function getTlsSupport(node: Node): TlsSupport | undefined {
+  const encryption = getInternodeEncryption(node)
   if (encryption.kind !== 'known') return undefined
-  const dialsTls = encryption.value !== 'none'
-  if (isCertainlyBefore(node.release, '4.0'))
-    return { dialsTls, dialsPlain: !dialsTls, takesTls: dialsTls, takesPlain: !dialsTls }
-  const optional = knownValue(booleanSetting(node, 'server_encryption_options.optional'))
-  const keystore = setting(node, 'server_encryption_options.keystore')
+  const initiatesTls = encryption.value !== 'none'
+  if (isCertainlyBefore(node.version, '4.0'))
+    return {
+      initiatesTls,
+      initiatesPlaintext: !initiatesTls,
+      acceptsTls: initiatesTls,
+      acceptsPlaintext: !initiatesTls,
+    }
+  const optional = knownValue(getBooleanSetting(node, 'server_encryption_options.optional'))
+  const keystore = getSetting(node, 'server_encryption_options.keystore')
   // With a keystore of its own a node without encryption takes both, unless it is told not to.
-  const hasStores = keystore.kind === 'known' && keystore.span !== undefined
+  const hasKeystore = keystore.kind === 'known' && keystore.span !== undefined
   return {
-    dialsTls,
-    dialsPlain: !dialsTls || (optional === true && fallsBackFromTls(node)),
-    takesTls: dialsTls || (hasStores && optional !== false),
-    takesPlain: !dialsTls || optional === true,
+    initiatesTls,
+    initiatesPlaintext: !initiatesTls || (optional === true && supportsTlsFallback(node)),
+    acceptsTls: initiatesTls || (hasKeystore && optional !== false),
+    acceptsPlaintext: !initiatesTls || optional === true,
   }
 }

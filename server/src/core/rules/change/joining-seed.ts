@@ -1,23 +1,24 @@
 /** A node that is its own seed copies nothing when it joins. */
 
-import { sentences } from '../../format/say.ts'
-import { rewriteLists, seedMap, seedNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatSeedAddress, getSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/joining-seed',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'new node that is a seed of its own',
-  why: 'A node in its own seed list takes itself for one of the first: it joins without a bootstrap, owns its ranges at once and answers reads of them with nothing.',
+  rationale:
+    'A node in its own seed list takes itself for one of the first: it joins without a bootstrap, owns its ranges at once and answers reads of them with nothing.',
   remedy: 'Leave it out of its own list until it has joined; then every node may name it.',
   sources: ['Cassandra: StorageService.shouldBootstrap', 'Cassandra: DatabaseDescriptor.getSeeds'],
-  bad: `
+  invalid: `
 #- cluster: 1x4
 #- removed: dc1/db4
 #- edit
@@ -32,7 +33,7 @@ seed_provider:
 dc=dc1
 rack=r1
 `,
-  good: `
+  valid: `
 #- cluster: 1x4
 #- removed: dc1/db4
 #- edit
@@ -47,24 +48,32 @@ dc=dc1
 rack=r1
 `,
   *check({ before: cluster, after, added }) {
-    const settled = new Set(cluster.datacenters.map(({ name }) => name as string))
+    const existingDatacenters = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {
       const datacenter = knownValue(node.location.datacenter)
-      const list = seedMap(after).listOf.get(node)
-      if (!list || !seedNodes(list).has(node) || datacenter === undefined || !settled.has(datacenter)) continue
-      if (knownValue(booleanSetting(node, 'auto_bootstrap')) === false || node.seeds.kind !== 'known') continue
+      const seedList = getSeedMap(after).editableLists.get(node)
+      if (
+        !seedList ||
+        !getSeedNodes(seedList).has(node) ||
+        datacenter === undefined ||
+        !existingDatacenters.has(datacenter)
+      )
+        continue
+      if (knownValue(getBooleanSetting(node, 'auto_bootstrap')) === false || node.seeds.kind !== 'known') continue
       yield {
-        at: node.seeds.span ?? node.span,
-        message: sentences(
+        span: node.seeds.span ?? node.span,
+        message: joinSentences(
           `${node.name} is in its own seed list: it joins without copying its data, and answers reads with nothing.`,
           'Take it out of its list until it has joined.',
         ),
-        about: [settingOf(node, 'seed_provider')],
-        concerns: [node],
+        entities: [nodeSettingEntity(node, 'seed_provider')],
+        relatedEntities: [node],
         fixes: () => {
-          const own = seedTextOf(node)
-          const edits = node.yamlIsShared ? [] : rewriteLists([node], all => all.filter(address => address !== own))
-          return edits.length > 0 ? [{ title: `Take ${own} out`, safe: false, edits }] : []
+          const ownAddress = formatSeedAddress(node)
+          const edits = node.yamlIsShared
+            ? []
+            : rewriteSeedLists([node], addresses => addresses.filter(address => address !== ownAddress))
+          return edits.length > 0 ? [{ title: `Take ${ownAddress} out`, safe: false, edits }] : []
         },
       }
     }

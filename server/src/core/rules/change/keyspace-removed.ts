@@ -1,18 +1,19 @@
 /** A keyspace does not leave a cluster with the file that made it. */
-import { sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/keyspace-removed',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'keyspace that no file makes any more',
-  why: 'Nothing happens in the cluster: the keyspace and its data stay, and nobody who reads the files knows of them.',
+  rationale:
+    'Nothing happens in the cluster: the keyspace and its data stay, and nobody who reads the files knows of them.',
   remedy: 'Run `DROP KEYSPACE` where it is to go, or leave the statement where it is.',
   sources: ['Cassandra: DropKeyspaceStatement'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- shop.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -22,7 +23,7 @@ CREATE KEYSPACE audit WITH replication = {'class': 'NetworkTopologyStrategy', 'd
 #- edit
 #- removed: audit.cql
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- shop.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -35,13 +36,13 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     for (const keyspace of keyspaces.removed) {
       if (keyspace.isSystem) continue
       yield {
-        at: keyspace.nameSpan,
-        message: sentences(
+        span: keyspace.nameSpan,
+        message: joinSentences(
           `${keyspace.name} is gone from the files, and stays in the cluster with its data.`,
           'DROP KEYSPACE removes it, if that is meant.',
         ),
-        about: [after],
-        concerns: [keyspace],
+        entities: [after],
+        relatedEntities: [keyspace],
       }
     }
   },

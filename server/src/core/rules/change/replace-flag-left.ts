@@ -1,34 +1,34 @@
 /** A node that has joined cannot replace another one any more. */
 
-import { sentences } from '../../format/say.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNodeCapitalized } from './change-words.ts'
 
-const property = 'cassandra.replace_address'
+const propertyName = 'cassandra.replace_address'
 
-export default rule({
+export default defineRule({
   id: 'change/replace-flag-left',
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'replace_address on a node that has joined',
-  why: 'The property is for the first start of an empty node. One that has data refuses to start with it.',
+  rationale: 'The property is for the first start of an empty node. One that has data refuses to start with it.',
   remedy: 'Remove the line, or write replace_address_first_boot, which later starts ignore.',
   sources: [
     'Cassandra: StorageService (Cannot replace address with a node that is already bootstrapped)',
     'Measured: restarts of nodes with data, 3.11.19, 4.1.10 and 5.0.9',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/jvm-server.options
 -Dcassandra.replace_address=10.20.1.19
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/replace-flag-left]: db3
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- edit
 #- dc1/db3/jvm-server.options
@@ -36,16 +36,16 @@ export default rule({
 `,
   *check({ nodes }) {
     for (const { before, after } of nodes) {
-      const found = before === after ? undefined : jvmFacts(after).properties.get(property)
-      if (!found || found.value === '' || found.placeholder) continue
+      const property = before === after ? undefined : getJvmFacts(after).properties.get(propertyName)
+      if (!property || property.value === '' || property.placeholder) continue
       yield {
-        at: found.span,
-        message: sentences(
-          `${nodeFirst(after)} refuses to start: it has joined already, and cannot replace ${found.value}.`,
+        span: property.span,
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} refuses to start: it has joined already, and cannot replace ${property.value}.`,
           'Remove the line.',
         ),
-        about: [after],
-        fixes: () => [{ title: 'Remove the line', safe: false, edits: [deleteLines(found.span)] }],
+        entities: [after],
+        fixes: () => [{ title: 'Remove the line', safe: false, edits: [deleteLines(property.span)] }],
       }
     }
   },

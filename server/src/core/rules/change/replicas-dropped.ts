@@ -1,23 +1,24 @@
 /** Fewer copies: what they tolerate is less at once, their disk space is free after a cleanup. */
-import { quorumOf } from '../../analysis/requests/consistency-level.ts'
-import { changedFactors } from '../../changes/changed-factors.ts'
-import { sentences } from '../../format/say.ts'
-import { count } from '../../format/words.ts'
-import { rule } from '../rule.ts'
-import { restored } from './change-words.ts'
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
+import { listChangedFactors } from '../../changes/changed-factors.ts'
+import { joinSentences } from '../../format/say.ts'
+import { pluralize } from '../../format/words.ts'
+import { defineRule } from '../rule.ts'
+import { createRevertFixes } from './change-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/replicas-dropped',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'fewer copies of a keyspace',
-  why: 'With a lower factor fewer lost nodes are survived from that moment on. The nodes that are no replicas any more keep the data until a cleanup.',
+  rationale:
+    'With a lower factor fewer lost nodes are survived from that moment on. The nodes that are no replicas any more keep the data until a cleanup.',
   remedy:
     'Lower it only where the fewer copies are enough, then run `nodetool cleanup` for the keyspace on each node of the datacenter.',
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
-  bad: `
+  invalid: `
 #- cluster: 1x5
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
@@ -28,7 +29,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[change/replicas-dropped]: cleanup
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
@@ -40,20 +41,21 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check({ keyspaces }) {
     for (const pair of keyspaces.pairs) {
-      const lowered = changedFactors(pair)?.filter(({ before, after }) => 0 < after && after < before) ?? []
-      for (const { datacenter, before, after } of lowered) {
-        const survived = (factor: number) => factor - quorumOf(factor)
+      const lowered =
+        listChangedFactors(pair)?.filter(({ before: oldRf, after: newRf }) => 0 < newRf && newRf < oldRf) ?? []
+      for (const { datacenter, before: oldRf, after: newRf } of lowered) {
+        const getTolerance = (rf: number) => rf - computeQuorum(rf)
         yield {
-          at: pair.after.replication.span,
-          message: sentences(
-            `${pair.after.name} keeps ${count(after, 'copy', 'copies')} in ${datacenter}, not ${before}.`,
-            survived(after) < survived(before) &&
-              `A quorum there survives ${count(survived(after), 'lost copy', 'lost copies')} instead of ${survived(before)}.`,
+          span: pair.after.replication.span,
+          message: joinSentences(
+            `${pair.after.name} keeps ${pluralize(newRf, 'copy', 'copies')} in ${datacenter}, not ${oldRf}.`,
+            getTolerance(newRf) < getTolerance(oldRf) &&
+              `A quorum there survives ${pluralize(getTolerance(newRf), 'lost copy', 'lost copies')} instead of ${getTolerance(oldRf)}.`,
             `Run \`nodetool cleanup ${pair.after.name}\` on each node there to free the disks.`,
           ),
-          about: [pair.after],
-          cause: `${pair.after.name} ${before} ${after}`,
-          fixes: () => restored(pair.after.replication.span, pair.before.replication.span),
+          entities: [pair.after],
+          cause: `${pair.after.name} ${oldRf} ${newRf}`,
+          fixes: () => createRevertFixes(pair.after.replication.span, pair.before.replication.span),
         }
       }
     }

@@ -1,33 +1,34 @@
 /** A prefix belongs to one peer of an interface: the one that gets it takes it from the other at once. */
-import { changedEnds } from '../../changes/changed-ends.ts'
+import { listChangedInterfaces } from '../../changes/changed-ends.ts'
 import type { Pair } from '../../changes/pair-up.ts'
-import { sentences } from '../../format/say.ts'
-import { prefixKey } from '../../ip/ip-network.ts'
-import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { peerOf, prefixIn, tunnelOfEnds } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getPrefixKey } from '../../ip/ip-network.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { interfaceTunnelEntity, peerEntity, prefixEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/route-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'network that is reached through another peer',
-  why: 'wg gives a prefix to the peer that is set last and takes it from the other in the same moment. Packets go the new way before the host there routes them on, and answers may still come the old way, where they are dropped.',
+  rationale:
+    'wg gives a prefix to the peer that is set last and takes it from the other in the same moment. Packets go the new way before the host there routes them on, and answers may still come the old way, where they are dropped.',
   remedy:
     'First let the new peer route the network and allow the addresses of this host, then move the prefix here, then take it out at the old one.',
   sources: ['wireguard-tools: wg setconf (AllowedIPs)', 'WireGuard: cryptokey routing'],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
     { rule: 'wireguard/stolen-prefix', sharing: 'peer' },
     { rule: 'wireguard/peer-without-prefix', sharing: 'peer' },
     { rule: 'reach/missing-path', sharing: 'node' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- mesh: 3
 #- dc1/db1/wg0.conf
@@ -69,7 +70,7 @@ AllowedIPs = 10.20.1.13/32, 10.30.0.0/16
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- mesh: 3
 #- dc1/db1/wg0.conf
@@ -93,19 +94,19 @@ PersistentKeepalive = 25
 #- edit
 `,
   *check(change) {
-    for (const pair of changedEnds(change))
-      for (const { text, at, from, to } of movedPrefixes(pair)) {
-        const [old, next] = [from, to].map(nameOfPeer)
+    for (const pair of listChangedInterfaces(change))
+      for (const { text, span, oldPeer, newPeer } of listMovedPrefixes(pair)) {
+        const [oldName, newName] = [oldPeer, newPeer].map(formatPeerName)
         yield {
-          at,
-          message: sentences(
-            `${nameOfEnd(pair.after)} reaches ${text} through ${next} instead of ${old} as soon as it takes this file.`,
-            `Let ${next} route it on and allow the answers first.`,
+          span,
+          message: joinSentences(
+            `${formatInterfaceName(pair.after)} reaches ${text} through ${newName} instead of ${oldName} as soon as it takes this file.`,
+            `Let ${newName} route it on and allow the answers first.`,
           ),
-          about: [prefixIn(pair.after.file, text)],
-          concerns: [
-            peerOf(pair.after.file, to.peer),
-            ...(to.to ? [tunnelOfEnds(pair.after, to.to)] : []),
+          entities: [prefixEntity(pair.after.file, text)],
+          relatedEntities: [
+            peerEntity(pair.after.file, newPeer.section),
+            ...(newPeer.remote ? [interfaceTunnelEntity(pair.after, newPeer.remote)] : []),
             ...(pair.after.node ? [pair.after.node] : []),
           ],
         }
@@ -115,31 +116,42 @@ PersistentKeepalive = 25
 
 interface MovedPrefix {
   readonly text: string
-  readonly at: Span
-  readonly from: MeshPeer
-  readonly to: MeshPeer
+  readonly span: Span
+  readonly oldPeer: MeshPeer
+  readonly newPeer: MeshPeer
 }
 
 /** Prefixes whose old and new peers are both there before and after. */
-function movedPrefixes({ before, after }: Pair<MeshEnd>): readonly MovedPrefix[] {
-  const keyOf = ({ peer }: MeshPeer) => knownValue(peer.publicKey)
-  const owners = new Map(
+function listMovedPrefixes({ before, after }: Pair<MeshInterface>): readonly MovedPrefix[] {
+  const getPublicKey = ({ section }: MeshPeer) => knownValue(section.publicKey)
+  const oldPeerByPrefix = new Map(
     before.peers.flatMap(peer =>
-      peer.prefixes.flatMap(one => (one.lost ? [] : [[prefixKey(one.prefix), peer] as const])),
+      peer.prefixes.flatMap(route => (route.isOverridden ? [] : [[getPrefixKey(route.prefix), peer] as const])),
     ),
   )
-  const were = new Set(before.peers.map(keyOf))
-  const are = new Set(after.peers.map(keyOf))
-  return after.peers.flatMap(to =>
-    to.prefixes.flatMap(({ prefix, written, lost }) => {
-      const from = owners.get(prefixKey(prefix))
-      const [old, next] = [from && keyOf(from), keyOf(to)]
-      if (lost || !from || !old || !next || old === next || !were.has(next) || !are.has(old)) return []
-      return [{ text: written.text, at: written.span, from, to }]
+  const oldKeys = new Set(before.peers.map(getPublicKey))
+  const newKeys = new Set(after.peers.map(getPublicKey))
+  return after.peers.flatMap(newPeer =>
+    newPeer.prefixes.flatMap(({ prefix, entry, isOverridden }) => {
+      const oldPeer = oldPeerByPrefix.get(getPrefixKey(prefix))
+      const [oldKey, newKey] = [oldPeer && getPublicKey(oldPeer), getPublicKey(newPeer)]
+      if (
+        isOverridden ||
+        !oldPeer ||
+        !oldKey ||
+        !newKey ||
+        oldKey === newKey ||
+        !oldKeys.has(newKey) ||
+        !newKeys.has(oldKey)
+      )
+        return []
+      return [{ text: entry.text, span: entry.span, oldPeer, newPeer }]
     }),
   )
 }
 
-function nameOfPeer({ to, peer }: MeshPeer): string {
-  return to ? nameOfEnd(to) : (peer.name ?? `the peer ${(knownValue(peer.publicKey) ?? '').slice(0, 8)}…`)
+function formatPeerName({ remote, section }: MeshPeer): string {
+  return remote
+    ? formatInterfaceName(remote)
+    : (section.name ?? `the peer ${(knownValue(section.publicKey) ?? '').slice(0, 8)}…`)
 }

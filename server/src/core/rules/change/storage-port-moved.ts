@@ -1,24 +1,25 @@
 /** Nodes dial each other at the port that they know. */
 import { isCertainlyBefore } from '../../catalog/release.ts'
-import { sentences } from '../../format/say.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { nodeFirst, placeOfSetting, restoredSetting } from './change-words.ts'
+import { defineRule } from '../rule.ts'
+import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/storage-port-moved',
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'another port between nodes',
-  why: 'During a rolling restart old nodes dial the old port and new ones listen on the new one. 3.x dials its own number at every peer; from 4.0 on the port of a peer travels by gossip, which has to reach it first.',
+  rationale:
+    'During a rolling restart old nodes dial the old port and new ones listen on the new one. 3.x dials its own number at every peer; from 4.0 on the port of a peer travels by gossip, which has to reach it first.',
   remedy:
     'Stop all nodes for it, or move to a new datacenter. From 4.0 on the seed lists need the port, too: `address:port`.',
   sources: ['Cassandra: InetAddressAndPort', 'cassandra.yaml: storage_port'],
-  yieldsTo: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
-  bad: `
+  supersededBy: [{ rule: 'identity/storage-port-differs', sharing: 'node' }],
+  invalid: `
 #- cluster: 1x2
 #- edit
 #- dc1/db1/cassandra.yaml (patch)
@@ -28,7 +29,7 @@ storage_port: 7100
 storage_port: 7100
 #             ^^^^ warning[change/storage-port-moved]: 7000
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- edit
 #- dc1/*/cassandra.yaml (patch)
@@ -37,20 +38,20 @@ storage_port: 7000
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {
-      const [was, is] = [knownValue(before.storagePort), knownValue(after.storagePort)]
-      if (was === undefined || is === undefined || was === is) continue
+      const [oldPort, newPort] = [knownValue(before.storagePort), knownValue(after.storagePort)]
+      if (oldPort === undefined || newPort === undefined || oldPort === newPort) continue
       yield {
-        at: placeOfSetting(after, 'storage_port'),
-        message: sentences(
-          `${nodeFirst(after)} listens on ${is} from its restart on,`,
-          `and the nodes that were not restarted yet dial ${was}:`,
-          isCertainlyBefore(after.release, '4.0')
+        span: getSettingSpan(after, 'storage_port'),
+        message: joinSentences(
+          `${describeNodeCapitalized(after)} listens on ${newPort} from its restart on,`,
+          `and the nodes that were not restarted yet dial ${oldPort}:`,
+          isCertainlyBefore(after.version, '4.0')
             ? 'the cluster is in two parts until the last restart. Stop all nodes for it.'
             : 'they lose it until they are restarted, too. Stop all nodes for it, and name the port in the seed lists.',
         ),
-        about: [settingOf(after, 'storage_port')],
-        concerns: [after],
-        fixes: () => restoredSetting(before, after, 'storage_port'),
+        entities: [nodeSettingEntity(after, 'storage_port')],
+        relatedEntities: [after],
+        fixes: () => createSettingRevertFixes(before, after, 'storage_port'),
       }
     }
   },

@@ -1,25 +1,26 @@
 /** A port that changes in all files changes on no two hosts at once. */
-import { changedEnds } from '../../changes/changed-ends.ts'
+import { listChangedInterfaces } from '../../changes/changed-ends.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { sentences } from '../../format/say.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/tunnel-moved',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'new port of a WireGuard interface',
-  why: 'Until both ends have the new files, the others dial a port where nobody listens. Where the moved end sends by itself (PersistentKeepalive), they learn its port within that time.',
+  rationale:
+    'Until both ends have the new files, the others dial a port where nobody listens. Where the moved end sends by itself (PersistentKeepalive), they learn its port within that time.',
   remedy: 'Open the new port in the firewall, then apply the files on the moved host first.',
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
-  yieldsTo: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
-  bad: `
+  supersededBy: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- edit
@@ -49,33 +50,35 @@ AllowedIPs = 10.20.1.11/32
 Endpoint = 192.0.2.1:51821
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 #- edit
 `,
   *check(change) {
-    for (const { before, after } of changedEnds(change)) {
+    for (const { before, after } of listChangedInterfaces(change)) {
       const port = after.file.interface.listenPort
-      const [was, is] = [knownValue(before.file.interface.listenPort), knownValue(port)]
-      if (was === undefined || is === undefined || was === is || port.kind !== 'known') continue
-      if (!isFollowed(change, after, is)) continue
-      const keepalive = Math.max(0, ...after.peers.map(({ peer }) => knownValue(peer.keepalive) ?? 0))
+      const [oldPort, newPort] = [knownValue(before.file.interface.listenPort), knownValue(port)]
+      if (oldPort === undefined || newPort === undefined || oldPort === newPort || port.kind !== 'known') continue
+      if (!hasPeerUsingPort(change, after, newPort)) continue
+      const keepalive = Math.max(0, ...after.peers.map(({ section }) => knownValue(section.keepalive) ?? 0))
       yield {
-        at: port.span ?? after.span,
-        message: sentences(
-          `${nameOfEnd(after)} listens on ${is} instead of ${was}:`,
+        span: port.span ?? after.span,
+        message: joinSentences(
+          `${formatInterfaceName(after)} listens on ${newPort} instead of ${oldPort}:`,
           'its tunnels are down until both ends have the new files',
           keepalive > 0 ? `or it sends by itself, which takes up to ${keepalive} s.` : 'or it sends something.',
           'Open the port in the firewall first.',
         ),
-        about: [hostOf(after)],
+        entities: [hostEntity(after)],
       }
     }
   },
 })
 
 /** Some other end dials the new port. */
-function isFollowed({ after: { mesh } }: ChangedCluster, end: MeshEnd, port: number): boolean {
-  return (mesh?.ends ?? []).some(({ peers }) => peers.some(({ to, endpoint }) => to === end && endpoint?.port === port))
+function hasPeerUsingPort({ after: { mesh } }: ChangedCluster, iface: MeshInterface, port: number): boolean {
+  return (mesh?.interfaces ?? []).some(({ peers }) =>
+    peers.some(({ remote, endpoint }) => remote === iface && endpoint?.port === port),
+  )
 }

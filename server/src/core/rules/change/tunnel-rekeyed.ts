@@ -1,23 +1,24 @@
 /** A key that changes in all files changes on no two hosts at once. */
-import { changedEnds } from '../../changes/changed-ends.ts'
-import { sentences } from '../../format/say.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { listChangedInterfaces } from '../../changes/changed-ends.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'change/tunnel-rekeyed',
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'new key of a WireGuard interface',
-  why: 'A host has one private key, and a peer is its public key. From the first host that takes the new files to the last, handshakes between them fail; a session that stands lives for up to three minutes.',
+  rationale:
+    'A host has one private key, and a peer is its public key. From the first host that takes the new files to the last, handshakes between them fail; a session that stands lives for up to three minutes.',
   remedy:
     'Apply the files everywhere within the hint window, at a time when the loss of that host is survived. Without a gap: a second interface with the new key, then the routes move there.',
   sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
-  yieldsTo: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
-  bad: `
+  supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- edit
@@ -47,23 +48,23 @@ AllowedIPs = 10.20.1.11/32
 Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 #- edit
 `,
   *check(change) {
-    for (const { before, after } of changedEnds(change)) {
+    for (const { before, after } of listChangedInterfaces(change)) {
       if (!before.publicKey || !after.publicKey || before.publicKey === after.publicKey) continue
       const { privateKey } = after.file.interface
-      const name = nameOfEnd(after)
+      const name = formatInterfaceName(after)
       yield {
-        at: privateKey.kind === 'known' ? privateKey.value.span : after.span,
-        message: sentences(
+        span: privateKey.kind === 'known' ? privateKey.value.span : after.span,
+        message: joinSentences(
           `${name} has a new key: its tunnels are down from the first host that takes the new files to the last.`,
           `Apply them within the hint window, while the loss of ${name} is survived.`,
         ),
-        about: [hostOf(after)],
+        entities: [hostEntity(after)],
       }
     }
   },

@@ -1,25 +1,26 @@
 /** Operational requests that may wait for a datacenter that runs analytics or search. */
 
-import { say, sentences } from '../../format/say.ts'
-import { list } from '../../format/words.ts'
-import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
-import { useOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { capital, levelFix, localLevel, placeOfLevel, sayUse } from '../workload-words.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatList } from '../../format/words.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
+import { workloadEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
+import { capitalize, createLevelFixes, describeUse, locateLevel, toLocalLevel } from '../workload-words.ts'
 
-const waiting = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
+const nonLocalLevels = new Set(['ONE', 'TWO', 'THREE', 'QUORUM', 'EACH_QUORUM', 'ALL'])
 
-export default rule({
+export default defineRule({
   id: 'consistency/analytics-in-the-path',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'requests that may wait for an analytics datacenter',
-  why: 'A datacenter for analytics or search is kept apart so that long scans do not slow the operational one. Levels that count its copies send requests there again: they wait for its busiest hour.',
+  rationale:
+    'A datacenter for analytics or search is kept apart so that long scans do not slow the operational one. Levels that count its copies send requests there again: they wait for its busiest hour.',
   remedy: 'Use LOCAL_ONE or LOCAL_QUORUM in the operational datacenter.',
   sources: ['Apache Cassandra documentation: Dynamo, multiple datacenters', 'Cassandra: ConsistencyLevel'],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -29,7 +30,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ 💡 warning[consistency/analytics-in-the-path]: dc2
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -40,31 +41,31 @@ workloads:
 `,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
-    const apart = cluster.datacenters.filter(({ declared, name }) => {
-      const holds = replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0
-      return holds && (declared?.role === 'analytics' || declared?.role === 'search')
+    const analyticsDatacenters = cluster.datacenters.filter(({ config, name }) => {
+      const hasReplicas = replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0
+      return hasReplicas && (config?.role === 'analytics' || config?.role === 'search')
     })
-    for (const workload of workloadsOf(keyspace)) {
-      if (!workload.declared) continue
-      const concerned = apart.filter(
+    for (const workload of getWorkloads(keyspace)) {
+      if (!workload.config) continue
+      const remote = analyticsDatacenters.filter(
         ({ name }) =>
           !workload.clients.includes(name) && (workload.clients.length > 0 || cluster.datacenters.length > 1),
       )
-      if (concerned.length === 0) continue
-      const roles = list([...new Set(concerned.map(({ declared }) => declared!.role!))])
+      if (remote.length === 0) continue
+      const roles = formatList([...new Set(remote.map(({ config }) => config!.role!))])
       for (const use of workload.uses) {
-        if (!waiting.has(use.level)) continue
+        if (!nonLocalLevels.has(use.level)) continue
         yield {
-          ...placeOfLevel(workload, use),
-          message: sentences(
-            say`${capital(sayUse(keyspace, use))} may wait for ${concerned}, which [runs|run] ${roles}.`,
-            say`${localLevel(use.level)} does not.`,
+          ...locateLevel(workload, use),
+          message: joinSentences(
+            msg`${capitalize(describeUse(keyspace, use))} may wait for ${remote}, which [runs|run] ${roles}.`,
+            msg`${toLocalLevel(use.level)} does not.`,
           ),
-          about: [keyspace],
-          concerns: [useOf(keyspace), ...concerned],
-          fixes: () => levelFix({ workload, use }, localLevel(use.level)),
+          entities: [keyspace],
+          relatedEntities: [workloadEntity(keyspace), ...remote],
+          fixes: () => createLevelFixes({ workload, use }, toLocalLevel(use.level)),
         }
       }
     }

@@ -1,37 +1,40 @@
 /** Levels that the server refuses whatever is up. */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { isCertainlyBefore } from '../../catalog/release.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { isRefused, type UseKind } from '../../model/keyspace/workload.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { isLevelRejected, type WorkloadOperation } from '../../model/keyspace/workload.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { setting } from '../../model/node/setting.ts'
-import type { DeclaredWorkload } from '../../model/project-config/declared.ts'
-import { useOf } from '../../model/thing.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import type { WorkloadConfig } from '../../model/project-config/declared.ts'
+import { workloadEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-const kinds: { readonly [K in UseKind]: { readonly noun: string; readonly refused: string } } = {
-  read: { noun: 'reads', refused: 'ANY exists only for writes' },
-  write: { noun: 'plain writes', refused: 'serial levels are for conditional updates (IF …) and for reads' },
-  serial: { noun: 'conditional updates', refused: 'they take SERIAL or LOCAL_SERIAL' },
+const operationTexts: {
+  readonly [K in WorkloadOperation]: { readonly noun: string; readonly rejectionReason: string }
+} = {
+  read: { noun: 'reads', rejectionReason: 'ANY exists only for writes' },
+  write: { noun: 'plain writes', rejectionReason: 'serial levels are for conditional updates (IF …) and for reads' },
+  serial: { noun: 'conditional updates', rejectionReason: 'they take SERIAL or LOCAL_SERIAL' },
 }
 
-export default rule({
+export default defineRule({
   id: 'consistency/level-refused',
   scope: 'keyspace',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'consistency level that Cassandra rejects',
-  why: 'Some levels exist for reads or for writes only, NODE_LOCAL needs a flag at the start of the node, and from 4.1 an operator can forbid levels with a guardrail. Each request at such a level comes back as invalid.',
+  rationale:
+    'Some levels exist for reads or for writes only, NODE_LOCAL needs a flag at the start of the node, and from 4.1 an operator can forbid levels with a guardrail. Each request at such a level comes back as invalid.',
   remedy: 'Use a level that the operation takes, or allow it on every node that clients talk to.',
   sources: [
     'Cassandra: ConsistencyLevel.validateForRead, validateForWrite',
     'Cassandra: Guardrails.readConsistencyLevels, writeConsistencyLevels',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -40,7 +43,7 @@ workloads:
   - { keyspace: shop, read: ANY, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^ error[consistency/level-refused]: reads
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -51,46 +54,52 @@ workloads:
   *check(keyspace) {
     const { cluster } = keyspace
     if (!cluster) return
-    for (const workload of cluster.declared.workloads.filter(each => each.keyspace === keyspace.name))
+    for (const workload of cluster.config.workloads.filter(candidate => candidate.keyspace === keyspace.name))
       for (const kind of ['read', 'write', 'serial'] as const) {
         const level = workload[kind]
-        const reason = level === undefined ? undefined : reasonAgainst(keyspace, workload, kind, level)
-        if (level === undefined || !reason) continue
+        const rejection = level === undefined ? undefined : findRejection(keyspace, workload, kind, level)
+        if (level === undefined || !rejection) continue
         yield {
-          at: workload.places.get(kind) ?? workload.span,
-          message: `Cassandra rejects ${kinds[kind].noun} of ${keyspace.name} at ${level}: ${reason.why}.`,
-          see: reason.at ? [{ at: reason.at, message: 'forbidden here' }] : [],
-          about: [keyspace],
-          concerns: [useOf(keyspace)],
+          span: workload.spans.get(kind) ?? workload.span,
+          message: `Cassandra rejects ${operationTexts[kind].noun} of ${keyspace.name} at ${level}: ${rejection.reason}.`,
+          related: rejection.span ? [{ span: rejection.span, message: 'forbidden here' }] : [],
+          entities: [keyspace],
+          relatedEntities: [workloadEntity(keyspace)],
         }
       }
   },
 })
 
-function reasonAgainst(
+function findRejection(
   keyspace: Keyspace,
-  workload: DeclaredWorkload,
-  kind: UseKind,
+  workload: WorkloadConfig,
+  kind: WorkloadOperation,
   level: string,
-): { readonly why: string; readonly at?: Span | undefined } | undefined {
-  if (isRefused(kind, level)) return { why: kinds[kind].refused }
+): { readonly reason: string; readonly span?: Span | undefined } | undefined {
+  if (isLevelRejected(kind, level)) return { reason: operationTexts[kind].rejectionReason }
   if (level === 'NODE_LOCAL') {
-    if (isCertainlyBefore(keyspace.release, '4.0')) return { why: 'NODE_LOCAL exists from 4.0 on' }
-    const without = coordinators(keyspace, workload).find(node => {
-      const facts = jvmFacts(node)
-      return facts.complete && facts.properties.get('cassandra.enable_nodelocal_queries')?.value !== 'true'
+    if (isCertainlyBefore(keyspace.version, '4.0')) return { reason: 'NODE_LOCAL exists from 4.0 on' }
+    const nodeWithoutFlag = listCoordinators(keyspace, workload).find(node => {
+      const facts = getJvmFacts(node)
+      return facts.isComplete && facts.properties.get('cassandra.enable_nodelocal_queries')?.value !== 'true'
     })
-    return without && { why: `it needs -Dcassandra.enable_nodelocal_queries=true, and ${without.name} starts without` }
+    return (
+      nodeWithoutFlag && {
+        reason: `it needs -Dcassandra.enable_nodelocal_queries=true, and ${nodeWithoutFlag.name} starts without`,
+      }
+    )
   }
-  const setting = kind === 'read' ? 'read_consistency_levels_disallowed' : 'write_consistency_levels_disallowed'
-  const forbidding = forbiddenLevels(keyspace.cluster!).find(
-    each =>
-      each.setting === setting && each.levels.includes(level) && coordinators(keyspace, workload).includes(each.node),
+  const settingName = kind === 'read' ? 'read_consistency_levels_disallowed' : 'write_consistency_levels_disallowed'
+  const guardrail = listLevelGuardrails(keyspace.cluster!).find(
+    candidate =>
+      candidate.setting === settingName &&
+      candidate.levels.includes(level) &&
+      listCoordinators(keyspace, workload).includes(candidate.node),
   )
-  return forbidding && { why: `${setting} of ${forbidding.node.name} forbids it`, at: forbidding.span }
+  return guardrail && { reason: `${settingName} of ${guardrail.node.name} forbids it`, span: guardrail.span }
 }
 
-interface ForbiddenLevels {
+interface LevelGuardrail {
   readonly node: Node
   readonly setting: string
   readonly levels: readonly unknown[]
@@ -98,10 +107,10 @@ interface ForbiddenLevels {
 }
 
 /** Guardrails of the cluster's nodes that forbid some level. */
-const forbiddenLevels: (cluster: Cluster) => readonly ForbiddenLevels[] = memo(cluster =>
+const listLevelGuardrails: (cluster: Cluster) => readonly LevelGuardrail[] = memoize(cluster =>
   cluster.nodes.flatMap(node =>
-    ['read_consistency_levels_disallowed', 'write_consistency_levels_disallowed'].flatMap((name): ForbiddenLevels[] => {
-      const fact = setting(node, name)
+    ['read_consistency_levels_disallowed', 'write_consistency_levels_disallowed'].flatMap((name): LevelGuardrail[] => {
+      const fact = getSetting(node, name)
       return fact.kind === 'known' && Array.isArray(fact.value) && fact.value.length > 0
         ? [{ node, setting: name, levels: fact.value, span: fact.span }]
         : []
@@ -110,9 +119,9 @@ const forbiddenLevels: (cluster: Cluster) => readonly ForbiddenLevels[] = memo(c
 )
 
 /** The nodes that clients of a workload talk to; all where it does not say. */
-function coordinators(keyspace: Keyspace, workload: DeclaredWorkload): readonly Node[] {
+function listCoordinators(keyspace: Keyspace, workload: WorkloadConfig): readonly Node[] {
   const datacenters = keyspace.cluster?.datacenters ?? []
-  const chosen =
+  const clientDatacenters =
     workload.clients.length === 0 ? datacenters : datacenters.filter(({ name }) => workload.clients.includes(name))
-  return chosen.flatMap(({ nodes }) => nodes)
+  return clientDatacenters.flatMap(({ nodes }) => nodes)
 }

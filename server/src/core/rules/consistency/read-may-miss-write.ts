@@ -1,28 +1,34 @@
 /** Levels whose sets of copies need not meet. */
 
-import { blockFor, type ConsistencyLevel, isLocal, readSeesWrite } from '../../analysis/requests/consistency-level.ts'
-import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
-import { factorIn, totalFactor } from '../../analysis/ring/cluster-shape.ts'
-import { say, sentences } from '../../format/say.ts'
+import {
+  type ConsistencyLevel,
+  computeBlockFor,
+  isLocalLevel,
+  isStronglyConsistent,
+} from '../../analysis/requests/consistency-level.ts'
+import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
+import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-shape.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { placedReplication, type Workload, workloadsOf } from '../../model/keyspace/workload.ts'
-import { useOf } from '../../model/thing.ts'
-import { isMissing } from '../../simulation/workload-losses.ts'
-import { rule } from '../rule.ts'
-import { placeOfLevel } from '../workload-words.ts'
+import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
+import { workloadEntity } from '../../model/thing.ts'
+import { isNonexistentDatacenter } from '../../simulation/workload-losses.ts'
+import { defineRule } from '../rule.ts'
+import { locateLevel } from '../workload-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'consistency/read-may-miss-write',
   scope: 'keyspace',
   effects: ['informs', 'breaks-promise'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'reads that may miss the last write',
-  why: 'A read sees the last acknowledged write for sure only when the copies that answer the read and the copies that took the write must overlap: when both numbers together exceed the number of copies that both draw on.',
+  rationale:
+    'A read sees the last acknowledged write for sure only when the copies that answer the read and the copies that took the write must overlap: when both numbers together exceed the number of copies that both draw on.',
   remedy:
     'Read and write at LOCAL_QUORUM within one datacenter; across datacenters write at EACH_QUORUM, or read and write at QUORUM.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Quorum arithmetic: R + W > N'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -31,7 +37,7 @@ workloads:
   - { keyspace: shop, read: ONE, write: ONE, strong: true, clients: [dc1] }
 #                           ^^^ error[consistency/read-may-miss-write]: 1 + 1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- schema.cql
@@ -42,7 +48,7 @@ workloads:
 #                           ^^^ info[consistency/read-may-miss-write]: 1 + 1
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -51,73 +57,76 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1] }
 `,
   *check(keyspace) {
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!keyspace.cluster || !replication) return
-    for (const workload of workloadsOf(keyspace)) {
+    for (const workload of getWorkloads(keyspace)) {
       const read = workload.uses.find(({ kinds }) => kinds.includes('read'))
       const write = workload.uses.find(({ kinds }) => kinds.includes('write'))
-      if (!workload.declared || workload.levelsAssumed || !read || !write) continue
-      const missed = firstMissed(keyspace, replication, workload, { read: read.level, write: write.level })
-      if (!missed) continue
-      const { strong } = workload.declared
-      const promise = strong ? ' The workload is declared strong.' : ''
-      const place = placeOfLevel(workload, read, 'read')
-      const where = placeOfLevel(workload, write, 'write').at
+      if (!workload.config || workload.levelsAssumed || !read || !write) continue
+      const problem = describeFirstStaleRead(keyspace, replication, workload, { read: read.level, write: write.level })
+      if (!problem) continue
+      const { strong } = workload.config
+      const strongNote = strong ? ' The workload is declared strong.' : ''
+      const location = locateLevel(workload, read, 'read')
+      const writeSpan = locateLevel(workload, write, 'write').span
       yield {
-        at: place.at,
+        span: location.span,
         effect: strong ? 'breaks-promise' : 'informs',
-        message: `${missed}${promise}`,
-        see: [{ at: where, message: `writes at ${write.level}` }, ...(place.see ?? [])],
-        about: [keyspace],
-        concerns: [useOf(keyspace)],
+        message: `${problem}${strongNote}`,
+        related: [{ span: writeSpan, message: `writes at ${write.level}` }, ...(location.related ?? [])],
+        entities: [keyspace],
+        relatedEntities: [workloadEntity(keyspace)],
       }
     }
   },
 })
 
-interface Levels {
+interface ReadWriteLevels {
   readonly read: ConsistencyLevel
   readonly write: ConsistencyLevel
 }
 
 /** Words for the first pair of datacenters where a read may miss a write; within one datacenter before across two. */
-function firstMissed(
+function describeFirstStaleRead(
   keyspace: Keyspace,
-  replication: PlacedReplication,
+  replication: RingReplication,
   { clients }: Workload,
-  levels: Levels,
+  levels: ReadWriteLevels,
 ): string | undefined {
   const { read, write } = levels
-  const known = clients.filter(name => !isMissing(keyspace.cluster!, name))
-  const somewhere = isLocal(read) || isLocal(write) ? [] : ['']
-  const from = clients.length > 0 ? known : somewhere
-  const sees = (reader: string, writer: string) =>
-    readSeesWrite(replication, { level: read, datacenter: reader }, { level: write, datacenter: writer })
-  const within = from.find(client => !sees(client, client))
-  if (within !== undefined) return sayWithin(keyspace, replication, within, levels)
-  const reader = from.find(one => from.some(other => other !== one && !sees(one, other)))
+  const existingClients = clients.filter(name => !isNonexistentDatacenter(keyspace.cluster!, name))
+  const anyDatacenter = isLocalLevel(read) || isLocalLevel(write) ? [] : ['']
+  const datacenters = clients.length > 0 ? existingClients : anyDatacenter
+  const seesWrite = (reader: string, writer: string) =>
+    isStronglyConsistent(replication, { level: read, datacenter: reader }, { level: write, datacenter: writer })
+  const staleDatacenter = datacenters.find(client => !seesWrite(client, client))
+  if (staleDatacenter !== undefined)
+    return describeSameDatacenterStaleRead(keyspace, replication, staleDatacenter, levels)
+  const reader = datacenters.find(candidate =>
+    datacenters.some(other => other !== candidate && !seesWrite(candidate, other)),
+  )
   if (reader === undefined) return undefined
-  const writer = from.find(other => other !== reader && !sees(reader, other))!
-  return sentences(
-    say`Clients in ${reader} read ${keyspace.name} at ${read} and may miss what clients in ${writer} just wrote at ${write}:`,
+  const writer = datacenters.find(other => other !== reader && !seesWrite(reader, other))!
+  return joinSentences(
+    msg`Clients in ${reader} read ${keyspace.name} at ${read} and may miss what clients in ${writer} just wrote at ${write}:`,
     'the copies that answer the read need not be among those that took the write.',
   )
 }
 
-function sayWithin(
+function describeSameDatacenterStaleRead(
   { name }: Keyspace,
-  replication: PlacedReplication,
+  replication: RingReplication,
   client: string,
-  { read, write }: Levels,
+  { read, write }: ReadWriteLevels,
 ): string {
-  const r = blockFor(read, replication, client)
-  const w = write === 'ANY' ? 0 : blockFor(write, replication, client)
-  const local = isLocal(read) && isLocal(write) && replication.kind !== 'simple'
-  const copies = local ? factorIn(replication, client) : totalFactor(replication)
-  const where = local && ` in ${client}`
-  const sum =
-    w + r <= copies
-      ? say`${w} + ${r} is not more than the ${copies} [copy|copies]${where}`
-      : say`they need not share a copy${where}`
-  return say`Writes of ${name} at ${write}, reads at ${read}: ${sum}, so a read may miss the last write.`
+  const readCount = computeBlockFor(read, replication, client)
+  const writeCount = write === 'ANY' ? 0 : computeBlockFor(write, replication, client)
+  const areBothLocal = isLocalLevel(read) && isLocalLevel(write) && replication.kind !== 'simple'
+  const rf = areBothLocal ? getDatacenterRf(replication, client) : getTotalRf(replication)
+  const inDatacenter = areBothLocal && ` in ${client}`
+  const explanation =
+    writeCount + readCount <= rf
+      ? msg`${writeCount} + ${readCount} is not more than the ${rf} [copy|copies]${inDatacenter}`
+      : msg`they need not share a copy${inDatacenter}`
+  return msg`Writes of ${name} at ${write}, reads at ${read}: ${explanation}, so a read may miss the last write.`
 }

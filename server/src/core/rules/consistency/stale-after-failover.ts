@@ -1,23 +1,24 @@
 /** What clients do not see after they move to another datacenter. */
-import { isLocal } from '../../analysis/requests/consistency-level.ts'
-import { say, sentences } from '../../format/say.ts'
-import { placedReplication, workloadsOf } from '../../model/keyspace/workload.ts'
-import { datacenterNamed, useOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { placeOfLevel } from '../workload-words.ts'
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
+import { datacenterEntity, workloadEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
+import { locateLevel } from '../workload-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'consistency/stale-after-failover',
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'failover after local writes',
-  why: 'A write at a LOCAL level is acknowledged by the local copies; the other datacenter gets it a moment later, or from hints, or only by repair. Clients that move there may miss the last writes, and miss them again when they move back too early.',
+  rationale:
+    'A write at a LOCAL level is acknowledged by the local copies; the other datacenter gets it a moment later, or from hints, or only by repair. Clients that move there may miss the last writes, and miss them again when they move back too early.',
   remedy:
     'Plan for it: move back only after hints are delivered, or after a repair when the outage was longer than the hint window. Data that must not be missed needs EACH_QUORUM writes, which stop when a datacenter does.',
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: Hints'],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -26,7 +27,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
 #                                                ^^^^^^^^^^^^ info[consistency/stale-after-failover]: dc2
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -36,23 +37,24 @@ workloads:
 `,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
-    for (const workload of workloadsOf(keyspace)) {
-      const use = workload.uses.find(({ kinds, level }) => kinds.includes('write') && isLocal(level))
-      const holds = (name: string) => replication.kind === 'simple' || (replication.factors.get(name)?.all ?? 0) > 0
+    for (const workload of getWorkloads(keyspace)) {
+      const use = workload.uses.find(({ kinds, level }) => kinds.includes('write') && isLocalLevel(level))
+      const hasReplicas = (name: string) =>
+        replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0
       const failover = workload.failover.filter(
-        name => !(workload.clients.length === 1 && workload.clients[0] === name) && holds(name),
+        name => !(workload.clients.length === 1 && workload.clients[0] === name) && hasReplicas(name),
       )
-      if (!workload.declared || !use || failover.length === 0) continue
+      if (!workload.config || !use || failover.length === 0) continue
       yield {
-        ...placeOfLevel(workload, use, 'write'),
-        message: sentences(
-          say`After a failover to ${failover}, reads of ${keyspace.name} may miss the last writes at ${use.level}.`,
+        ...locateLevel(workload, use, 'write'),
+        message: joinSentences(
+          msg`After a failover to ${failover}, reads of ${keyspace.name} may miss the last writes at ${use.level}.`,
           'Move clients back only when hints are delivered, or after a repair.',
         ),
-        about: [keyspace],
-        concerns: [useOf(keyspace), ...failover.map(name => datacenterNamed(cluster, name))],
+        entities: [keyspace],
+        relatedEntities: [workloadEntity(keyspace), ...failover.map(name => datacenterEntity(cluster, name))],
       }
     }
   },

@@ -1,22 +1,23 @@
 /** A table whose memtable is none of the configurations of its nodes. */
-import { linesBetween } from '../../catalog/release.ts'
-import { sentences } from '../../format/say.ts'
+import { listSeriesBetween } from '../../catalog/release.ts'
+import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { holdsPlaceholder } from '../../source/placeholder.ts'
-import { entryOf } from '../../syntax/yaml/yaml-tree.ts'
-import { rule } from '../rule.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'cql/unknown-memtable',
   scope: 'keyspace',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: linesBetween('4.1', '6.0'),
+  versions: listSeriesBetween('4.1', '6.0'),
   title: "table's memtable that no node has configured",
-  why: 'A table names its memtable by a configuration of cassandra.yaml. Without one of that name the statement is refused, and the table is missing. 6.0 takes the statement, and the table gets the default memtable.',
+  rationale:
+    'A table names its memtable by a configuration of cassandra.yaml. Without one of that name the statement is refused, and the table is missing. 6.0 takes the statement, and the table gets the default memtable.',
   remedy: 'Add the configuration to memtable.configurations of every node, or leave the option out.',
   sources: ['Cassandra: MemtableParams.parseConfiguration (not found.)'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- cassandra: 5.0
 #- schema.cql
@@ -24,7 +25,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
 --                                                             ^^^^^^ error[cql/unknown-memtable]: configurations
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- cassandra: 5.0
 #- dc1/db1/cassandra.yaml (patch)
@@ -38,11 +39,11 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
     if (nodes.length === 0) return
     for (const table of tables) {
       const memtable = table.options.get('memtable')
-      if (!memtable || memtable.value === 'default' || holdsPlaceholder(memtable.value)) continue
-      if (nodes.some(node => mayHave(node, memtable.value))) continue
+      if (!memtable || memtable.value === 'default' || containsPlaceholder(memtable.value)) continue
+      if (nodes.some(node => mayDefineMemtable(node, memtable.value))) continue
       yield {
-        at: memtable.span,
-        message: sentences(
+        span: memtable.span,
+        message: joinSentences(
           `Cassandra refuses this statement: no node has a memtable named ${memtable.value}.`,
           'Add it to memtable.configurations of every node, or leave the option out.',
         ),
@@ -52,10 +53,10 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY) WITH memtable = 'trie';
 })
 
 /** Whether a node has such a configuration, or nobody can tell. */
-function mayHave({ yaml }: Node, name: string): boolean {
+function mayDefineMemtable({ yaml }: Node, name: string): boolean {
   if (yaml?.root?.kind !== 'mapping') return true
-  const memtable = entryOf(yaml.root, 'memtable')?.value
+  const memtable = findYamlEntry(yaml.root, 'memtable')?.value
   if (!memtable) return false
-  const configurations = memtable.kind === 'mapping' ? entryOf(memtable, 'configurations')?.value : memtable
-  return configurations?.kind !== 'mapping' || entryOf(configurations, name) !== undefined
+  const configurations = memtable.kind === 'mapping' ? findYamlEntry(memtable, 'configurations')?.value : memtable
+  return configurations?.kind !== 'mapping' || findYamlEntry(configurations, name) !== undefined
 }

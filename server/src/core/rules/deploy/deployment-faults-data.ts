@@ -2,8 +2,11 @@
 import type { DeploymentFault } from '../../deployments/deployment.ts'
 import type { Node } from '../../model/node/node.ts'
 
-type FaultOf<K extends DeploymentFault['kind']> = Extract<DeploymentFault, { readonly kind: K }>
+type FaultByKind<K extends DeploymentFault['kind']> = Extract<DeploymentFault, { readonly kind: K }>
 
-export function faultsOf<K extends DeploymentFault['kind']>(node: Node, kind: K): readonly FaultOf<K>[] {
-  return (node.deployed?.faults ?? []).filter((fault): fault is FaultOf<K> => fault.kind === kind)
+export function listDeploymentFaults<K extends DeploymentFault['kind']>(
+  node: Node,
+  kind: K,
+): readonly FaultByKind<K>[] {
+  return (node.deployed?.faults ?? []).filter((fault): fault is FaultByKind<K> => fault.kind === kind)
 }

@@ -1,16 +1,16 @@
 /** A command that goes past the image's entry point, so that no variable has an effect. */
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/entry-point-bypassed',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'command that goes past the entry point',
-  why: sentences(
+  rationale: joinSentences(
     'Only the entry point of the image writes CASSANDRA_* variables into the files.',
     'A command that starts Cassandra by itself leaves the shipped files: localhost, Test Cluster.',
     'Images of 4.0 and later have the script on the PATH, not at the root.',
@@ -20,7 +20,7 @@ export default rule({
     "Measured: the official image with `bash -c 'cassandra -f'` keeps the shipped cassandra.yaml whatever the variables",
     'docker-library/cassandra: Dockerfile.template (backwards compat link for 3.x only)',
   ],
-  bad: `
+  invalid: `
 #- compose.yaml
 services:
   db1:
@@ -30,7 +30,7 @@ services:
     environment:
       CASSANDRA_CLUSTER_NAME: shop
 `,
-  good: `
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -40,19 +40,19 @@ services:
       CASSANDRA_CLUSTER_NAME: shop
 `,
   *check(node) {
-    for (const { at, missing, variables } of faultsOf(node, 'entry-point-bypassed'))
-      yield missing === undefined
+    for (const { span, missingPath, variables } of listDeploymentFaults(node, 'entry-point-bypassed'))
+      yield missingPath === undefined
         ? {
-            at,
-            message: sentences(
-              say`The command goes past the image's entry point: ${variables} [has|have] no effect.`,
+            span,
+            message: joinSentences(
+              msg`The command goes past the image's entry point: ${variables} [has|have] no effect.`,
               'Let it end in `docker-entrypoint.sh cassandra -f`.',
             ),
           }
         : {
-            at,
-            message: sentences(
-              say`This image has no ${missing}: the container of ${node} ends at once.`,
+            span,
+            message: joinSentences(
+              msg`This image has no ${missingPath}: the container of ${node} ends at once.`,
               'Write docker-entrypoint.sh without a path.',
             ),
           }

@@ -1,22 +1,23 @@
 /** A name that an operator cannot make objects of Kubernetes from. */
-import { say } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/name-refused',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'name that the operator refuses',
-  why: 'Operators make names of Kubernetes objects from those of datacenters and racks, and refuse what gives none.',
+  rationale:
+    'Operators make names of Kubernetes objects from those of datacenters and racks, and refuse what gives none.',
   remedy: 'Take lower-case letters and digits; casskop allows no hyphen.',
   sources: [
     'Measured: casskop refuses a datacenter or rack whose name holds a hyphen',
     'Orange-OpenSource/casskop: CassandraCluster',
   ],
-  bad: `
+  invalid: `
 #- cluster.yaml
 apiVersion: db.orange.com/v2
 kind: CassandraCluster
@@ -30,7 +31,7 @@ spec:
 #             ^^^^ error[deploy/name-refused]: hyphen
         rack: [{ name: r1 }]
 `,
-  good: `
+  valid: `
 #- cluster.yaml
 apiVersion: db.orange.com/v2
 kind: CassandraCluster
@@ -44,13 +45,13 @@ spec:
         rack: [{ name: r1 }]
 `,
   *check(node) {
-    for (const { at, name, allowed } of faultsOf(node, 'name-refused'))
+    for (const { span, name, allowed } of listDeploymentFaults(node, 'name-refused'))
       yield {
-        at,
+        span,
         message:
           allowed === 'label'
-            ? say`The operator refuses the name ${name}: take lower-case letters, digits and hyphens.`
-            : say`The operator refuses the name ${name}: take one without a hyphen.`,
+            ? msg`The operator refuses the name ${name}: take lower-case letters, digits and hyphens.`
+            : msg`The operator refuses the name ${name}: take one without a hyphen.`,
       }
   },
 })

@@ -1,16 +1,16 @@
 /** Two clusters whose names come to one name of Kubernetes objects. */
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/names-collide',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'two clusters that share a seed service',
-  why: sentences(
+  rationale: joinSentences(
     'The operator names the service of the seeds after the cluster, in lower case and without what Kubernetes refuses.',
     'Two clusters of one namespace with the same result have one such service, which names the seeds of either.',
     'A node ignores those of a cluster with another name, and does not start without seeds of its own.',
@@ -20,7 +20,7 @@ export default rule({
     'Measured: cass-operator makes `ring` of both `Ring 8` and `Ring 9`',
     'k8ssandra/cass-operator: CleanupForKubernetes, newSeedServiceForCassandraDatacenter',
   ],
-  bad: `
+  invalid: `
 #- a.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -33,7 +33,7 @@ metadata: { name: b }
 spec: { clusterName: Ring 9, serverType: cassandra, serverVersion: 4.1.8, size: 1 }
 #                    ^^^^^^ error[deploy/names-collide]: ring
 `,
-  good: `
+  valid: `
 #- a.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -46,15 +46,15 @@ metadata: { name: b }
 spec: { clusterName: bank, serverType: cassandra, serverVersion: 4.1.8, size: 1 }
 `,
   *check(node) {
-    for (const { at, other, both } of faultsOf(node, 'names-collide'))
+    for (const { span, otherName, sharedName } of listDeploymentFaults(node, 'names-collide'))
       yield {
-        at,
-        message: sentences(
-          say`The operator makes ${both} of this name and of ${other.value}:`,
+        span,
+        message: joinSentences(
+          msg`The operator makes ${sharedName} of this name and of ${otherName.value}:`,
           'the two clusters share a seed service, and nodes of one that find only seeds of the other do not start.',
           'Choose another name, or another namespace.',
         ),
-        see: [{ at: other.span, message: 'the other name' }],
+        related: [{ span: otherName.span, message: 'the other name' }],
       }
   },
 })

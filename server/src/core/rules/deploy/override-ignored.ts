@@ -1,16 +1,16 @@
 /** A value for one datacenter that k8ssandra-operator takes for nothing said. */
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/override-ignored',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'value of a datacenter that the operator ignores',
-  why: sentences(
+  rationale: joinSentences(
     'k8ssandra-operator merges the settings of the cluster and of each datacenter.',
     'It takes false, 0 and an empty text of a datacenter for nothing said, and keeps the value of the cluster.',
   ),
@@ -19,7 +19,7 @@ export default rule({
     'Measured: k8ssandra-operator keeps `true` of the cluster where a datacenter says `false`',
     'k8ssandra/k8ssandra-operator: pkg/cassandra/datacenter.go, Coalesce',
   ],
-  bad: `
+  invalid: `
 #- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
@@ -38,7 +38,7 @@ spec:
             hinted_handoff_enabled: false
 #                                   ^^^^^ error[deploy/override-ignored]: stays true
 `,
-  good: `
+  valid: `
 #- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
@@ -54,15 +54,15 @@ spec:
             hinted_handoff_enabled: false
 `,
   *check(node) {
-    for (const { at, setting, stays } of faultsOf(node, 'override-ignored'))
+    for (const { span, setting, clusterValue } of listDeploymentFaults(node, 'override-ignored'))
       yield {
-        at,
-        message: sentences(
-          say`${setting} stays ${stays.value}, as for the whole cluster:`,
+        span,
+        message: joinSentences(
+          msg`${setting} stays ${clusterValue.value}, as for the whole cluster:`,
           'the operator takes this value for nothing said.',
           'Delete the setting there, and set it in each datacenter.',
         ),
-        see: [{ at: stays.span, message: 'for the whole cluster' }],
+        related: [{ span: clusterValue.span, message: 'for the whole cluster' }],
         cause: setting,
       }
   },

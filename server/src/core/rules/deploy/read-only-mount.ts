@@ -1,18 +1,18 @@
 /** A file that the image's entry point writes into, mounted so that it cannot. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { baseName } from '../../source/source-file.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/read-only-mount',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'configuration mounted read-only under an image that writes into it',
-  why: sentences(
+  rationale: joinSentences(
     "At every start the official image's entry point writes seeds and addresses into cassandra.yaml,",
     'and CASSANDRA_DC and CASSANDRA_RACK into cassandra-rackdc.properties. Where it cannot, the container stops.',
   ),
@@ -22,7 +22,7 @@ export default rule({
     'Measured: docker-entrypoint.sh with a read-only bind mount of cassandra.yaml ends with status 1',
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
-  bad: `
+  invalid: `
 #- compose.yaml
 services:
   db1:
@@ -42,7 +42,7 @@ seed_provider:
     parameters:
       - seeds: db1
 `,
-  good: `
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -62,13 +62,13 @@ seed_provider:
       - seeds: db1
 `,
   *check(node) {
-    for (const { at, target, isAlways } of faultsOf(node, 'read-only-mount'))
+    for (const { span, target, isAlwaysReadOnly } of listDeploymentFaults(node, 'read-only-mount'))
       yield {
-        at,
-        message: sentences(
-          say`The container of ${node} stops at its start:`,
-          say`the entry point has to write into ${baseName(target)}, which is mounted read-only.`,
-          isAlways
+        span,
+        message: joinSentences(
+          msg`The container of ${node} stops at its start:`,
+          msg`the entry point has to write into ${baseName(target)}, which is mounted read-only.`,
+          isAlwaysReadOnly
             ? 'What comes from a ConfigMap or config always is: copy it to a volume before the start.'
             : 'Mount it so that it can be written.',
         ),

@@ -1,16 +1,16 @@
 /** A section of an operator's resource that is for other releases, or for another server. */
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/section-refused',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'section that the operator refuses for this release',
-  why: sentences(
+  rationale: joinSentences(
     'Options of Java stand in jvm-options up to 3.11, and in jvm-server-options from 4.0 on.',
     "The operator's webhook refuses a resource that has the other one.",
   ),
@@ -19,7 +19,7 @@ export default rule({
     'Measured: the webhook of cass-operator, ValidateSingleDatacenter, refuses jvm-options with serverVersion 4.0.0',
     'k8ssandra/cass-operator: CassandraDatacenter',
   ],
-  bad: `
+  invalid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -34,7 +34,7 @@ spec:
 #   ^^^^^^^^^^^ error[deploy/section-refused]: jvm-server-options
       max_heap_size: 8G
 `,
-  good: `
+  valid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -49,14 +49,14 @@ spec:
       max_heap_size: 8G
 `,
   *check(node) {
-    for (const { at, section, release, instead } of faultsOf(node, 'section-refused'))
+    for (const { span, section, version, alternative } of listDeploymentFaults(node, 'section-refused'))
       yield {
-        at,
-        message: sentences(
-          say`The operator refuses ${section} for Cassandra ${release.value}.`,
-          instead === undefined ? 'Delete it.' : say`Write ${instead}.`,
+        span,
+        message: joinSentences(
+          msg`The operator refuses ${section} for Cassandra ${version.value}.`,
+          alternative === undefined ? 'Delete it.' : msg`Write ${alternative}.`,
         ),
-        see: [{ at: release.span, message: 'the release' }],
+        related: [{ span: version.span, message: 'the release' }],
       }
   },
 })

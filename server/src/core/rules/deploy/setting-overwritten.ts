@@ -1,22 +1,23 @@
 /** A setting that the operator sets by itself, whatever is written for it. */
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/setting-overwritten',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'setting that the operator sets by itself',
-  why: 'Addresses, seeds, the snitch and the name of the cluster come from the operator, whatever the resource says.',
+  rationale:
+    'Addresses, seeds, the snitch and the name of the cluster come from the operator, whatever the resource says.',
   remedy: 'Delete the setting; where the resource has a field for it, use that.',
   sources: [
     'Measured: the configuration builder of k8ssandra-client writes listen_address, seed_provider and endpoint_snitch',
     'k8ssandra/k8ssandra-client: pkg/config/builder.go',
   ],
-  bad: `
+  invalid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -31,7 +32,7 @@ spec:
       listen_address: 10.0.0.1
 #     ^^^^^^^^^^^^^^ error[deploy/setting-overwritten]: listen_address
 `,
-  good: `
+  valid: `
 #- dc1.yaml
 apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
@@ -46,11 +47,11 @@ spec:
       num_tokens: 16
 `,
   *check(node) {
-    for (const { at, setting } of faultsOf(node, 'setting-overwritten'))
+    for (const { span, setting } of listDeploymentFaults(node, 'setting-overwritten'))
       yield {
-        at,
-        message: sentences(
-          say`The operator sets ${setting} by itself: what is written here has no effect.`,
+        span,
+        message: joinSentences(
+          msg`The operator sets ${setting} by itself: what is written here has no effect.`,
           'Delete it.',
         ),
         cause: setting,

@@ -1,16 +1,16 @@
 /** A value that an image's entry point breaks when it writes it into a file. */
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/value-mangled',
   scope: 'node',
   effects: ['never-works', 'refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'variable whose value does not arrive in the file',
-  why: sentences(
+  rationale: joinSentences(
     'The entry point of the official image writes the values of its variables with sed, without quotes.',
     'What YAML or sed reads as a sign of its own (` #`, `: `, `&`, `/`) ends up as another value, or stops the container.',
   ),
@@ -19,7 +19,7 @@ export default rule({
     "Measured: docker-entrypoint.sh with CASSANDRA_CLUSTER_NAME='Prod #1' writes `cluster_name: Prod #1`, which is Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
-  bad: `
+  invalid: `
 #- compose.yaml
 services:
   db1:
@@ -28,7 +28,7 @@ services:
       CASSANDRA_CLUSTER_NAME: "Prod #1"
       #                        ^^^^^^^ error[deploy/value-mangled]: Prod
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- compose.yaml
 services:
@@ -39,7 +39,7 @@ services:
       #                        ^^^^^^^^^^ error[deploy/value-mangled]: cannot be read
 `,
   ],
-  good: `
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -48,22 +48,22 @@ services:
       CASSANDRA_CLUSTER_NAME: Prod East
 `,
   *check(node) {
-    for (const { at, variable, arrives } of faultsOf(node, 'value-mangled'))
-      yield arrives === undefined
+    for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled'))
+      yield actualValue === undefined
         ? {
-            at,
+            span,
             effect: 'refuses',
-            message: sentences(
-              say`The entry point writes ${variable} without quotes, and the file cannot be read after that.`,
-              say`${node} does not start.`,
+            message: joinSentences(
+              msg`The entry point writes ${variable} without quotes, and the file cannot be read after that.`,
+              msg`${node} does not start.`,
               'Leave out `#`, `: `, `&` and `/`.',
             ),
           }
         : {
-            at,
+            span,
             effect: 'never-works',
-            message: sentences(
-              say`The entry point writes ${variable} without quotes: Cassandra reads ${arrives}.`,
+            message: joinSentences(
+              msg`The entry point writes ${variable} without quotes: Cassandra reads ${actualValue}.`,
               'Put quotes inside the value, or leave out what YAML reads as a sign of its own.',
             ),
           }

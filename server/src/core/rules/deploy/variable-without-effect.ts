@@ -1,16 +1,16 @@
 /** A variable of another image, which this one does not read. */
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
-import { faultsOf } from './deployment-faults-data.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
+import { listDeploymentFaults } from './deployment-faults-data.ts'
 
-export default rule({
+export default defineRule({
   id: 'deploy/variable-without-effect',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'variable that the image does not read',
-  why: sentences(
+  rationale: joinSentences(
     "The official image and Bitnami's call the same things by different names:",
     'CASSANDRA_DC and CASSANDRA_DATACENTER, for one. A name that the image does not know changes nothing.',
   ),
@@ -20,7 +20,7 @@ export default rule({
     'docker-library/cassandra: docker-entrypoint.sh',
     'bitnami/containers: bitnami/cassandra, libcassandra.sh',
   ],
-  bad: `
+  invalid: `
 #- compose.yaml
 services:
   db1:
@@ -30,7 +30,7 @@ services:
 #     ^^^^^^^^^^^^^^^^^^^^ error[deploy/variable-without-effect]: CASSANDRA_DC
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
-  good: `
+  valid: `
 #- compose.yaml
 services:
   db1:
@@ -40,12 +40,12 @@ services:
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
   *check(node) {
-    for (const { at, variable, instead } of faultsOf(node, 'variable-without-effect'))
+    for (const { span, variable, alternative } of listDeploymentFaults(node, 'variable-without-effect'))
       yield {
-        at,
-        message: sentences(
-          say`This image does not read ${variable}, so it changes nothing.`,
-          instead === undefined ? 'Delete it.' : say`Write ${instead}.`,
+        span,
+        message: joinSentences(
+          msg`This image does not read ${variable}, so it changes nothing.`,
+          alternative === undefined ? 'Delete it.' : msg`Write ${alternative}.`,
         ),
         cause: variable,
       }

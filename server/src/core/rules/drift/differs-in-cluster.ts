@@ -1,15 +1,20 @@
 /** Settings that decide for the whole cluster, set differently on some nodes. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { ValueGroup } from '../../model/node/agreement.ts'
-import { comparedSettings, disagreements, majorityEdit, sayValue } from '../../model/node/compare-settings.ts'
+import {
+  createMajorityEdit,
+  defineComparedSettings,
+  findSettingMismatches,
+  formatNodeValue,
+} from '../../model/node/compare-settings.ts'
 import type { Node } from '../../model/node/node.ts'
-import { topologyGroups } from '../../model/node/topology-agreement.ts'
-import { fileThing, settingOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { unlessWrongThere } from '../yields.ts'
+import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
+import { driftRootCauseRules } from '../yields.ts'
 
-const shared = new Set([
+const clusterWideSettings = new Set([
   'authenticator',
   'authorizer',
   'role_manager',
@@ -24,26 +29,27 @@ const shared = new Set([
   'cdc_enabled',
 ])
 
-const compared = comparedSettings(
-  name => shared.has(name) || name.endsWith('_disallowed') || name.endsWith('_fail_threshold'),
+const settingsToCompare = defineComparedSettings(
+  name => clusterWideSettings.has(name) || name.endsWith('_disallowed') || name.endsWith('_fail_threshold'),
   ['client_encryption_options.enabled'],
 )
 
-export default rule({
+export default defineRule({
   id: 'drift/differs-in-cluster',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'cluster-wide setting that differs between nodes',
-  why: 'Logins, guardrails, Paxos and schema features are decided by the node that a client talks to. Where nodes differ, one request works on one node and is refused by the next. A change log (cdc_enabled) that one node does not keep has gaps.',
+  rationale:
+    'Logins, guardrails, Paxos and schema features are decided by the node that a client talks to. Where nodes differ, one request works on one node and is refused by the next. A change log (cdc_enabled) that one node does not keep has gaps.',
   remedy: 'Give all nodes the same value; roll a change out to every node.',
   sources: [
     'Cassandra: DatabaseDescriptor, Guardrails, AuthConfig',
     'Montecristo (Apache Cassandra health checks): configuration drift',
   ],
-  yieldsTo: unlessWrongThere,
-  bad: `
+  supersededBy: driftRootCauseRules,
+  invalid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 authenticator: PasswordAuthenticator
@@ -53,7 +59,7 @@ authenticator: PasswordAuthenticator
 authenticator: AllowAllAuthenticator
 #              ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[drift/differs-in-cluster]: db1 and db2
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 authenticator: PasswordAuthenticator
@@ -63,43 +69,43 @@ authenticator: org.apache.cassandra.auth.PasswordAuthenticator
 authenticator: PasswordAuthenticator
 `,
   *check(cluster) {
-    for (const { name, groups } of disagreements(cluster.nodes, compared)) {
-      const [most, ...others] = groups
-      const usual = most!.nodes.find(({ span }) => span) ?? most!.nodes[0]!
-      for (const other of others) {
-        const odd = other.nodes.find(({ span }) => span) ?? other.nodes[0]!
+    for (const { name, groups } of findSettingMismatches(cluster.nodes, settingsToCompare)) {
+      const [majority, ...minorities] = groups
+      const example = majority!.nodes.find(({ span }) => span) ?? majority!.nodes[0]!
+      for (const minority of minorities) {
+        const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!
         yield {
-          at: odd.span ?? odd.node.span,
-          message: sentences(
-            say`${name} is ${sayValue(odd, name)} on ${nodesOf(other)},`,
-            say`but ${sayValue(usual, name)} on ${nodesOf(most!)}.`,
+          span: outlier.span ?? outlier.node.span,
+          message: joinSentences(
+            msg`${name} is ${formatNodeValue(outlier, name)} on ${listNodes(minority)},`,
+            msg`but ${formatNodeValue(example, name)} on ${listNodes(majority!)}.`,
             'What a client may do depends on the node it talks to. Use one value.',
           ),
-          see: usual.span ? [{ at: usual.span, message: `${name} on ${usual.node.name}` }] : [],
-          about: [settingOf(odd.node, name)],
-          concerns: other.nodes.slice(0, 20).flatMap(({ node }) => [node, settingOf(node, name)]),
+          related: example.span ? [{ span: example.span, message: `${name} on ${example.node.name}` }] : [],
+          entities: [nodeSettingEntity(outlier.node, name)],
+          relatedEntities: minority.nodes.slice(0, 20).flatMap(({ node }) => [node, nodeSettingEntity(node, name)]),
           fixes: () => {
-            const edits = other.nodes.flatMap(one => majorityEdit(one, most!) ?? [])
-            return edits.length === 0 ? [] : [{ title: `Use the value of ${usual.node.name}`, safe: false, edits }]
+            const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
+            return edits.length === 0 ? [] : [{ title: `Use the value of ${example.node.name}`, safe: false, edits }]
           },
         }
       }
     }
-    const [most, ...others] = topologyGroups(cluster.nodes)
-    for (const other of others) {
-      const [odd] = other.nodes
-      const file = odd!.node.topology!
+    const [majority, ...minorities] = groupByTopologyFile(cluster.nodes)
+    for (const minority of minorities) {
+      const [outlier] = minority.nodes
+      const file = outlier!.node.topology!
       yield {
-        at: file.entries[0]?.span ?? odd!.node.span,
-        message: sentences(
-          say`${nodesOf(other)} [has|have] another cassandra-topology.properties than ${nodesOf(most!)}:`,
+        span: file.entries[0]?.span ?? outlier!.node.span,
+        message: joinSentences(
+          msg`${listNodes(minority)} [has|have] another cassandra-topology.properties than ${listNodes(majority!)}:`,
           'they look for replicas on different nodes. Use the same file on every node.',
         ),
-        about: [fileThing(file.file)],
-        concerns: other.nodes.slice(0, 20).map(({ node }) => node),
+        entities: [fileEntity(file.file)],
+        relatedEntities: minority.nodes.slice(0, 20).map(({ node }) => node),
       }
     }
   },
 })
 
-const nodesOf = ({ nodes }: ValueGroup<string>): readonly Node[] => nodes.map(({ node }) => node)
+const listNodes = ({ nodes }: ValueGroup<string>): readonly Node[] => nodes.map(({ node }) => node)

@@ -1,35 +1,36 @@
 /** All copies of some data in one rack, though there are others. */
 
-import { allCopiesInOneRack } from '../../analysis/failure/copies-in-units.ts'
-import { totalFactor } from '../../analysis/ring/cluster-shape.ts'
-import { say, sentences } from '../../format/say.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
-import { datacenterNamed } from '../../model/thing.ts'
+import { findRacksWithAllReplicas } from '../../analysis/failure/copies-in-units.ts'
+import { getTotalRf } from '../../analysis/ring/cluster-shape.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { datacenterEntity } from '../../model/thing.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
-import { type Report, rule } from '../rule.ts'
-import { sayShare } from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { formatShare } from '../workload-words.ts'
+import { failedAssertionRule, locationNameRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'failure/data-in-one-rack',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
   title: 'data whose copies are all in one rack',
-  why: 'Copies help only when not all of them are lost at once. SimpleStrategy puts copies on the next nodes of the ring, whichever racks they are in; and a keyspace that is kept in one datacenter of a single rack has nowhere else to be.',
+  rationale:
+    'Copies help only when not all of them are lost at once. SimpleStrategy puts copies on the next nodes of the ring, whichever racks they are in; and a keyspace that is kept in one datacenter of a single rack has nowhere else to be.',
   remedy:
     'Use NetworkTopologyStrategy over racks: it spreads the copies of each range over as many racks as there are; or keep copies in a second datacenter.',
   sources: ['Cassandra: SimpleStrategy', 'Cassandra: NetworkTopologyStrategy'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...locationNameRules,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'replication/single-copy', sharing: 'keyspace' },
-    unlessPromised,
+    failedAssertionRule,
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x4
 #- dc1/db1/cassandra.yaml (patch)
 num_tokens: 2
@@ -60,7 +61,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'SimpleStrategy', 'replication_factor': 2};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/data-in-one-rack]: r1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db2/cassandra-rackdc.properties
@@ -72,7 +73,7 @@ CREATE KEYSPACE shop WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[failure/data-in-one-rack]: may be in one rack
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
@@ -80,62 +81,70 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check(keyspace) {
     const { cluster } = keyspace
-    const replication = placedReplication(keyspace)
-    if (!cluster || !replication || keyspace.isSystem || !isComplete(cluster) || totalFactor(replication) < 2) return
+    const replication = getRingReplication(keyspace)
+    if (!cluster || !replication || keyspace.isSystem || !isClusterComplete(cluster) || getTotalRf(replication) < 2)
+      return
     if (cluster.datacenters.some(({ racksUnknown }) => racksUnknown)) return
     const racks = cluster.datacenters.flatMap(({ racks, name }) =>
       racks.map(rack => ({ rack, datacenter: name as string })),
     )
     if (racks.length < 2) return
-    const report = (message: string, effect: Report['effect'], datacenters: readonly string[]): Report => ({
-      at: keyspace.replication.span,
+    const createViolation = (
+      message: string,
+      effect: Violation['effect'],
+      datacenters: readonly string[],
+    ): Violation => ({
+      span: keyspace.replication.span,
       effect: effect!,
       message,
-      about: [keyspace],
-      concerns: datacenters.map(name => datacenterNamed(cluster, name)),
+      entities: [keyspace],
+      relatedEntities: datacenters.map(name => datacenterEntity(cluster, name)),
     })
     if (replication.kind === 'networkTopology') {
-      const holders = cluster.datacenters.filter(({ name }) => (replication.factors.get(name)?.all ?? 0) > 0)
-      const [only] = holders
-      if (!only || holders.length > 1 || only.racks.length !== 1 || only.nodes.length < 2) return
-      yield report(
-        sentences(
-          say`All copies of ${keyspace.name} are in rack ${only.racks[0]!.name} of ${only.name}, the only rack there.`,
+      const replicaDatacenters = cluster.datacenters.filter(
+        ({ name }) => (replication.rfByDatacenter.get(name)?.total ?? 0) > 0,
+      )
+      const [datacenter] = replicaDatacenters
+      if (!datacenter || replicaDatacenters.length > 1 || datacenter.racks.length !== 1 || datacenter.nodes.length < 2)
+        return
+      yield createViolation(
+        joinSentences(
+          msg`All copies of ${keyspace.name} are in rack ${datacenter.racks[0]!.name} of ${datacenter.name}, the only rack there.`,
           'If the rack is lost, the data is lost. Keep copies in another datacenter, too.',
         ),
         'breaks-later',
-        [only.name],
+        [datacenter.name],
       )
       return
     }
-    const { ring, shape } = projectCluster(cluster).view
+    const { ring, topology } = projectCluster(cluster).simulated
     if (ring) {
-      const found = allCopiesInOneRack(ring, replication)
-      const [first] = found.racks
-      if (first === undefined) return
-      const rack = shape.racks[first]!
-      const part = found.share === undefined ? 'Part' : sayShare(found.share)
-      const where = say`rack ${rack.name} of ${shape.datacenters[rack.datacenter]}`
-      yield report(
-        sentences(
-          say`${part} of ${keyspace.name} has all its copies in one rack, such as ${where}.`,
+      const colocated = findRacksWithAllReplicas(ring, replication)
+      const [rackIndex] = colocated.racks
+      if (rackIndex === undefined) return
+      const rack = topology.racks[rackIndex]!
+      const portion = colocated.share === undefined ? 'Part' : formatShare(colocated.share)
+      const rackLabel = msg`rack ${rack.name} of ${topology.datacenters[rack.datacenter]}`
+      yield createViolation(
+        joinSentences(
+          msg`${portion} of ${keyspace.name} has all its copies in one rack, such as ${rackLabel}.`,
           'If the rack is lost, that data is lost. NetworkTopologyStrategy spreads copies over racks.',
         ),
         'breaks-later',
-        [shape.datacenters[rack.datacenter]!],
+        [topology.datacenters[rack.datacenter]!],
       )
       return
     }
-    const copies = Math.min(replication.factor.all, cluster.nodes.length)
-    const large = racks.find(({ rack }) => rack.nodes.length >= copies)
-    if (!large || copies < 2) return
-    yield report(
-      sentences(
-        say`SimpleStrategy does not look at racks: all ${copies} copies of some data of ${keyspace.name}`,
-        say`may be in one rack, such as ${large.rack.name} of ${large.datacenter}. NetworkTopologyStrategy spreads them.`,
+    const replicas = Math.min(replication.rf.total, cluster.nodes.length)
+    const largeRack = racks.find(({ rack }) => rack.nodes.length >= replicas)
+    if (!largeRack || replicas < 2) return
+    yield createViolation(
+      joinSentences(
+        msg`SimpleStrategy does not look at racks: all ${replicas} copies of some data of ${keyspace.name}`,
+        msg`may be in one rack, such as ${largeRack.rack.name} of ${largeRack.datacenter}. NetworkTopologyStrategy spreads them.`,
       ),
       'informs',
-      [large.datacenter],
+      [largeRack.datacenter],
     )
   },
 })

@@ -1,14 +1,21 @@
 /** A host that carries others' traffic and cannot be spared. */
 
-import { usedWays } from '../../analysis/network/routes.ts'
-import { say, sentences } from '../../format/say.ts'
-import { list } from '../../format/words.ts'
+import { filterUsedRoutes } from '../../analysis/network/routes.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatList } from '../../format/words.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
-import { usesOf } from '../../simulation/workload-losses.ts'
-import { rule } from '../rule.ts'
-import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
-import { sayCutOff } from './loss-words.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
+import { defineRule } from '../rule.ts'
+import {
+  assumedLevelNote,
+  describeUse,
+  formatClientClause,
+  getFailureEntities,
+  groupBySmallestFailure,
+  locateUse,
+} from '../workload-words.ts'
+import { failedAssertionRule, locationNameRules } from '../yields.ts'
+import { describeUnreachableReplicas } from './loss-words.ts'
 
 /** Example files: three nodes that reach each other only through `hub`. */
 const hubAndSpokes = `
@@ -73,24 +80,25 @@ AllowedIPs = 10.20.1.13/32
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25`
 
-export default rule({
+export default defineRule({
   id: 'failure/lost-with-one-gateway',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'workload that stops with one gateway',
-  why: 'WireGuard picks the peer for an address from AllowedIPs and never looks for another way: when the gateway that carries the traffic is down, its peers stay unreachable, even if a second gateway could reach them.',
+  rationale:
+    'WireGuard picks the peer for an address from AllowedIPs and never looks for another way: when the gateway that carries the traffic is down, its peers stay unreachable, even if a second gateway could reach them.',
   remedy: 'Give the nodes tunnels to each other, or move the prefixes to a standby gateway when the first one is lost.',
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Measured: a dead peer stays the route'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...locationNameRules,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
     { rule: 'failure/lost-with-one-tunnel', sharing: 'use' },
-    unlessPromised,
+    failedAssertionRule,
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 ${hubAndSpokes}
 #- schema.cql
@@ -100,7 +108,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 #                           ^^^^^^^^^^^^ warning[failure/lost-with-one-gateway]: hub
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 ${hubAndSpokes}
@@ -112,7 +120,7 @@ workloads:
 #               ^^^^ info[failure/lost-with-one-gateway]: LOCAL_QUORUM is assumed
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x3
 #- mesh: 3
 #- schema.cql
@@ -123,33 +131,34 @@ workloads:
 `,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
-    for (const uses of bySmallest(usesOf(keyspace), 'gateway')) {
+    for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'gateway')) {
       const { workload, use } = uses[0]!
-      const losses = uses.flatMap(each => each.losses[0]!.fatal)
-      const gateways = [...new Set(losses.flatMap(({ units }) => units))]
-      const carried = carriedBy(keyspace.cluster, gateways[0]!)
+      const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
+      const gateways = [...new Set(failures.flatMap(({ units }) => units))]
+      const routedNodes = listNodesRoutedThrough(keyspace.cluster, gateways[0]!)
       yield {
-        ...placeOfUse(uses[0]!),
+        ...locateUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
-        message: sentences(
-          say`${gateways[0]} carries the traffic of ${list(carried, 4)}.`,
-          say`While it is down, ${sayUse(keyspace, use)}${sayFrom(uses)} ${sayCutOff(losses[0]!)}`,
-          gateways.length > 1 && say`The same holds for ${gateways.slice(1)}.`,
-          workload.levelsAssumed ? assumedNote : 'WireGuard does not look for another way.',
+        message: joinSentences(
+          msg`${gateways[0]} carries the traffic of ${formatList(routedNodes, 4)}.`,
+          msg`While it is down, ${describeUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
+          gateways.length > 1 && msg`The same holds for ${gateways.slice(1)}.`,
+          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not look for another way.',
         ),
-        ...aboutLosses(keyspace, uses, losses),
+        ...getFailureEntities(keyspace, uses, failures),
       }
     }
   },
 })
 
 /** Nodes that send or receive over a host. */
-function carriedBy(cluster: Parameters<typeof projectCluster>[0], gateway: string): readonly string[] {
-  const { shape, network } = projectCluster(cluster)
-  const host = network?.hosts.indexOf(gateway) ?? -1
-  if (!network || host < 0) return []
-  const through = network.chains.map(({ via }) => via.includes(host))
+function listNodesRoutedThrough(cluster: Parameters<typeof projectCluster>[0], gateway: string): readonly string[] {
+  const { topology, network } = projectCluster(cluster)
+  const gatewayIndex = network?.hosts.indexOf(gateway) ?? -1
+  if (!network || gatewayIndex < 0) return []
+  const usesGateway = network.chains.map(({ via }) => via.includes(gatewayIndex))
   const nodes = new Set<number>()
-  for (const { to } of usedWays(network.routes, way => through[way] === true)) for (const node of to) nodes.add(node)
-  return [...nodes].sort((a, b) => a - b).map(node => shape.nodes[node]!.name)
+  for (const { to } of filterUsedRoutes(network.routes, route => usesGateway[route] === true))
+    for (const node of to) nodes.add(node)
+  return [...nodes].sort((a, b) => a - b).map(node => topology.nodes[node]!.name)
 }

@@ -1,11 +1,18 @@
 /** A tunnel between gateways that cannot be spared. */
 
-import { say, sentences } from '../../format/say.ts'
-import { usesOf } from '../../simulation/workload-losses.ts'
-import { rule } from '../rule.ts'
-import { aboutLosses, assumedNote, bySmallest, placeOfUse, sayFrom, sayUse } from '../workload-words.ts'
-import { unlessPromised, untilNamesAreRight } from '../yields.ts'
-import { sayCutOff } from './loss-words.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { evaluateWorkloadUses } from '../../simulation/workload-losses.ts'
+import { defineRule } from '../rule.ts'
+import {
+  assumedLevelNote,
+  describeUse,
+  formatClientClause,
+  getFailureEntities,
+  groupBySmallestFailure,
+  locateUse,
+} from '../workload-words.ts'
+import { failedAssertionRule, locationNameRules } from '../yields.ts'
+import { describeUnreachableReplicas } from './loss-words.ts'
 
 /** Example files: one tunnel that carries all traffic between dc1 and dc2. */
 const twoGateways = `
@@ -34,23 +41,24 @@ AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
 Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25`
 
-export default rule({
+export default defineRule({
   id: 'failure/lost-with-one-tunnel',
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'workload that stops with one tunnel',
-  why: 'Between two gateways there is one tunnel, and WireGuard knows no other way: while it is down the datacenters do not reach each other, and levels that need copies on the other side fail although every node is up.',
+  rationale:
+    'Between two gateways there is one tunnel, and WireGuard knows no other way: while it is down the datacenters do not reach each other, and levels that need copies on the other side fail although every node is up.',
   remedy: 'Use a level that stays in the datacenter, or give the nodes tunnels of their own (any to any).',
   sources: ['WireGuard: AllowedIPs (cryptokey routing)', 'Cassandra: ConsistencyLevel.blockFor'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...locationNameRules,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
     { rule: 'failure/lost-with-one-node', sharing: 'use' },
-    unlessPromised,
+    failedAssertionRule,
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 ${twoGateways}
 #- schema.cql
@@ -60,7 +68,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ warning[failure/lost-with-one-tunnel]: gw1/gw2
 `,
-  alsoBad: [
+  moreInvalid: [
     // One datacenter on both sides of the tunnel.
     `
 #- cluster: 2x3
@@ -82,7 +90,7 @@ dc=dc1
 rack=r3
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x3
 ${twoGateways}
 #- schema.cql
@@ -93,24 +101,26 @@ workloads:
 `,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
-    for (const uses of bySmallest(usesOf(keyspace), 'tunnel')) {
-      const { workload, use, losses: all } = uses[0]!
-      const losses = uses.flatMap(each => each.losses[0]!.fatal)
-      const tunnels = [...new Set(losses.flatMap(({ units }) => units))]
+    for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'tunnel')) {
+      const { workload, use, failures: failuresByKind } = uses[0]!
+      const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
+      const tunnels = [...new Set(failures.flatMap(({ units }) => units))]
       const gateways = [
         ...new Set(
-          all.filter(({ kind }) => kind === 'gateway').flatMap(({ fatal }) => fatal.flatMap(({ units }) => units)),
+          failuresByKind
+            .filter(({ kind }) => kind === 'gateway')
+            .flatMap(({ critical }) => critical.flatMap(({ units }) => units)),
         ),
       ]
       yield {
-        ...placeOfUse(uses[0]!),
+        ...locateUse(uses[0]!),
         effect: workload.levelsAssumed ? 'informs' : 'breaks-later',
-        message: sentences(
-          say`While the tunnel ${tunnels} is down, ${sayUse(keyspace, use)}${sayFrom(uses)} ${sayCutOff(losses[0]!)}`,
-          gateways.length > 0 && say`The same happens while ${gateways} [is|are] down.`,
-          workload.levelsAssumed ? assumedNote : 'WireGuard does not look for another way.',
+        message: joinSentences(
+          msg`While the tunnel ${tunnels} is down, ${describeUse(keyspace, use)}${formatClientClause(uses)} ${describeUnreachableReplicas(failures[0]!)}`,
+          gateways.length > 0 && msg`The same happens while ${gateways} [is|are] down.`,
+          workload.levelsAssumed ? assumedLevelNote : 'WireGuard does not look for another way.',
         ),
-        ...aboutLosses(keyspace, uses, losses),
+        ...getFailureEntities(keyspace, uses, failures),
       }
     }
   },

@@ -1,26 +1,27 @@
 /** A cap on hints that is reached long before they are too old. */
-import { linesSince } from '../../catalog/release.ts'
+import { listSeriesSince } from '../../catalog/release.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { sentences } from '../../format/say.ts'
-import { sayTold } from '../../format/told-number.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
-import { lostDatacenters } from '../../simulation/time/hint-forecast.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatEstimate } from '../../format/told-number.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { forecastDatacenterOutages } from '../../simulation/time/hint-forecast.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'hints/full-before-the-window',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: linesSince('4.1'),
+  versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
   title: 'room for hints that is used up before max_hint_window',
-  why: 'max_hints_size_per_host caps the hints that a coordinator keeps for each lost node. What comes later is dropped without a word: clients are told that the write went well, and the node lacks it until a repair.',
+  rationale:
+    'max_hints_size_per_host caps the hints that a coordinator keeps for each lost node. What comes later is dropped without a word: clients are told that the write went well, and the node lacks it until a repair.',
   remedy:
     'Raise max_hints_size_per_host to what is written in max_hint_window, or repair after shorter outages already.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hints_size_per_host, max_hint_window'],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- dc1/db1/cassandra.yaml (patch)
 max_hints_size_per_host: 512MiB
@@ -32,7 +33,7 @@ cassandra: "5.0"
 workloads:
   - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- dc1/db1/cassandra.yaml (patch)
 max_hints_size_per_host: 8GiB
@@ -45,30 +46,32 @@ workloads:
 `,
   *check(cluster) {
     const windows = cluster.nodes.flatMap(node => {
-      const value = numberSetting(node, 'max_hint_window')
-      return value.kind === 'known' ? [value.value] : []
+      const setting = getNumberSetting(node, 'max_hint_window')
+      return setting.kind === 'known' ? [setting.value] : []
     })
     if (windows.length === 0) return
     const window = Math.min(...windows)
-    const full = lostDatacenters(cluster, window / 1000).find(({ backlog }) => backlog.capReachedSeconds !== undefined)
-    if (!full) return
-    const capped = cluster.nodes
+    const forecast = forecastDatacenterOutages(cluster, window / 1000).find(
+      ({ backlog }) => backlog.capReachedSeconds !== undefined,
+    )
+    if (!forecast) return
+    const lowestCap = cluster.nodes
       .flatMap(node => {
-        const cap = numberSetting(node, 'max_hints_size_per_host')
+        const cap = getNumberSetting(node, 'max_hints_size_per_host')
         return cap.kind === 'known' && cap.value > 0 && cap.span ? [{ node, cap: cap.value, span: cap.span }] : []
       })
       .sort((a, b) => a.cap - b.cap)[0]
-    if (!capped) return
-    const after = sayTold({ value: full.backlog.capReachedSeconds!, unit: 's', relation: 'about' })
+    if (!lowestCap) return
+    const timeToCap = formatEstimate({ value: forecast.backlog.capReachedSeconds!, unit: 's', relation: 'about' })
     yield {
-      at: capped.span,
-      message: sentences(
-        `Without ${full.lost} this is reached after ${after},`,
+      span: lowestCap.span,
+      message: joinSentences(
+        `Without ${forecast.failedDatacenter} this is reached after ${timeToCap},`,
         `and hints are kept for ${formatDuration(window)} otherwise.`,
         'What is written later is lost to the node until a repair: raise it, or repair earlier.',
       ),
-      about: [settingOf(capped.node, 'max_hints_size_per_host')],
-      concerns: [capped.node],
+      entities: [nodeSettingEntity(lowestCap.node, 'max_hints_size_per_host')],
+      relatedEntities: [lowestCap.node],
     }
   },
 })

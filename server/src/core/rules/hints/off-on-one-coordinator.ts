@@ -1,27 +1,28 @@
 /** Hints for a datacenter that some coordinators keep and others do not. */
 
-import { say, sentences } from '../../format/say.ts'
-import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
-import { datacenterNamed, settingOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'hints/off-on-one-coordinator',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'hints for a datacenter that only some coordinators keep',
-  why: 'The coordinator of a write stores its hints. Where some coordinators leave a datacenter out, the writes that happen to go through them are missing there after an outage, and all others are not: nobody notices, and only a repair mends it.',
+  rationale:
+    'The coordinator of a write stores its hints. Where some coordinators leave a datacenter out, the writes that happen to go through them are missing there after an outage, and all others are not: nobody notices, and only a repair mends it.',
   remedy: 'Name the same datacenters in hinted_handoff_disabled_datacenters on every node.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: hinted_handoff_disabled_datacenters'],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- dc1/db1/cassandra.yaml (patch)
 hinted_handoff_disabled_datacenters: [dc2]
 #                                     ^^^ warning[hints/off-on-one-coordinator]: db1
 `,
-  good: `
+  valid: `
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)
 hinted_handoff_disabled_datacenters: [dc2]
@@ -32,19 +33,23 @@ hinted_handoff_disabled_datacenters: [dc2]
       const coordinators = cluster.nodes.filter(
         ({ yaml, location }) => yaml && location.datacenter.kind === 'known' && location.datacenter.value !== name,
       )
-      const off = coordinators.filter(node => disabledHintDatacenters(node).some(({ value }) => value === name))
-      const [first] = off
-      if (!first || off.length === coordinators.length) continue
-      const span = disabledHintDatacenters(first).find(({ value }) => value === name)!.span
+      const disabledOn = coordinators.filter(node =>
+        getHintDisabledDatacenters(node).some(({ value }) => value === name),
+      )
+      const [first] = disabledOn
+      if (!first || disabledOn.length === coordinators.length) continue
+      const span = getHintDisabledDatacenters(first).find(({ value }) => value === name)!.span
       yield {
-        at: span,
-        message: sentences(
-          say`${off} [keeps|keep] no hints for ${name}, and the other coordinators do:`,
-          `after an outage ${name} lacks what went through ${off.length === 1 ? 'it' : 'them'}, until a repair.`,
+        span,
+        message: joinSentences(
+          msg`${disabledOn} [keeps|keep] no hints for ${name}, and the other coordinators do:`,
+          `after an outage ${name} lacks what went through ${disabledOn.length === 1 ? 'it' : 'them'}, until a repair.`,
           'Write the same list on every node.',
         ),
-        about: [datacenterNamed(cluster, name)],
-        concerns: off.slice(0, 50).flatMap(node => [node, settingOf(node, 'hinted_handoff_disabled_datacenters')]),
+        entities: [datacenterEntity(cluster, name)],
+        relatedEntities: disabledOn
+          .slice(0, 50)
+          .flatMap(node => [node, nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')]),
       }
     }
   },

@@ -2,72 +2,73 @@
 
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting, writtenName } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'hints/outlived-by-outage',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
   title: 'outage that is longer than hints are kept',
-  why: 'Once a node is down for longer than max_hint_window, coordinators stop to keep writes for it. When it comes back it answers without them, and beyond gc_grace_seconds even with rows that were deleted.',
+  rationale:
+    'Once a node is down for longer than max_hint_window, coordinators stop to keep writes for it. When it comes back it answers without them, and beyond gc_grace_seconds even with rows that were deleted.',
   remedy: 'Repair before the datacenter serves again, or keep hints longer: the window costs disk on the coordinators.',
   sources: [
     'Cassandra: StorageProxy.shouldHint',
     'Apache Cassandra documentation: Hints',
     'cassandra.yaml: max_hint_window',
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- foretell.yaml
 longestOutage: 6h
 #              ^^ warning[hints/outlived-by-outage]: 3 h
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- foretell.yaml
 longestOutage: 2h
 `,
   *check(cluster) {
-    const outage = cluster.declared.longestOutageMillis
+    const outage = cluster.config.longestOutageMillis
     if (!outage) return
-    const shorter: Node[] = []
-    let window: number | undefined
-    let shortest: Node | undefined
+    const affectedNodes: Node[] = []
+    let minWindow: number | undefined
+    let minWindowNode: Node | undefined
     for (const node of cluster.nodes) {
-      const own = knownValue(numberSetting(node, 'max_hint_window'))
-      if (own === undefined || own >= outage.value) continue
-      shorter.push(node)
-      if (window === undefined || own < window) [window, shortest] = [own, node]
+      const nodeWindow = knownValue(getNumberSetting(node, 'max_hint_window'))
+      if (nodeWindow === undefined || nodeWindow >= outage.value) continue
+      affectedNodes.push(node)
+      if (minWindow === undefined || nodeWindow < minWindow) [minWindow, minWindowNode] = [nodeWindow, node]
     }
-    if (window === undefined || !shortest) return
+    if (minWindow === undefined || !minWindowNode) return
     const tables = cluster.keyspaces.filter(keyspace => !keyspace.isSystem).flatMap(keyspace => keyspace.tables)
-    const outlived = tables.filter(
+    const tablesAtRisk = tables.filter(
       table => (knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds) * 1000 < outage.value,
     )
-    const setting = numberSetting(shortest, 'max_hint_window')
+    const setting = getNumberSetting(minWindowNode, 'max_hint_window')
     yield {
-      at: outage.span,
-      message: sentences(
-        `An outage may last ${formatDuration(outage.value)}, but hints are kept for ${formatDuration(window)} only`,
-        say`on ${shorter.length === cluster.nodes.length ? 'all nodes' : shorter}.`,
+      span: outage.span,
+      message: joinSentences(
+        `An outage may last ${formatDuration(outage.value)}, but hints are kept for ${formatDuration(minWindow)} only`,
+        msg`on ${affectedNodes.length === cluster.nodes.length ? 'all nodes' : affectedNodes}.`,
         'Repair the nodes that were down before they serve again,',
-        `or raise ${writtenName(shortest, 'max_hint_window')}.`,
-        outlived.length > 0 && say`Deleted rows of ${outlived.map(({ name }) => name.value)} may return.`,
+        `or raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}.`,
+        tablesAtRisk.length > 0 && msg`Deleted rows of ${tablesAtRisk.map(({ name }) => name.value)} may return.`,
       ),
-      see:
+      related:
         setting.kind === 'known' && setting.span
-          ? [{ at: setting.span, message: `hints are kept for ${formatDuration(window)}` }]
+          ? [{ span: setting.span, message: `hints are kept for ${formatDuration(minWindow)}` }]
           : [],
-      about: [cluster],
-      concerns: shorter.slice(0, 50).flatMap(node => [node, settingOf(node, 'max_hint_window')]),
+      entities: [cluster],
+      relatedEntities: affectedNodes.slice(0, 50).flatMap(node => [node, nodeSettingEntity(node, 'max_hint_window')]),
     }
   },
 })

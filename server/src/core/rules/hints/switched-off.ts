@@ -1,34 +1,35 @@
 /** Without hints a short outage leaves gaps until the next repair. */
 
-import { memo } from '../../cache/memo.ts'
-import { say, sentences } from '../../format/say.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
+import { memoize } from '../../cache/memo.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { datacenterNamed, settingOf } from '../../model/thing.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'hints/switched-off',
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
   title: 'hints switched off',
-  why: 'A coordinator keeps writes for a replica that is down and replays them when it is back. Without hints every restart leaves the node without the writes of that time, until a repair.',
+  rationale:
+    'A coordinator keeps writes for a replica that is down and replays them when it is back. Without hints every restart leaves the node without the writes of that time, until a repair.',
   remedy: 'Leave hinted_handoff_enabled at true; where hints are off on purpose, repair after every outage.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
-  yieldsTo: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
-  bad: `
+  supersededBy: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
+  invalid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 hinted_handoff_enabled: false
 #                       ^^^^^ 💡 warning[hints/switched-off]: db1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
@@ -36,42 +37,50 @@ hinted_handoff_disabled_datacenters: [dc1]
 #                                     ^^^ info[hints/switched-off]: nodes of dc1
 `,
   ],
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const off = cluster.nodes.filter(keepsNoHints)
-    const places = placesOf(off, node => placeOf(booleanSetting(node, 'hinted_handoff_enabled')))
-    const [first, ...rest] = places
+    const disabledOn = cluster.nodes.filter(hasHintsDisabled)
+    const sharedSpans = listSpansByFile(disabledOn, node =>
+      findFactSpan(getBooleanSetting(node, 'hinted_handoff_enabled')),
+    )
+    const [first, ...rest] = sharedSpans
     if (first)
       yield {
-        at: first.at,
-        message: sentences(
-          say`${off} [keeps|keep] no hints: writes that a node misses while it is down come back only by repair.`,
+        span: first.span,
+        message: joinSentences(
+          msg`${disabledOn} [keeps|keep] no hints: writes that a node misses while it is down come back only by repair.`,
           'Write true.',
         ),
-        see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-        about: [cluster],
-        concerns: off.slice(0, 100).flatMap(node => [node, settingOf(node, 'hinted_handoff_enabled')]),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`and ${shared.nodes}` })),
+        entities: [cluster],
+        relatedEntities: disabledOn
+          .slice(0, 100)
+          .flatMap(node => [node, nodeSettingEntity(node, 'hinted_handoff_enabled')]),
         fixes: () => [
-          { title: 'Write true', safe: false, edits: places.map(place => ({ at: place.at, newText: 'true' })) },
+          {
+            title: 'Write true',
+            safe: false,
+            edits: sharedSpans.map(shared => ({ at: shared.span, newText: 'true' })),
+          },
         ],
       }
-    const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
-    const seen = new Set<string>()
+    const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
+    const reported = new Set<string>()
     for (const node of cluster.nodes)
-      for (const { value, span } of disabledHintDatacenters(node)) {
-        if (!names.has(value) || seen.has(value)) continue
-        seen.add(value)
+      for (const { value, span } of getHintDisabledDatacenters(node)) {
+        if (!datacenterNames.has(value) || reported.has(value)) continue
+        reported.add(value)
         yield {
-          at: span,
+          span,
           effect: 'informs',
           message: `No hints are kept for nodes of ${value}: writes that they miss come back only by repair.`,
-          about: [datacenterNamed(cluster, value)],
-          concerns: [settingOf(node, 'hinted_handoff_disabled_datacenters')],
+          entities: [datacenterEntity(cluster, value)],
+          relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],
         }
       }
   },
 })
 
-const keepsNoHints: (node: Node) => boolean = memo(
-  node => knownValue(booleanSetting(node, 'hinted_handoff_enabled')) === false,
+const hasHintsDisabled: (node: Node) => boolean = memoize(
+  node => knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) === false,
 )

@@ -1,24 +1,24 @@
 /** Nodes that are to gossip must carry one cluster name. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { textAt } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { entrypointBypassedRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/cluster-name-differs',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one cluster with different cluster names',
-  why: sentences(
+  rationale: joinSentences(
     'A gossip message that names another cluster is dropped unread,',
     'so a node with a different cluster_name never sees the others. Names are compared letter by letter.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Give a new node the name of the others. A node that already holds data refuses to start under another name:',
     'find out first which cluster it belongs to.',
   ),
@@ -26,37 +26,37 @@ export default rule({
     'Cassandra: GossipDigestSynVerbHandler (ClusterName mismatch)',
     'Cassandra: SystemKeyspace (Saved cluster name)',
   ],
-  yieldsTo: [{ rule: 'deploy/names-collide', sharing: 'node' }, unlessEntryPointBypassed],
-  bad: `
+  supersededBy: [{ rule: 'deploy/names-collide', sharing: 'node' }, entrypointBypassedRule],
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 cluster_name: Prod
 #             ^^^^ error[identity/cluster-name-differs]: prod
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [most, ...others] = groupByValue(cluster.nodes, node => node.clusterName)
-    if (!most) return
-    const pattern = most.nodes[0]!
-    for (const other of others)
-      for (const { node, span } of other.nodes) {
-        const at = span ?? node.span
+    const [majority, ...otherGroups] = groupByValue(cluster.nodes, node => node.clusterName)
+    if (!majority) return
+    const reference = majority.nodes[0]!
+    for (const group of otherGroups)
+      for (const { node, span } of group.nodes) {
+        const reportSpan = span ?? node.span
         yield {
-          at,
-          message: sentences(
-            say`${node} calls its cluster "${other.value}", the other nodes "${most.value}".`,
-            say`They ignore its gossip: ${node} never joins. Write the same name on all nodes.`,
+          span: reportSpan,
+          message: joinSentences(
+            msg`${node} calls its cluster "${group.value}", the other nodes "${majority.value}".`,
+            msg`They ignore its gossip: ${node} never joins. Write the same name on all nodes.`,
           ),
-          see: pattern.span ? [{ at: pattern.span, message: `"${most.value}" here` }] : [],
-          about: [settingOf(node, 'cluster_name')],
-          concerns: [node],
+          related: reference.span ? [{ span: reference.span, message: `"${majority.value}" here` }] : [],
+          entities: [nodeSettingEntity(node, 'cluster_name')],
+          relatedEntities: [node],
           fixes: () =>
-            span && pattern.span
+            span && reference.span
               ? [
                   {
-                    title: `Write ${textAt(pattern.span)} (only if ${node.name} is new)`,
+                    title: `Write ${getSpanText(reference.span)} (only if ${node.name} is new)`,
                     safe: false,
-                    edits: [{ at: span, newText: textAt(pattern.span) }],
+                    edits: [{ span, newText: getSpanText(reference.span) }],
                   },
                 ]
               : [],

@@ -1,45 +1,48 @@
 /** One address, one node. */
 
-import { say, sentences } from '../../format/say.ts'
-import { sharedEndpoints } from '../../model/cluster/shared-endpoints.ts'
-import { settingOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { findDuplicateEndpoints } from '../../model/cluster/shared-endpoints.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/duplicate-address',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'two nodes of a cluster with one address',
-  why: sentences(
+  rationale: joinSentences(
     'A node is known to the others by its broadcast address.',
     'The second node that comes with the same one is refused because such a node already exists.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Give each node its own listen_address (and broadcast_address, where it is set).',
     'Usually a file was copied and this line forgotten.',
   ),
   sources: ['Cassandra: StorageService.checkForEndpointCollision (A node with address … already exists)'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 listen_address: 10.20.1.12
 #               ^^^^^^^^^^ error[identity/duplicate-address]: db2
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    for (const { address, span, node, first } of sharedEndpoints(cluster)) {
-      const there = first.addresses.effectiveBroadcast
+    for (const { address, span, node, first } of findDuplicateEndpoints(cluster)) {
+      const firstAddress = first.addresses.effectiveBroadcast
       yield {
-        at: span ?? node.span,
-        message: sentences(
-          say`${node} has the address ${address} of ${first}: whichever of the two starts second is refused.`,
-          say`Give ${node} an address of its own.`,
+        span: span ?? node.span,
+        message: joinSentences(
+          msg`${node} has the address ${address} of ${first}: whichever of the two starts second is refused.`,
+          msg`Give ${node} an address of its own.`,
         ),
-        see: there.kind === 'known' && there.span ? [{ at: there.span, message: `${first.name} has it too` }] : [],
-        about: [node, first],
-        concerns: [settingOf(node, 'listen_address')],
+        related:
+          firstAddress.kind === 'known' && firstAddress.span
+            ? [{ span: firstAddress.span, message: `${first.name} has it too` }]
+            : [],
+        entities: [node, first],
+        relatedEntities: [nodeSettingEntity(node, 'listen_address')],
       }
     }
   },

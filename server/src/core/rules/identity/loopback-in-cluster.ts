@@ -1,28 +1,28 @@
 /** A node that other nodes are to reach must not announce a loopback address. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { wireguardAddresses } from '../../model/mesh/wireguard-addresses.ts'
-import { placeOf, placesOf, type SharedPlace } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
+import { listWireGuardAddresses } from '../../model/mesh/wireguard-addresses.ts'
+import { findFactSpan, listSpansByFile, type SharedSpan } from '../../model/node/agreement.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { type Report, rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { entrypointBypassedRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/loopback-in-cluster',
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
-  yieldsTo: [unlessEntryPointBypassed],
+  versions: 'all',
+  supersededBy: [entrypointBypassedRule],
   title: 'node of a cluster that announces a loopback address',
-  why: sentences(
+  rationale: joinSentences(
     'Every host has its own 127.0.0.1: a node that announces it is reachable from its own host only.',
     'With rpc_address it is the clients that must live on the same host.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Write the address that the other nodes reach: the one in the mesh, or that of the private network.',
     'For clients set rpc_address, or 0.0.0.0 with broadcast_rpc_address.',
   ),
@@ -30,13 +30,13 @@ export default rule({
     'Cassandra: DatabaseDescriptor.applyAddressConfig',
     'Apache Cassandra documentation: cassandra.yaml, listen_address and rpc_address',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 listen_address: localhost
 #               ^^^^^^^^^ warning[identity/loopback-in-cluster]: db3
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -44,69 +44,71 @@ rpc_address: localhost
 #            ^^^^^^^^^ info[identity/loopback-in-cluster]: clients on the same host
 `,
   ],
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2 || runsOnOneHost(cluster)) return
     const unreachable = cluster.nodes.filter(node => isLoopback(knownValue(node.addresses.effectiveBroadcast) ?? ''))
-    const announced = placesOf(unreachable, node => placeOf(node.addresses.effectiveBroadcast))
-    if (announced.length === cluster.nodes.length && announced.length > 1) yield aboutAll(cluster, announced)
-    else for (const place of announced) yield aboutOne(cluster, place)
+    const loopbackSpans = listSpansByFile(unreachable, node => findFactSpan(node.addresses.effectiveBroadcast))
+    if (loopbackSpans.length === cluster.nodes.length && loopbackSpans.length > 1)
+      yield reportAllOnLoopback(cluster, loopbackSpans)
+    else for (const shared of loopbackSpans) yield reportLoopbackAddress(cluster, shared)
 
-    const unheard = cluster.nodes.filter(
+    const localRpcNodes = cluster.nodes.filter(
       node =>
         !unreachable.includes(node) &&
         isLoopback(knownValue(node.addresses.rpc) ?? '') &&
         node.addresses.broadcastRpc.kind === 'absent',
     )
-    const [first, ...rest] = placesOf(unheard, node => placeOf(node.addresses.rpc))
+    const [first, ...rest] = listSpansByFile(localRpcNodes, node => findFactSpan(node.addresses.rpc))
     if (first)
       yield {
-        at: first.at,
+        span: first.span,
         effect: 'informs',
-        message: sentences(
-          say`Only clients on the same host can connect to ${[first, ...rest].flatMap(place => place.nodes)}:`,
-          say`rpc_address is ${knownValue(first.nodes[0]!.addresses.rpc)}. Write an address that clients reach.`,
+        message: joinSentences(
+          msg`Only clients on the same host can connect to ${[first, ...rest].flatMap(shared => shared.nodes)}:`,
+          msg`rpc_address is ${knownValue(first.nodes[0]!.addresses.rpc)}. Write an address that clients reach.`,
         ),
-        see: rest.slice(0, 20).map(place => ({ at: place.at, message: 'likewise here' })),
-        about: [cluster],
-        concerns: first.nodes.flatMap(node => [node, settingOf(node, 'rpc_address')]),
+        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'likewise here' })),
+        entities: [cluster],
+        relatedEntities: first.nodes.flatMap(node => [node, nodeSettingEntity(node, 'rpc_address')]),
       }
   },
 })
 
-function aboutOne(cluster: Cluster, { at, nodes }: SharedPlace): Report {
+function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SharedSpan): Violation {
   const [node] = nodes
-  const announced = node!.addresses.effectiveBroadcast
-  const address = knownValue(announced)
-  const better =
-    node!.declared.address?.value ?? node!.wireguard.flatMap(wireguardAddresses).find(one => !isLoopback(one))
+  const broadcast = node!.addresses.effectiveBroadcast
+  const address = knownValue(broadcast)
+  const suggestion =
+    node!.config.address?.value ??
+    node!.wireguard.flatMap(listWireGuardAddresses).find(candidate => !isLoopback(candidate))
   return {
-    at,
-    message: sentences(
-      say`The other nodes cannot reach ${nodes} at ${address}: on every host that is the host itself.`,
+    span,
+    message: joinSentences(
+      msg`The other nodes cannot reach ${nodes} at ${address}: on every host that is the host itself.`,
       'Write the address at which the others reach it.',
     ),
-    about: [cluster],
-    concerns: nodes.flatMap(node => [node, settingOf(node, 'listen_address')]),
+    entities: [cluster],
+    relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
     fixes: () =>
-      better !== undefined && nodes.length === 1 && placeOf(announced)
-        ? [{ title: `Write ${better}`, safe: false, edits: [{ at, newText: better }] }]
+      suggestion !== undefined && nodes.length === 1 && findFactSpan(broadcast)
+        ? [{ title: `Write ${suggestion}`, safe: false, edits: [{ span, newText: suggestion }] }]
         : [],
   }
 }
 
-function aboutAll(cluster: Cluster, places: readonly SharedPlace[]): Report {
-  const [first, ...rest] = places
-  const nodes = places.flatMap(place => place.nodes)
+function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SharedSpan[]): Violation {
+  const [first, ...rest] = sharedSpans
+  const nodes = sharedSpans.flatMap(shared => shared.nodes)
   return {
-    at: first!.at,
-    message: sentences(
-      say`${nodes} announce a loopback address: no node can reach another.`,
+    span: first!.span,
+    message: joinSentences(
+      msg`${nodes} announce a loopback address: no node can reach another.`,
       'Write addresses that the others reach.',
     ),
-    see: rest.slice(0, 20).map(place => ({ at: place.at, message: 'likewise here' })),
-    about: [cluster],
-    concerns: nodes.flatMap(node => [node, settingOf(node, 'listen_address')]),
+    related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'likewise here' })),
+    entities: [cluster],
+    relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
   }
 }
 

@@ -1,53 +1,53 @@
 /** Nodes that are to gossip must hash keys the same way. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { textAt } from '../../source/span.ts'
-import { rule } from '../rule.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/partitioner-differs',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one cluster with different partitioners',
-  why: sentences(
+  rationale: joinSentences(
     'The partitioner decides which token a key has. Nodes with another partitioner would look for data elsewhere,',
     'so Cassandra drops gossip between them.',
   ),
   remedy: 'Give a new node the partitioner of the others. On a node with data it cannot be changed.',
   sources: ['Cassandra: GossipDigestSynVerbHandler (Partitioner mismatch)', 'Cassandra: DatabaseDescriptor'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 partitioner: RandomPartitioner
 #            ^^^^^^^^^^^^^^^^^ error[identity/partitioner-differs]: Murmur3Partitioner
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [most, ...others] = groupByValue(cluster.nodes, node => node.partitioner)
-    if (!most) return
-    const pattern = most.nodes[0]!
-    for (const other of others)
-      for (const { node, span } of other.nodes)
+    const [majority, ...otherGroups] = groupByValue(cluster.nodes, node => node.partitioner)
+    if (!majority) return
+    const reference = majority.nodes[0]!
+    for (const group of otherGroups)
+      for (const { node, span } of group.nodes)
         yield {
-          at: span ?? node.span,
-          message: sentences(
-            say`${node} uses ${other.value}, the other nodes ${most.value}.`,
-            say`They ignore its gossip: ${node} never joins. Use one partitioner on all nodes.`,
+          span: span ?? node.span,
+          message: joinSentences(
+            msg`${node} uses ${group.value}, the other nodes ${majority.value}.`,
+            msg`They ignore its gossip: ${node} never joins. Use one partitioner on all nodes.`,
           ),
-          see: pattern.span ? [{ at: pattern.span, message: `${most.value} here` }] : [],
-          about: [settingOf(node, 'partitioner')],
-          concerns: [node],
+          related: reference.span ? [{ span: reference.span, message: `${majority.value} here` }] : [],
+          entities: [nodeSettingEntity(node, 'partitioner')],
+          relatedEntities: [node],
           fixes: () =>
-            span && pattern.span
+            span && reference.span
               ? [
                   {
-                    title: `Write ${most.value} (only if ${node.name} is new)`,
+                    title: `Write ${majority.value} (only if ${node.name} is new)`,
                     safe: false,
-                    edits: [{ at: span, newText: textAt(pattern.span) }],
+                    edits: [{ span, newText: getSpanText(reference.span) }],
                   },
                 ]
               : [],

@@ -1,53 +1,53 @@
 /** Two listeners of one node on one port. */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { clientEncryption, internodeEncryption } from '../../model/node/encryption.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
+import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNode } from '../words.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/port-collision',
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'two listeners of a node on one port',
-  why: sentences(
+  rationale: joinSentences(
     'A port at an address belongs to one listener. The second cannot bind,',
     'and the node stops or stays deaf on that service.',
   ),
   remedy: 'Give each service a port of its own: 7000 between nodes, 9042 for clients, 7199 for JMX are usual.',
   sources: ['bind(2): EADDRINUSE', 'cassandra.yaml: storage_port, native_transport_port'],
-  bad: `
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 native_transport_port: 7000
 #                      ^^^^ error[identity/port-collision]: storage_port
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const listeners = listenersOf(node)
+    const listeners = collectListeners(node)
     for (let i = 0; i < listeners.length; i++)
       for (let j = 0; j < i; j++) {
         const [a, b] = [listeners[j]!, listeners[i]!]
-        if (a.port !== b.port || !overlap(a.address, b.address)) continue
+        if (a.port !== b.port || !addressesOverlap(a.address, b.address)) continue
         if (a.mayShareWith === b.name || b.mayShareWith === a.name) continue
-        const at = b.span ?? a.span
-        if (!at) continue
+        const span = b.span ?? a.span
+        if (!span) continue
         yield {
-          at,
-          message: sentences(
-            say`${a.name} and ${b.name} of ${sayNode(node)} both use port ${String(a.port)}: one of them cannot start.`,
+          span,
+          message: joinSentences(
+            msg`${a.name} and ${b.name} of ${describeNode(node)} both use port ${String(a.port)}: one of them cannot start.`,
             'Give each a port of its own.',
           ),
-          see: a.span && a.span !== at ? [{ at: a.span, message: a.name }] : [],
-          about: [node],
+          related: a.span && a.span !== span ? [{ span: a.span, message: a.name }] : [],
+          entities: [node],
         }
       }
   },
@@ -61,53 +61,65 @@ interface Listener {
   readonly mayShareWith?: string
 }
 
-function listenersOf(node: Node): Listener[] {
-  const found: Listener[] = []
-  const old = isCertainlyBefore(node.release, '4.0')
-  const young = isCertainlySince(node.release, '4.0')
-  const add = (
+function collectListeners(node: Node): Listener[] {
+  const listeners: Listener[] = []
+  const isBefore40 = isCertainlyBefore(node.version, '4.0')
+  const isSince40 = isCertainlySince(node.version, '4.0')
+  const addListener = (
     name: string,
-    fact: ReturnType<typeof numberSetting>,
+    fact: ReturnType<typeof getNumberSetting>,
     address: string | undefined,
     mayShareWith?: string,
   ) => {
     if (fact.kind === 'known' && fact.value > 0 && address !== undefined)
-      found.push({ name, port: fact.value, address, span: placeOf(fact), ...(mayShareWith ? { mayShareWith } : {}) })
+      listeners.push({
+        name,
+        port: fact.value,
+        address,
+        span: findFactSpan(fact),
+        ...(mayShareWith ? { mayShareWith } : {}),
+      })
   }
-  const listen = knownValue(node.addresses.listen)
-  const rpc = knownValue(node.addresses.rpc)
-  add('storage_port', numberSetting(node, 'storage_port'), listen)
-  const encrypted = (knownValue(internodeEncryption(node)) ?? 'none') !== 'none'
-  if (old && encrypted) add('ssl_storage_port', numberSetting(node, 'ssl_storage_port'), listen)
+  const listenAddress = knownValue(node.addresses.listen)
+  const rpcAddress = knownValue(node.addresses.rpc)
+  addListener('storage_port', getNumberSetting(node, 'storage_port'), listenAddress)
+  const encrypted = (knownValue(getInternodeEncryption(node)) ?? 'none') !== 'none'
+  if (isBefore40 && encrypted)
+    addListener('ssl_storage_port', getNumberSetting(node, 'ssl_storage_port'), listenAddress)
   if (
-    young &&
-    knownValue(booleanSetting(node, 'server_encryption_options.legacy_ssl_storage_port_enabled', false)) === true
+    isSince40 &&
+    knownValue(getBooleanSetting(node, 'server_encryption_options.legacy_ssl_storage_port_enabled', false)) === true
   )
-    add('ssl_storage_port', numberSetting(node, 'ssl_storage_port'), listen, 'storage_port')
-  if (knownValue(booleanSetting(node, 'start_native_transport')) === true) {
-    add('native_transport_port', numberSetting(node, 'native_transport_port'), rpc)
-    if (knownValue(clientEncryption(node)) === 'on' || knownValue(clientEncryption(node)) === 'optional')
-      add('native_transport_port_ssl', numberSetting(node, 'native_transport_port_ssl'), rpc, 'native_transport_port')
+    addListener('ssl_storage_port', getNumberSetting(node, 'ssl_storage_port'), listenAddress, 'storage_port')
+  if (knownValue(getBooleanSetting(node, 'start_native_transport')) === true) {
+    addListener('native_transport_port', getNumberSetting(node, 'native_transport_port'), rpcAddress)
+    if (knownValue(getClientEncryption(node)) === 'on' || knownValue(getClientEncryption(node)) === 'optional')
+      addListener(
+        'native_transport_port_ssl',
+        getNumberSetting(node, 'native_transport_port_ssl'),
+        rpcAddress,
+        'native_transport_port',
+      )
   }
-  if (old && knownValue(booleanSetting(node, 'start_rpc')) === true)
-    add('rpc_port', numberSetting(node, 'rpc_port'), rpc)
-  const jmx = node.environmentScript?.assignments.findLast(
-    one => one.name === 'JMX_PORT' && one.certain && !one.placeholder,
+  if (isBefore40 && knownValue(getBooleanSetting(node, 'start_rpc')) === true)
+    addListener('rpc_port', getNumberSetting(node, 'rpc_port'), rpcAddress)
+  const jmxPort = node.environmentScript?.assignments.findLast(
+    assignment => assignment.name === 'JMX_PORT' && assignment.unconditional && !assignment.placeholder,
   )
-  if (jmx && /^\d{1,5}$/.test(jmx.value)) {
-    const remote = node.environmentScript!.flags.some(
-      flag => flag.certain && /jmx\.remote\.port|jmxremote\.port/.test(flag.text),
+  if (jmxPort && /^\d{1,5}$/.test(jmxPort.value)) {
+    const isRemote = node.environmentScript!.flags.some(
+      flag => flag.unconditional && /jmx\.remote\.port|jmxremote\.port/.test(flag.text),
     )
-    found.push({
+    listeners.push({
       name: 'JMX_PORT',
-      port: Number(jmx.value),
-      address: remote ? '0.0.0.0' : '127.0.0.1',
-      span: jmx.valueSpan,
+      port: Number(jmxPort.value),
+      address: isRemote ? '0.0.0.0' : '127.0.0.1',
+      span: jmxPort.valueSpan,
     })
   }
-  return found
+  return listeners
 }
 
-function overlap(a: string, b: string): boolean {
+function addressesOverlap(a: string, b: string): boolean {
   return a === b || [a, b].some(address => address === '0.0.0.0' || address === '::')
 }

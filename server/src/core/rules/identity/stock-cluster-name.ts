@@ -1,19 +1,19 @@
 /** The name that every fresh installation has is no name for a cluster of several nodes. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { entrypointBypassedRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/stock-cluster-name',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
-  yieldsTo: [unlessEntryPointBypassed],
+  versions: 'all',
+  supersededBy: [entrypointBypassedRule],
   title: 'several nodes under the stock name "Test Cluster"',
-  why: sentences(
+  rationale: joinSentences(
     'The name is the only thing that keeps two clusters apart when a node of one is given a seed of the other.',
     'The shipped name protects from nothing, and it cannot be changed once nodes hold data.',
   ),
@@ -22,7 +22,7 @@ export default rule({
     'Cassandra: SystemKeyspace (Saved cluster name … != configured name)',
     'Apache Cassandra documentation: cassandra.yaml, cluster_name',
   ],
-  bad: `
+  invalid: `
 #- a/cassandra.yaml
 cluster_name: 'Test Cluster'
 #             ^^^^^^^^^^^^^^ info[identity/stock-cluster-name]
@@ -47,22 +47,22 @@ seed_provider:
     parameters:
       - seeds: "10.0.0.1"
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
     if (cluster.nodes.length < 2) return
-    const stock = cluster.nodes.filter(node => knownValue(node.clusterName) === 'Test Cluster')
-    const first = stock[0]
-    if (!first || stock.length < 2) return
+    const defaultNamed = cluster.nodes.filter(node => knownValue(node.clusterName) === 'Test Cluster')
+    const first = defaultNamed[0]
+    if (!first || defaultNamed.length < 2) return
     const span = first.clusterName.kind === 'known' ? first.clusterName.span : undefined
     yield {
-      at: span ?? first.span,
-      message: sentences(
-        say`${stock.length} nodes call their cluster "Test Cluster", as every fresh installation does.`,
+      span: span ?? first.span,
+      message: joinSentences(
+        msg`${defaultNamed.length} nodes call their cluster "Test Cluster", as every fresh installation does.`,
         'Two such clusters merge when a node of one gets a seed of the other.',
         'Choose your own name before the first start: it cannot be changed later.',
       ),
-      about: [cluster],
-      concerns: stock,
+      entities: [cluster],
+      relatedEntities: defaultNamed,
     }
   },
 })

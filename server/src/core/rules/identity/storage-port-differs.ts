@@ -1,29 +1,29 @@
 /** Before 4.0 all nodes must listen on one port. */
 
-import { linesBefore } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
+import { listSeriesBefore } from '../../catalog/release.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'identity/storage-port-differs',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: linesBefore('4.0'),
+  versions: listSeriesBefore('4.0'),
   title: 'nodes of a 3.x cluster with different storage ports',
-  why: sentences(
+  rationale: joinSentences(
     'Before 4.0 a node dials every other on its own storage_port (with TLS on its ssl_storage_port).',
     'Nodes with another one are never reached.',
   ),
   remedy: 'Use one port on all nodes. From 4.0 ports may differ.',
   sources: ['Cassandra: OutboundTcpConnectionPool', 'NEWS 4.0: nodes may use different ports'],
-  yieldsTo: [{ rule: 'seeds/port-mismatch', sharing: 'node' }],
-  bad: `
+  supersededBy: [{ rule: 'seeds/port-mismatch', sharing: 'node' }],
+  invalid: `
 #- cluster: 1x3
 #- cassandra: 3.11
 #- dc1/*/cassandra.yaml (patch, without commitlog_sync_period)
@@ -32,25 +32,25 @@ commitlog_sync_period_in_ms: 10000
 storage_port: 7010
 #             ^^^^ error[identity/storage-port-differs]: 7000
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- cassandra: 3.11
 `,
   *check(cluster) {
-    const encrypted = cluster.nodes.some(node => (knownValue(internodeEncryption(node)) ?? 'none') !== 'none')
+    const encrypted = cluster.nodes.some(node => (knownValue(getInternodeEncryption(node)) ?? 'none') !== 'none')
     for (const name of ['storage_port', ...(encrypted ? ['ssl_storage_port'] : [])]) {
-      const [most, ...others] = groupByValue(cluster.nodes, node => numberSetting(node, name))
-      if (!most) continue
-      for (const other of others)
-        for (const { node, span } of other.nodes)
+      const [majority, ...otherGroups] = groupByValue(cluster.nodes, node => getNumberSetting(node, name))
+      if (!majority) continue
+      for (const group of otherGroups)
+        for (const { node, span } of group.nodes)
           yield {
-            at: span ?? node.span,
-            message: sentences(
-              say`${node} has ${name} ${String(other.value)}, the other nodes ${String(most.value)}.`,
+            span: span ?? node.span,
+            message: joinSentences(
+              msg`${node} has ${name} ${String(group.value)}, the other nodes ${String(majority.value)}.`,
               'In 3.x a node dials the others on its own port, so they never meet. Use one port.',
             ),
-            about: [settingOf(node, name)],
-            concerns: [node],
+            entities: [nodeSettingEntity(node, name)],
+            relatedEntities: [node],
           }
     }
   },

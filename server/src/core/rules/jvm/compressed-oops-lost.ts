@@ -1,26 +1,27 @@
 /** A heap a little above 32 GiB holds less than one a little below. */
 
-import { sayBytes } from '../../format/words.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { formatBytes } from '../../format/words.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
-import { textAt } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { firstUncompressed } from './heap-table.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { minUncompressedHeapBytes } from './heap-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/compressed-oops-lost',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'heap just too large for compressed object pointers',
-  why: 'Up to just under 32 GiB Java stores references in four bytes, above in eight. A heap of 32 GiB holds about what one of 20 does, and collections take longer.',
+  rationale:
+    'Up to just under 32 GiB Java stores references in four bytes, above in eight. A heap of 32 GiB holds about what one of 20 does, and collections take longer.',
   remedy: 'Use at most 31 GiB, or clearly more than 48 GiB with a collector made for it.',
   sources: [
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
     'Apache Cassandra documentation: Hardware choices, Memory',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options
 -Xms32G
@@ -28,7 +29,7 @@ export default rule({
 #^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB
 -XX:+UseG1GC
 `,
-  good: `
+  valid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options
 -Xms31G
@@ -36,10 +37,10 @@ export default rule({
 -XX:+UseG1GC
 `,
   *check(node) {
-    const { maxHeapBytes, collector, flags } = jvmFacts(node)
+    const { maxHeapBytes, gc, flags } = getJvmFacts(node)
     const heap = knownValue(maxHeapBytes)
-    const by = knownValue(collector)
-    const limit = by && firstUncompressed[by]
+    const gcName = knownValue(gc)
+    const limit = gcName && minUncompressedHeapBytes[gcName]
     if (
       heap === undefined ||
       limit === undefined ||
@@ -48,19 +49,21 @@ export default rule({
       maxHeapBytes.kind !== 'known'
     )
       return
-    const at = maxHeapBytes.span ?? node.span
-    const initial = flags.filter(flag => flag.text.startsWith('-Xms'))
+    const span = maxHeapBytes.span ?? node.span
+    const xmsFlags = flags.filter(flag => flag.text.startsWith('-Xms'))
     yield {
-      at,
-      message: `With a heap of ${sayBytes(heap)} object pointers double in size: 31 GiB holds about as much. Use 31G.`,
-      about: [node],
+      span,
+      message: `With a heap of ${formatBytes(heap)} object pointers double in size: 31 GiB holds about as much. Use 31G.`,
+      entities: [node],
       fixes: () => {
-        const written = textAt(at)
+        const sourceText = getSpanText(span)
         const title = 'Write 31G'
-        if (/^\d/.test(written)) return [{ title, safe: false, edits: [{ at, newText: '31G' }] }]
-        if (!/^-Xmx/.test(written)) return []
-        const both = initial.filter(flag => !flag.placeholder).map(flag => ({ at: flag.span, newText: '-Xms31G' }))
-        return [{ title, safe: false, edits: [{ at, newText: '-Xmx31G' }, ...both] }]
+        if (/^\d/.test(sourceText)) return [{ title, safe: false, edits: [{ span, newText: '31G' }] }]
+        if (!/^-Xmx/.test(sourceText)) return []
+        const xmsEdits = xmsFlags
+          .filter(flag => !flag.placeholder)
+          .map(flag => ({ span: flag.span, newText: '-Xms31G' }))
+        return [{ title, safe: false, edits: [{ span, newText: '-Xmx31G' }, ...xmsEdits] }]
       },
     }
   },

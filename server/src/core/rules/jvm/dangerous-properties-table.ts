@@ -3,23 +3,49 @@
 export interface DangerousProperty {
   /** Without `cassandra.`. */
   readonly name: string
-  readonly acts: RegExp
-  readonly what: string
+  readonly unsafeValue: RegExp
+  readonly consequence: string
   /** The node serves no requests, which matters in a development cluster too. */
   readonly keepsNodeOffline?: true
 }
 
 export const dangerousProperties: readonly DangerousProperty[] = [
-  { name: 'ignore_dc', acts: /^true$/i, what: 'the node starts although its datacenter differs from that of its data' },
-  { name: 'ignore_rack', acts: /^true$/i, what: 'the node starts although its rack differs from that of its data' },
-  { name: 'allow_unsafe_replace', acts: /^true$/i, what: 'a node may replace another without streaming its data' },
-  { name: 'allow_unsafe_join', acts: /^true$/i, what: 'a node may join ranges without their data' },
-  { name: 'override_decommission', acts: /^true$/i, what: 'a decommissioned node joins again with its old data' },
-  { name: 'join_ring', acts: /^(?!true$)/i, what: 'the node never takes its tokens', keepsNodeOffline: true },
+  {
+    name: 'ignore_dc',
+    unsafeValue: /^true$/i,
+    consequence: 'the node starts although its datacenter differs from that of its data',
+  },
+  {
+    name: 'ignore_rack',
+    unsafeValue: /^true$/i,
+    consequence: 'the node starts although its rack differs from that of its data',
+  },
+  {
+    name: 'allow_unsafe_replace',
+    unsafeValue: /^true$/i,
+    consequence: 'a node may replace another without streaming its data',
+  },
+  { name: 'allow_unsafe_join', unsafeValue: /^true$/i, consequence: 'a node may join ranges without their data' },
+  {
+    name: 'override_decommission',
+    unsafeValue: /^true$/i,
+    consequence: 'a decommissioned node joins again with its old data',
+  },
+  {
+    name: 'join_ring',
+    unsafeValue: /^(?!true$)/i,
+    consequence: 'the node never takes its tokens',
+    keepsNodeOffline: true,
+  },
   {
     name: 'consistent.rangemovement',
-    acts: /^(?!true$)/i,
-    what: 'nodes may join at once and stream from replicas that miss writes',
+    unsafeValue: /^(?!true$)/i,
+    consequence: 'nodes may join at once and stream from replicas that miss writes',
   },
-  { name: 'start_gossip', acts: /^(?!true$)/i, what: 'the node does not talk to the others', keepsNodeOffline: true },
+  {
+    name: 'start_gossip',
+    unsafeValue: /^(?!true$)/i,
+    consequence: 'the node does not talk to the others',
+    keepsNodeOffline: true,
+  },
 ]

@@ -1,32 +1,33 @@
 /** Large heaps and collectors that stop the world. */
 
-import { sentences } from '../../format/say.ts'
-import { sayBytes } from '../../format/words.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatBytes } from '../../format/words.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { largeHeap } from './heap-table.ts'
+import { defineRule } from '../rule.ts'
+import { describeNode } from '../words.ts'
+import { largeHeapBytes } from './heap-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/large-heap',
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'heap above 16 GiB',
-  why: 'The larger the heap, the longer a full collection stops the node. Other nodes mark it down meanwhile, and its share of requests times out.',
+  rationale:
+    'The larger the heap, the longer a full collection stops the node. Other nodes mark it down meanwhile, and its share of requests times out.',
   remedy:
     'Start with 8 to 16 GiB and leave the rest of the memory to the page cache; with G1 up to 31 GiB, when measurements ask for it.',
   sources: [
     'Apache Cassandra documentation: Hardware choices, Memory',
     'cassandra-env.sh: calculate_heap_sizes (at most 8192 MB)',
   ],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'jvm/heap-beyond-memory', sharing: 'node' },
     { rule: 'jvm/compressed-oops-lost', sharing: 'node' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options
 -Xms24G
@@ -34,7 +35,7 @@ export default rule({
 #^^^^^^ info[jvm/large-heap]: 24 GiB
 -XX:+UseG1GC
 `,
-  good: `
+  valid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options
 -Xms16G
@@ -42,25 +43,25 @@ export default rule({
 -XX:+UseG1GC
 `,
   *check(node) {
-    const { maxHeapBytes, collector } = jvmFacts(node)
+    const { maxHeapBytes, gc } = getJvmFacts(node)
     const heap = knownValue(maxHeapBytes)
-    const by = knownValue(collector)
+    const gcName = knownValue(gc)
     if (
       heap === undefined ||
-      heap <= largeHeap ||
-      by === 'ZGC' ||
-      by === 'Shenandoah' ||
-      collector.kind === 'unknown' ||
+      heap <= largeHeapBytes ||
+      gcName === 'ZGC' ||
+      gcName === 'Shenandoah' ||
+      gc.kind === 'unknown' ||
       maxHeapBytes.kind !== 'known'
     )
       return
     yield {
-      at: maxHeapBytes.span ?? node.span,
-      message: sentences(
-        `With a heap of ${sayBytes(heap)} a full collection can stop ${sayNode(node)} for so long`,
+      span: maxHeapBytes.span ?? node.span,
+      message: joinSentences(
+        `With a heap of ${formatBytes(heap)} a full collection can stop ${describeNode(node)} for so long`,
         'that the others mark it down. Use 8 to 16 GiB, unless measurements ask for more.',
       ),
-      about: [node],
+      entities: [node],
     }
   },
 })

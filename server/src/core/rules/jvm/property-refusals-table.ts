@@ -1,33 +1,33 @@
 /** Values of `-Dcassandra.*` with which Cassandra stops at its start. */
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 
-interface Refused {
-  readonly at: Span
+interface SystemPropertyError {
+  readonly span: Span
   readonly message: string
 }
 
 /** Read as whole numbers when their classes are loaded. */
-const numbers = ['ring_delay_ms', 'fd_initial_value_ms', 'fd_max_interval_ms']
+const integerProperties = ['ring_delay_ms', 'fd_initial_value_ms', 'fd_max_interval_ms']
 
-export function* propertyRefusals(node: Node): Generator<Refused> {
-  const { properties } = jvmFacts(node)
-  for (const name of numbers) {
+export function* findSystemPropertyErrors(node: Node): Generator<SystemPropertyError> {
+  const { properties } = getJvmFacts(node)
+  for (const name of integerProperties) {
     const flag = properties.get(`cassandra.${name}`)
     if (flag && !flag.placeholder && flag.value !== '' && !/^[-+]?\d{1,10}$/.test(flag.value))
-      yield { at: flag.span, message: `cassandra.${name} takes a whole number of milliseconds, not ${flag.value}.` }
+      yield { span: flag.span, message: `cassandra.${name} takes a whole number of milliseconds, not ${flag.value}.` }
   }
   for (const name of ['replace_address', 'replace_address_first_boot']) {
     const flag = properties.get(`cassandra.${name}`)
     if (!flag || flag.placeholder) continue
-    const isNoAddress = /^(?:true|false|yes|no)$/i.test(flag.value)
-    const message = isNoAddress
+    const isBoolean = /^(?:true|false|yes|no)$/i.test(flag.value)
+    const message = isBoolean
       ? `cassandra.${name} takes the address of the dead node, not ${flag.value}.`
-      : replacementConflict(node, name)
-    if (message) yield { at: flag.span, message }
+      : findReplacementConflict(node, name)
+    if (message) yield { span: flag.span, message }
   }
 }
 
@@ -35,14 +35,15 @@ export function* propertyRefusals(node: Node): Generator<Refused> {
  * A node that does not bootstrap replaces nobody. With `_first_boot` only a new node tries it: one that holds data
  * ignores the property.
  */
-function replacementConflict(node: Node, name: string): string | undefined {
-  const { properties } = jvmFacts(node)
-  if (name.endsWith('_first_boot') && node.declared.state !== 'new') return undefined
+function findReplacementConflict(node: Node, name: string): string | undefined {
+  const { properties } = getJvmFacts(node)
+  if (name.endsWith('_first_boot') && node.config.state !== 'new') return undefined
   if (/^true$/i.test(properties.get('cassandra.allow_unsafe_replace')?.value ?? '')) return undefined
-  if (knownValue(booleanSetting(node, 'auto_bootstrap', true)) === false)
+  if (knownValue(getBooleanSetting(node, 'auto_bootstrap', true)) === false)
     return 'a node that replaces another must bootstrap. Remove auto_bootstrap: false.'
-  const own = knownValue(node.addresses.effectiveBroadcast)
-  const isSeed = own !== undefined && (knownValue(node.seeds) ?? []).some(({ value }) => value.address === own)
+  const ownAddress = knownValue(node.addresses.effectiveBroadcast)
+  const isSeed =
+    ownAddress !== undefined && (knownValue(node.seeds) ?? []).some(({ value }) => value.address === ownAddress)
   return isSeed
     ? 'a seed does not bootstrap, so it cannot replace a node. Take it out of its own seed list until it has joined.'
     : undefined

@@ -1,30 +1,36 @@
 /** JVM options with which java, or cassandra-env.sh before it, stops. */
 
-import { addTo } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingIn } from '../../model/thing.ts'
+import { settingEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import type { OptionRefusal } from '../../validation/java/java-option.ts'
+import type { JavaOptionError } from '../../validation/java/java-option.ts'
 import { insertAbove } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
-import { optionName } from './flag-words.ts'
-import { heapConflicts } from './heap-conflicts-table.ts'
-import { javaOfRelease } from './java-of-release-table.ts'
-import { sayCut, sayGone, sayRefusal, unlockFlag } from './option-refusal-words.ts'
-import { propertyRefusals } from './property-refusals-table.ts'
-import { type RefusedOption, refusedOptionsOf } from './refused-options-table.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { describeNode } from '../words.ts'
+import { getJavaOptionName } from './flag-words.ts'
+import { findHeapConflicts } from './heap-conflicts-table.ts'
+import { findJavaSupport } from './java-of-release-table.ts'
+import {
+  describeJavaOptionError,
+  describeRemovedOptions,
+  describeSplitOption,
+  getUnlockFlag,
+} from './option-refusal-words.ts'
+import { findSystemPropertyErrors } from './property-refusals-table.ts'
+import { findRejectedJavaOptions, type RejectedJavaOption } from './refused-options-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'jvm/startup-refused',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'JVM options with which Cassandra does not start',
-  why: 'java stops at the first option that it does not know, that is locked, or whose value it cannot read, and cassandra-env.sh wants heap sizes in pairs. The node is down before Cassandra writes a line to its log.',
+  rationale:
+    'java stops at the first option that it does not know, that is locked, or whose value it cannot read, and cassandra-env.sh wants heap sizes in pairs. The node is down before Cassandra writes a line to its log.',
   remedy: 'Use the options of the Java that reads the file, one a line, and set -Xms and -Xmx together and equal.',
   sources: [
     'Asked of OpenJDK 11.0.13, 17.0.15 and 21.0.8; for Java 8 the source of jdk8u',
@@ -32,8 +38,8 @@ export default rule({
     'JEP 363: Remove the Concurrent Mark Sweep Garbage Collector',
     'Cassandra: DatabaseDescriptor.getReplaceAddress, StorageService.prepareForReplacement',
   ],
-  yieldsTo: [{ rule: 'migration/version-contradicted', sharing: 'node' }],
-  bad: `
+  supersededBy: [{ rule: 'migration/version-contradicted', sharing: 'node' }],
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/jvm11-server.options
 -Xms8G
@@ -47,117 +53,126 @@ export default rule({
 #                           ^^ error[jvm/startup-refused]: ExitOnOutOfMemoryError
 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED
 `,
-  good: `
+  valid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options
 -Xms8G
 -Xmx8G
 `,
   *check(node) {
-    const { flags } = jvmFacts(node)
-    for (const { at, message, see, fixes } of heapConflicts(node, flags))
-      yield { ...report(node, at, message), ...(see ? { see } : {}), ...(fixes ? { fixes } : {}) }
-    yield* refusedOptions(node, flags)
-    yield* commentsBehindOptions(node)
-    for (const { at, message } of propertyRefusals(node)) yield report(node, at, message)
-    yield* unsupportedJava(node)
+    const { flags } = getJvmFacts(node)
+    for (const { span, message, related, fixes } of findHeapConflicts(node, flags))
+      yield { ...createViolation(node, span, message), ...(related ? { related } : {}), ...(fixes ? { fixes } : {}) }
+    yield* checkRejectedOptions(node, flags)
+    yield* checkTrailingComments(node)
+    for (const { span, message } of findSystemPropertyErrors(node)) yield createViolation(node, span, message)
+    yield* checkJavaVersion(node)
   },
 })
 
-function report(node: Node, at: Span, message: string): Report {
+function createViolation(node: Node, span: Span, message: string): Violation {
   return {
-    at,
-    message: `${sayNode(node)} does not start: ${message}`,
-    about: [settingIn(node, optionName(at))],
-    concerns: [node],
+    span,
+    message: `${describeNode(node)} does not start: ${message}`,
+    entities: [settingEntity(node, getJavaOptionName(span))],
+    relatedEntities: [node],
   }
 }
 
 /** Options that are gone from one Java are one finding a file: they came there together. */
-function* refusedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Report> {
-  const gone = new Map<string, RefusedOption[]>()
-  for (const refused of refusedOptionsOf(node, flags)) {
-    const { flag, refusal, java } = refused
-    const cutOff = wordBehind(flag)
-    if (refusal.kind !== 'gone' || cutOff) {
-      const message = cutOff ? sayCut(flag.text, cutOff) : sayRefusal(refusal, java)
-      yield { ...report(node, flag.span, message), fixes: () => (cutOff ? [] : fixesOf(refused)) }
+function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Violation> {
+  const removedByFile = new Map<string, RejectedJavaOption[]>()
+  for (const rejected of findRejectedJavaOptions(node, flags)) {
+    const { flag, error, java } = rejected
+    const linePrefix = getLinePrefix(flag)
+    if (error.kind !== 'gone' || linePrefix) {
+      const message = linePrefix ? describeSplitOption(flag.text, linePrefix) : describeJavaOptionError(error, java)
+      yield { ...createViolation(node, flag.span, message), fixes: () => (linePrefix ? [] : createFixes(rejected)) }
       continue
     }
     const key = `${java} ${flag.file.path}`
-    addTo(gone, key, refused)
+    addToGroup(removedByFile, key, rejected)
   }
-  for (const there of gone.values()) {
-    const { flag, java } = there[0]!
-    const names = there.map(({ refusal }) => refusal.name)
+  for (const group of removedByFile.values()) {
+    const { flag, java } = group[0]!
+    const names = group.map(({ error }) => error.name)
     yield {
-      ...report(node, flag.span, sayGone(names, java)),
-      see: there.slice(1, 20).map(one => ({ at: one.flag.span, message: sayGone([one.refusal.name], java) })),
-      fixes: () => [commentedOut(there.map(one => one.flag))].filter(fix => fix.edits.length > 0),
+      ...createViolation(node, flag.span, describeRemovedOptions(names, java)),
+      related: group
+        .slice(1, 20)
+        .map(option => ({ span: option.flag.span, message: describeRemovedOptions([option.error.name], java) })),
+      fixes: () => [createCommentOutFix(group.map(option => option.flag))].filter(fix => fix.edits.length > 0),
     }
   }
 }
 
-const lineStart = ({ span }: JvmFlag): number => span.file.text.lastIndexOf('\n', span.start - 1) + 1
+const getLineStart = ({ span }: JvmFlag): number => span.file.text.lastIndexOf('\n', span.start - 1) + 1
 
 /** Of a word that an option stands before: the line up to it. */
-function wordBehind(flag: JvmFlag): string {
-  return flag.fromScript ? '' : flag.span.file.text.slice(lineStart(flag), flag.span.start).trim()
+function getLinePrefix(flag: JvmFlag): string {
+  return flag.fromScript ? '' : flag.span.file.text.slice(getLineStart(flag), flag.span.start).trim()
 }
 
-function fixesOf({ flag, refusal }: RefusedOption): readonly Fix[] {
+function createFixes({ flag, error }: RejectedJavaOption): readonly Fix[] {
   if (flag.fromScript) return []
-  if (refusal.kind === 'locked') {
-    const unlock = unlockFlag(refusal.lock)
+  if (error.kind === 'locked') {
+    const unlock = getUnlockFlag(error.lock)
     return [{ title: `Put ${unlock} before it`, safe: false, edits: [insertAbove(flag.span, unlock)] }]
   }
-  const meant = meantOption(flag.text, refusal)
-  return meant === undefined
+  const corrected = suggestOption(flag.text, error)
+  return corrected === undefined
     ? []
-    : [{ title: `Write ${meant}`, safe: false, edits: [{ at: flag.span, newText: meant }] }]
+    : [{ title: `Write ${corrected}`, safe: false, edits: [{ span: flag.span, newText: corrected }] }]
 }
 
 /** The option as java takes it, where only its spelling or the unit is wrong. */
-function meantOption(text: string, refusal: OptionRefusal): string | undefined {
-  switch (refusal.kind) {
+function suggestOption(text: string, error: JavaOptionError): string | undefined {
+  switch (error.kind) {
     case 'misspelt':
-      return text.replace(refusal.name, refusal.nearest)
+      return text.replace(error.name, error.nearest)
     case 'sign-and-value':
       return /^-XX:\+\w+=true$/.test(text) ? text.slice(0, -'=true'.length) : undefined
     case 'malformed':
     case 'malformed-size': {
       // `300ms`, `70%`, `16MB`, `8GB`
-      const [, number, unit = ''] = /^(\d+) *(?:ms|%|([kmgt])i?b)$/i.exec(refusal.value) ?? []
-      return number && text.slice(0, text.length - refusal.value.length) + number + unit.toLowerCase()
+      const [, digits, unit = ''] = /^(\d+) *(?:ms|%|([kmgt])i?b)$/i.exec(error.value) ?? []
+      return digits && text.slice(0, text.length - error.value.length) + digits + unit.toLowerCase()
     }
     default:
       return undefined
   }
 }
 
-function commentedOut(flags: readonly JvmFlag[]): Fix {
+function createCommentOutFix(flags: readonly JvmFlag[]): Fix {
   const edits = flags
     .filter(({ fromScript, span }) => !fromScript && (span.start === 0 || span.file.text[span.start - 1] === '\n'))
-    .map(({ span }) => ({ at: { ...span, end: span.start }, newText: '#' }))
+    .map(({ span }) => ({ span: { ...span, end: span.start }, newText: '#' }))
   return { title: flags.length === 1 ? 'Comment it out' : 'Comment them out', safe: false, edits }
 }
 
 /** The start script splits lines at blanks: java takes `#` for the class that it should run. */
-function* commentsBehindOptions(node: Node): Generator<Report> {
+function* checkTrailingComments(node: Node): Generator<Violation> {
   for (const { audience, lines } of node.jvmOptions) {
     if (audience === 'clients') continue
-    for (const { taken, certain, placeholder, text, span } of lines) {
-      const behind = taken && certain && !placeholder ? text.search(/\s#/) : -1
-      if (behind < 0) continue
-      const start = span.start + behind + 1
-      const at = { file: span.file, start, end: span.start + text.length }
+    for (const { passedToJvm, unconditional, placeholder, text, span } of lines) {
+      const spaceIndex = passedToJvm && unconditional && !placeholder ? text.search(/\s#/) : -1
+      if (spaceIndex < 0) continue
+      const start = span.start + spaceIndex + 1
+      const commentSpan = { file: span.file, start, end: span.start + text.length }
       yield {
-        ...report(node, at, 'a comment behind an option is handed to java, too. Put it on a line of its own.'),
+        ...createViolation(
+          node,
+          commentSpan,
+          'a comment behind an option is handed to java, too. Put it on a line of its own.',
+        ),
         fixes: () => [
           {
             title: 'Put the comment above',
             safe: true,
-            edits: [insertAbove(span, text.slice(behind + 1)), { at: { ...at, start: start - 1 }, newText: '' }],
+            edits: [
+              insertAbove(span, text.slice(spaceIndex + 1)),
+              { span: { ...commentSpan, start: start - 1 }, newText: '' },
+            ],
           },
         ],
       }
@@ -166,11 +181,11 @@ function* commentsBehindOptions(node: Node): Generator<Report> {
 }
 
 /** The start script's own check of the Java that foretell.yaml declares. */
-function* unsupportedJava(node: Node): Generator<Report> {
-  const { java, span } = node.declared
+function* checkJavaVersion(node: Node): Generator<Violation> {
+  const { java, span } = node.config
   if (java === undefined) return
-  const wanted = node.release.candidates.map(javaOfRelease)
-  if (wanted.some(one => one === undefined || one.takes(java))) return
-  const message = `Cassandra ${node.release.line} needs ${wanted[0]!.words}, and Java ${java} is declared.`
-  yield report(node, span ?? node.span, message)
+  const supports = node.version.candidates.map(findJavaSupport)
+  if (supports.some(support => support === undefined || support.accepts(java))) return
+  const message = `Cassandra ${node.version.series} needs ${supports[0]!.description}, and Java ${java} is declared.`
+  yield createViolation(node, span ?? node.span, message)
 }

@@ -1,23 +1,23 @@
 /** A tunnel that comes up and carries nothing for an address. */
 
-import { say, sentences } from '../../format/say.ts'
-import { showAddress, widthOf } from '../../ip/ip-network.ts'
-import type { Mesh, MeshPeer, OwnAddress } from '../../model/mesh/mesh.ts'
-import { nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
+import type { InterfaceAddress, Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
+import { findUncoveredAddresses, formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/thing.ts'
 import { insertBelow } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPeersMeet, untilPrefixesHaveOnePeer } from '../yields.ts'
-import { unlessLikely } from './likely-words.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { prefixConflictRules, unmatchedPeerRules } from '../yields.ts'
+import { downgradeIfUncertain } from './likely-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/address-not-allowed',
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard address that the other side does not allow',
-  why: sentences(
+  rationale: joinSentences(
     'AllowedIPs decide in both directions: packets for an address that no block lists are not sent,',
     'and packets from it are dropped. The handshake works and `wg show` looks healthy.',
   ),
@@ -26,13 +26,13 @@ export default rule({
     'wireguard-go: device/receive.go',
     'Measured with three nodes: a block with another AllowedIPs, handshake fine, all data dropped both ways',
   ],
-  yieldsTo: [
-    ...untilPrefixesHaveOnePeer,
-    ...untilPeersMeet,
+  supersededBy: [
+    ...prefixConflictRules,
+    ...unmatchedPeerRules,
     { rule: 'mesh/duplicate-address', sharing: 'node' },
     { rule: 'mesh/duplicate-address', sharing: 'tunnel' },
   ],
-  bad: `
+  invalid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -48,7 +48,7 @@ AllowedIPs = 10.20.1.22/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
@@ -78,37 +78,46 @@ Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
   ],
-  good: '#- mesh: 2',
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const peer of bothWays(mesh)) {
-      if (peer.prefixes.length === 0 || peer.prefixes.some(({ lost }) => lost)) continue
-      for (const own of uncoveredAddresses(peer)) yield unlessLikely(notAllowed(peer, own), peer, peer.back)
+    for (const peer of listTunnelPeers(mesh)) {
+      if (peer.prefixes.length === 0 || peer.prefixes.some(({ isOverridden }) => isOverridden)) continue
+      for (const uncovered of findUncoveredAddresses(peer))
+        yield downgradeIfUncertain(createViolation(peer, uncovered), peer, peer.reverse)
     }
   },
 })
 
-function* bothWays({ tunnels }: Mesh): Generator<MeshPeer> {
+function* listTunnelPeers({ tunnels }: Mesh): Generator<MeshPeer> {
   for (const { a, b } of tunnels) {
     yield a
     yield b
   }
 }
 
-function notAllowed({ end, peer, to }: MeshPeer, { address, span }: OwnAddress): Report {
-  const [here, there, shown] = [nameOfEnd(end), nameOfEnd(to!), showAddress(address)]
-  const single = `${shown}/${widthOf(address.family)}`
-  const setting = peer.settings.findLast(({ key }) => key === 'AllowedIPs')!
+function createViolation({ iface, section, remote }: MeshPeer, { address, span }: InterfaceAddress): Violation {
+  const [localName, remoteName, addressText] = [
+    formatInterfaceName(iface),
+    formatInterfaceName(remote!),
+    formatIpAddress(address),
+  ]
+  const hostPrefix = `${addressText}/${getAddressWidth(address.family)}`
+  const setting = section.settings.findLast(({ key }) => key === 'AllowedIPs')!
   return {
-    at: setting.valueSpan,
-    message: sentences(
-      say`${here} does not allow ${there}’s address ${shown}:`,
-      say`the tunnel comes up, but no traffic of ${shown} passes. Add ${single}.`,
+    span: setting.valueSpan,
+    message: joinSentences(
+      msg`${localName} does not allow ${remoteName}’s address ${addressText}:`,
+      msg`the tunnel comes up, but no traffic of ${addressText} passes. Add ${hostPrefix}.`,
     ),
-    see: [{ at: span, message: say`the address of ${there}` }],
-    about: [tunnelOfEnds(end, to!)],
-    concerns: [hostOf(to!), peerOf(end.file, peer)],
+    related: [{ span, message: msg`the address of ${remoteName}` }],
+    entities: [interfaceTunnelEntity(iface, remote!)],
+    relatedEntities: [hostEntity(remote!), peerEntity(iface.file, section)],
     fixes: () => [
-      { title: say`Add ${single}`, safe: false, edits: [insertBelow(setting.lineSpan, `AllowedIPs = ${single}`)] },
+      {
+        title: msg`Add ${hostPrefix}`,
+        safe: false,
+        edits: [insertBelow(setting.lineSpan, `AllowedIPs = ${hostPrefix}`)],
+      },
     ],
   }
 }

@@ -1,31 +1,38 @@
 /** One tunnel address on two hosts. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds, type IpAddress, prefixKey, readAddress, samePrefix, showAddress } from '../../ip/ip-network.ts'
-import type { Mesh, MeshEnd, OwnAddress } from '../../model/mesh/mesh.ts'
-import { addressKeysOf, hostPrefix, isLinkLocal, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, peerOf, tunnelOfEnds } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import {
+  formatIpAddress,
+  getPrefixKey,
+  type IpAddress,
+  isSamePrefix,
+  parseIpAddress,
+  prefixContains,
+} from '../../ip/ip-network.ts'
+import type { InterfaceAddress, Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName, getMeshAddressKeys, isLinkLocal, toHostPrefix } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/duplicate-address',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard address on two hosts',
-  why: sentences(
+  rationale: joinSentences(
     'In each peer’s file an address belongs to one key.',
     'Packets of the other host with the same address are dropped, and answers go to the wrong one.',
     'Usually a file was copied and this line forgotten.',
   ),
   remedy: 'Give every host an address of its own.',
   sources: ['Measured with three nodes: two nodes with one Address, the second one’s packets are dropped'],
-  yieldsTo: untilPeersMeet,
-  bad: `
+  supersededBy: unmatchedPeerRules,
+  invalid: `
 #- db1/wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -70,62 +77,78 @@ AllowedIPs = 10.20.1.11/32
 Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
-  good: '#- mesh: 3',
+  valid: '#- mesh: 3',
   *check(mesh) {
-    const holders = new Map<string | number, Holder>()
-    for (const end of mesh.ends)
-      for (const own of end.addresses) {
-        if (isLinkLocal(own.address) || !own.written) continue
-        const key = prefixKey(hostPrefix(own.address))
-        const first = holders.get(key)
-        if (!first) holders.set(key, { end, own })
-        else if (first.end.host !== end.host && !isCopy(first.end, end)) yield duplicate(mesh, first, { end, own })
+    const owners = new Map<string | number, AddressOwner>()
+    for (const iface of mesh.interfaces)
+      for (const assigned of iface.addresses) {
+        if (isLinkLocal(assigned.address) || !assigned.entry) continue
+        const key = getPrefixKey(toHostPrefix(assigned.address))
+        const first = owners.get(key)
+        if (!first) owners.set(key, { iface, assigned })
+        else if (first.iface.host !== iface.host && !haveSameKey(first.iface, iface))
+          yield createViolation(mesh, first, { iface, assigned })
       }
   },
 })
 
-interface Holder {
-  readonly end: MeshEnd
-  readonly own: OwnAddress
+interface AddressOwner {
+  readonly iface: MeshInterface
+  readonly assigned: InterfaceAddress
 }
 
-const isCopy = (a: MeshEnd, b: MeshEnd) => b.publicKey !== undefined && a.publicKey === b.publicKey
+const haveSameKey = (a: MeshInterface, b: MeshInterface) => b.publicKey !== undefined && a.publicKey === b.publicKey
 
-function duplicate(mesh: Mesh, first: Holder, second: Holder): Report {
+function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner): Violation {
   // Its own cassandra.yaml says which of the two has the wrong one.
-  const [odd, other] = addressMeant(mesh, first) && !addressMeant(mesh, second) ? [first, second] : [second, first]
-  const [here, there, shown] = [nameOfEnd(odd.end), nameOfEnd(other.end), showAddress(odd.own.address)]
-  const meant = addressMeant(mesh, odd)
+  const [offender, other] =
+    findIntendedAddress(mesh, first) && !findIntendedAddress(mesh, second) ? [first, second] : [second, first]
+  const [localName, remoteName, addressText] = [
+    formatInterfaceName(offender.iface),
+    formatInterfaceName(other.iface),
+    formatIpAddress(offender.assigned.address),
+  ]
+  const intended = findIntendedAddress(mesh, offender)
   return {
-    at: odd.own.span,
-    message: sentences(
-      say`${there} has the address ${shown}, too: the other hosts send its packets to one of the two only.`,
-      meant ? say`Write ${showAddress(meant)}, as in the cassandra.yaml of ${here}.` : say`Give ${here} another one.`,
+    span: offender.assigned.span,
+    message: joinSentences(
+      msg`${remoteName} has the address ${addressText}, too: the other hosts send its packets to one of the two only.`,
+      intended
+        ? msg`Write ${formatIpAddress(intended)}, as in the cassandra.yaml of ${localName}.`
+        : msg`Give ${localName} another one.`,
     ),
-    see: [{ at: other.own.span, message: say`the address of ${there}` }],
-    about: [tunnelOfEnds(other.end, odd.end)],
-    concerns: [hostOf(odd.end), hostOf(other.end), ...blocksOfAddress(odd), ...blocksOfAddress(other)],
-    fixes: () => (meant ? [ownAddress(odd, meant)] : []),
+    related: [{ span: other.assigned.span, message: msg`the address of ${remoteName}` }],
+    entities: [interfaceTunnelEntity(other.iface, offender.iface)],
+    relatedEntities: [
+      hostEntity(offender.iface),
+      hostEntity(other.iface),
+      ...listPeersWithAddress(offender),
+      ...listPeersWithAddress(other),
+    ],
+    fixes: () => (intended ? [createAddressFix(offender, intended)] : []),
   }
 }
 
 /** The address that the node's cassandra.yaml has in this network and no interface carries. */
-function addressMeant(mesh: Mesh, { end, own }: Holder): IpAddress | undefined {
-  const { listen, effectiveBroadcast } = end.node?.addresses ?? {}
+function findIntendedAddress(mesh: Mesh, { iface, assigned }: AddressOwner): IpAddress | undefined {
+  const { listen, effectiveBroadcast } = iface.node?.addresses ?? {}
   return [listen, effectiveBroadcast]
-    .flatMap(fact => (fact && readAddress(knownValue(fact) ?? '')) ?? [])
-    .find(address => holds(own.network, address) && !addressKeysOf(mesh).has(prefixKey(hostPrefix(address))))
+    .flatMap(fact => (fact && parseIpAddress(knownValue(fact) ?? '')) ?? [])
+    .find(
+      address =>
+        prefixContains(assigned.network, address) && !getMeshAddressKeys(mesh).has(getPrefixKey(toHostPrefix(address))),
+    )
 }
 
 /** In the file of one of the two the block of the other seems to be its own. */
-function blocksOfAddress({ end, own }: Holder) {
-  const blocks = end.peers.filter(({ prefixes }) =>
-    prefixes.some(({ prefix }) => samePrefix(prefix, hostPrefix(own.address))),
+function listPeersWithAddress({ iface, assigned }: AddressOwner) {
+  const matchingPeers = iface.peers.filter(({ prefixes }) =>
+    prefixes.some(({ prefix }) => isSamePrefix(prefix, toHostPrefix(assigned.address))),
   )
-  return blocks.map(({ peer }) => peerOf(end.file, peer))
+  return matchingPeers.map(({ section }) => peerEntity(iface.file, section))
 }
 
-function ownAddress({ own }: Holder, meant: IpAddress): Fix {
-  const text = `${showAddress(meant)}/${own.network.length}`
-  return { title: say`Write ${text}`, safe: false, edits: [replace(own.span, text)] }
+function createAddressFix({ assigned }: AddressOwner, intended: IpAddress): Fix {
+  const text = `${formatIpAddress(intended)}/${assigned.network.length}`
+  return { title: msg`Write ${text}`, safe: false, edits: [replaceSpan(assigned.span, text)] }
 }

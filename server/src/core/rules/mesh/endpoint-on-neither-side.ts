@@ -1,28 +1,28 @@
 /** Two hosts that list each other as peers, both without an Endpoint. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds } from '../../ip/ip-network.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { prefixContains } from '../../ip/ip-network.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { interfaceTunnelEntity } from '../../model/thing.ts'
 import { addWithKeepalive, needsKeepalive } from '../peer-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
-import { unlessLikely } from './likely-words.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
+import { downgradeIfUncertain } from './likely-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/endpoint-on-neither-side',
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard tunnel without any endpoint',
-  why: sentences(
+  rationale: joinSentences(
     'A host learns the address of a peer from Endpoint or from the first packet that the peer sends.',
     'If neither side has an Endpoint, neither can send the first packet. A keepalive does not help.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Add Endpoint and PersistentKeepalive = 25 on the side that can reach the other.',
     'If a gateway should carry the traffic, delete both [Peer] sections, because they override the route to the gateway.',
   ),
@@ -30,8 +30,8 @@ export default rule({
     'Linux: drivers/net/wireguard/device.c, EDESTADDRREQ',
     'Measured with two nodes: no Endpoint on either side, nothing is ever sent',
   ],
-  yieldsTo: untilPeersMeet,
-  bad: `
+  supersededBy: unmatchedPeerRules,
+  invalid: `
 #- db1/wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -56,7 +56,7 @@ PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
 AllowedIPs = 10.20.1.11/32
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
@@ -84,7 +84,7 @@ AllowedIPs = 10.20.1.11/32
 PersistentKeepalive = 25
 `,
   ],
-  good: `
+  valid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -101,50 +101,50 @@ PersistentKeepalive = 25
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
       if (!hasNoEndpoint(a) || !hasNoEndpoint(b)) continue
-      const [here, there] = [nameOfEnd(a.end), nameOfEnd(b.end)]
-      const gateway = gatewayBetween(a)
-      const report = {
-        at: a.peer.publicKeySpan ?? a.peer.header,
-        message: sentences(
-          say`The tunnel between ${here} and ${there} will never come up`,
+      const [localName, remoteName] = [formatInterfaceName(a.iface), formatInterfaceName(b.iface)]
+      const gateway = findGatewayName(a)
+      const violation = {
+        span: a.section.publicKeySpan ?? a.section.header,
+        message: joinSentences(
+          msg`The tunnel between ${localName} and ${remoteName} will never come up`,
           'because neither has an Endpoint for the other.',
           'Add Endpoint and PersistentKeepalive = 25 on the side that can reach the other.',
-          gateway && say`To send the traffic through ${gateway} instead, delete both [Peer] sections.`,
+          gateway && msg`To send the traffic through ${gateway} instead, delete both [Peer] sections.`,
         ),
-        see: [{ at: b.peer.header, message: say`the [Peer] section for ${here}` }],
-        about: [tunnelOfEnds(a.end, b.end)],
-        fixes: () => [...addEndpoint(mesh, a), ...addEndpoint(mesh, b)].slice(0, 1),
+        related: [{ span: b.section.header, message: msg`the [Peer] section for ${localName}` }],
+        entities: [interfaceTunnelEntity(a.iface, b.iface)],
+        fixes: () => [...createEndpointFixes(mesh, a), ...createEndpointFixes(mesh, b)].slice(0, 1),
       }
-      yield unlessLikely(report, a, b)
+      yield downgradeIfUncertain(violation, a, b)
     }
   },
 })
 
 /** Neither a line nor a hook sets one. */
-function hasNoEndpoint({ peer, end }: MeshPeer): boolean {
-  if (peer.endpoint.kind !== 'absent' || end.file.linesMayBeElsewhere) return false
-  if (peer.settings.some(({ key }) => key === 'Endpoint')) return false
-  return !end.file.interface.hooks.some(({ wholeCommand }) => /\bendpoint\b/.test(wholeCommand))
+function hasNoEndpoint({ section, iface }: MeshPeer): boolean {
+  if (section.endpoint.kind !== 'absent' || iface.file.linesMayBeElsewhere) return false
+  if (section.settings.some(({ key }) => key === 'Endpoint')) return false
+  return !iface.file.interface.hooks.some(({ fullCommand }) => /\bendpoint\b/.test(fullCommand))
 }
 
 /** Another peer that can be called and whose prefixes hold the other host, too. */
-function gatewayBetween({ end, to }: MeshPeer): string | undefined {
-  const carrier = end.peers.find(
+function findGatewayName({ iface, remote }: MeshPeer): string | undefined {
+  const gateway = iface.peers.find(
     other =>
-      other.to !== to &&
+      other.remote !== remote &&
       other.endpoint &&
-      other.prefixes.some(({ prefix }) => to!.addresses.some(({ address }) => holds(prefix, address))),
+      other.prefixes.some(({ prefix }) => remote!.addresses.some(({ address }) => prefixContains(prefix, address))),
   )
-  return carrier && (carrier.to ? nameOfEnd(carrier.to) : (carrier.peer.name ?? 'the other peer'))
+  return gateway && (gateway.remote ? formatInterfaceName(gateway.remote) : (gateway.section.name ?? 'the other peer'))
 }
 
 /** The other side still has no Endpoint, so it depends on a keepalive from this side after a restart. */
-function addEndpoint(mesh: Mesh, meshPeer: MeshPeer): readonly Fix[] {
-  const { end, to } = meshPeer
-  const endpoint = chooseEndpoint(mesh, end, to!)
+function createEndpointFixes(mesh: Mesh, meshPeer: MeshPeer): readonly Fix[] {
+  const { iface, remote } = meshPeer
+  const endpoint = chooseEndpoint(mesh, iface, remote!)
   if (endpoint === undefined) return []
   const line = `Endpoint = ${endpoint}`
   const edits = addWithKeepalive(meshPeer, [line])
-  const title = say`Add ${line}${needsKeepalive(meshPeer) && ' and a keepalive'} on ${nameOfEnd(end)}`
+  const title = msg`Add ${line}${needsKeepalive(meshPeer) && ' and a keepalive'} on ${formatInterfaceName(iface)}`
   return [{ title, safe: false, edits }]
 }

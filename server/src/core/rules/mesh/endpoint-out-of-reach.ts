@@ -1,32 +1,32 @@
 /** A private or container-bridge endpoint that the dialing host cannot reach. */
 
-import { say, sentences } from '../../format/say.ts'
-import { showAddress } from '../../ip/ip-network.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
 import { findPublicAlternative, isContainerBridge } from '../../model/mesh/private-endpoints.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
-import { textAt } from '../../source/span.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { interfaceTunnelEntity } from '../../model/thing.ts'
+import { getSpanText } from '../../source/span.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/endpoint-out-of-reach',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
-  why: sentences(
+  rationale: joinSentences(
     'A private address or a container bridge address reaches its host only from within the same network.',
     'From another datacenter, the handshake is dropped or reaches a different host with the same address.',
     'The tunnel comes up only if the other side initiates it.',
   ),
   remedy: 'Set Endpoint to the public address of the peer.',
   sources: ['RFC 1918, section 3', 'Measured with two nodes: Endpoint on one side only'],
-  yieldsTo: untilPeersMeet,
-  bad: `
+  supersededBy: unmatchedPeerRules,
+  invalid: `
 #- cluster: 2x2
 #- mesh: 4
 #- dc1/db1/wg0.conf
@@ -55,35 +55,47 @@ Endpoint = 192.168.208.5:51820
 #          ^^^^^^^^^^^^^ 💡 warning[mesh/endpoint-out-of-reach]: 192.0.2.4
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 2x2
 #- mesh: 4
 `,
   *check(mesh) {
-    for (const end of mesh.ends)
-      for (const peer of end.peers) {
+    for (const iface of mesh.interfaces)
+      for (const peer of iface.peers) {
         const alternative = findPublicAlternative(mesh, peer)
         if (!alternative) continue
-        const [to, endpoint] = [peer.to!, peer.endpoint!]
-        const [local, remote, other] = [nameOfEnd(end), nameOfEnd(to), nameOfEnd(alternative.end)]
-        const address = showAddress(endpoint.address!)
+        const [remoteIface, endpoint] = [peer.remote!, peer.endpoint!]
+        const [local, remote, otherHost] = [
+          formatInterfaceName(iface),
+          formatInterfaceName(remoteIface),
+          formatInterfaceName(alternative.iface),
+        ]
+        const address = formatIpAddress(endpoint.address!)
         yield {
-          at: endpoint.hostSpan,
-          message: sentences(
+          span: endpoint.hostSpan,
+          message: joinSentences(
             isContainerBridge(endpoint.address!)
-              ? say`${address} is usually a container bridge, so ${local} will reach itself instead of ${remote}.`
-              : say`${address} is in the private network of ${remote}, which ${local} cannot reach.`,
-            say`Set Endpoint to the public address of ${remote}.`,
-            say`Host ${other} uses ${textAt(alternative.endpoint!.span)}.`,
+              ? msg`${address} is usually a container bridge, so ${local} will reach itself instead of ${remote}.`
+              : msg`${address} is in the private network of ${remote}, which ${local} cannot reach.`,
+            msg`Set Endpoint to the public address of ${remote}.`,
+            msg`Host ${otherHost} uses ${getSpanText(alternative.endpoint!.span)}.`,
           ),
-          see: [{ at: alternative.endpoint!.span, message: say`the Endpoint that ${other} uses for ${remote}` }],
-          about: [tunnelOfEnds(end, to)],
+          related: [
+            { span: alternative.endpoint!.span, message: msg`the Endpoint that ${otherHost} uses for ${remote}` },
+          ],
+          entities: [interfaceTunnelEntity(iface, remoteIface)],
           // One wrong address is one finding, however many files repeat it.
-          cause: say`${remote} ${textAt(endpoint.span)}`,
+          cause: msg`${remote} ${getSpanText(endpoint.span)}`,
           fixes: () => {
-            const chosen = chooseEndpoint(mesh, end, to)
-            return chosen
-              ? [{ title: `Set Endpoint = ${chosen}`, safe: false, edits: [replace(endpoint.span, chosen)] }]
+            const suggestion = chooseEndpoint(mesh, iface, remoteIface)
+            return suggestion
+              ? [
+                  {
+                    title: `Set Endpoint = ${suggestion}`,
+                    safe: false,
+                    edits: [replaceSpan(endpoint.span, suggestion)],
+                  },
+                ]
               : []
           },
         }

@@ -1,22 +1,22 @@
 /** Table = off: traffic for a node that leaves in clear by the default route. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds, readAddress, showAddress } from '../../ip/ip-network.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { mayRouteOtherwise, peerFor, routeLength } from '../../model/mesh/mesh-routes.ts'
-import { hostOf } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { findLongestRouteLength, findPeerForAddress, mayHaveCustomRouting } from '../../model/mesh/mesh-routes.ts'
+import { hostEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { insertBelow } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/leaks-around-the-tunnel',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'Cassandra address that AllowedIPs list and no route leads to',
-  why: sentences(
+  rationale: joinSentences(
     'With Table = off wg-quick makes no routes.',
     'An address that lies outside the interface’s own network is then sent by the default route,',
     'past the tunnel and unencrypted, although a peer’s AllowedIPs list it.',
@@ -26,7 +26,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured with wireguard-tools 1.0.20210914: ip route get shows the default gateway',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
 [Interface]
@@ -56,7 +56,7 @@ AllowedIPs = 10.20.9.11/32, 10.20.1.11/32
 Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -74,37 +74,37 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   *check(mesh) {
-    const dialled = mesh.hosts.flatMap(({ node, name }) => {
+    const destinations = mesh.hosts.flatMap(({ node, name }) => {
       const text = node && (knownValue(node.addresses.effectiveBroadcast) ?? knownValue(node.addresses.listen))
-      const address = text === undefined ? undefined : readAddress(text)
+      const address = text === undefined ? undefined : parseIpAddress(text)
       return address ? [{ address, name, node }] : []
     })
-    for (const end of mesh.ends) {
+    for (const iface of mesh.interfaces) {
       if (
-        knownValue(end.file.interface.table) !== 'off' ||
-        mayRouteOtherwise(end) ||
-        end.file.interface.addressesUnknown
+        knownValue(iface.file.interface.table) !== 'off' ||
+        mayHaveCustomRouting(iface) ||
+        iface.file.interface.addressesUnknown
       )
         continue
-      const setting = end.file.interface.settings.findLast(({ key }) => key === 'Table')!
-      const leaking = dialled.filter(
+      const setting = iface.file.interface.settings.findLast(({ key }) => key === 'Table')!
+      const leaking = destinations.filter(
         ({ address, node }) =>
-          node !== end.node &&
-          peerFor(end, address) !== undefined &&
-          end.host.ends.every(other => routeLength(other, address) === undefined) &&
-          !end.addresses.some(({ network }) => holds(network, address)),
+          node !== iface.node &&
+          findPeerForAddress(iface, address) !== undefined &&
+          iface.host.interfaces.every(other => findLongestRouteLength(other, address) === undefined) &&
+          !iface.addresses.some(({ network }) => prefixContains(network, address)),
       )
       const [first] = leaking
-      const addresses = leaking.map(({ address }) => showAddress(address))
+      const addresses = leaking.map(({ address }) => formatIpAddress(address))
       if (!first) continue
       yield {
-        at: setting.lineSpan,
-        message: sentences(
-          say`With \`Table = off\` nothing routes ${addresses} into the tunnel:`,
-          say`${nameOfEnd(end)} sends traffic for ${leaking} unencrypted by the default route.`,
+        span: setting.lineSpan,
+        message: joinSentences(
+          msg`With \`Table = off\` nothing routes ${addresses} into the tunnel:`,
+          msg`${formatInterfaceName(iface)} sends traffic for ${leaking} unencrypted by the default route.`,
           'Add a route with a hook, or delete `Table`.',
         ),
-        about: [hostOf(end)],
+        entities: [hostEntity(iface)],
         fixes: () => [
           {
             title: 'Route the addresses with hooks',
@@ -114,7 +114,7 @@ PersistentKeepalive = 25
                 setting.lineSpan,
                 ...leaking.map(
                   ({ address }) =>
-                    `PostUp = ip route add ${showAddress(address)}/${address.family === 4 ? 32 : 128} dev %i`,
+                    `PostUp = ip route add ${formatIpAddress(address)}/${address.family === 4 ? 32 : 128} dev %i`,
                 ),
               ),
             ],

@@ -1,17 +1,17 @@
 /** How a finding speaks when no key tells whose block it is: a warning at most, and the message says so. */
 
-import { sentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/say.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { isCertain } from '../../model/mesh/mesh-facts.ts'
-import type { Report } from '../rule.ts'
+import { areMatchedByKey } from '../../model/mesh/mesh-facts.ts'
+import type { Violation } from '../rule.ts'
 
 /** The report as it is, or, of blocks that only addresses tie to their hosts, as advice. */
-export function unlessLikely(report: Report, ...peers: readonly (MeshPeer | undefined)[]): Report {
-  if (isCertain(...peers)) return report
+export function downgradeIfUncertain(violation: Violation, ...peers: readonly (MeshPeer | undefined)[]): Violation {
+  if (areMatchedByKey(...peers)) return violation
   return {
-    ...report,
+    ...violation,
     effect: 'breaks-later',
     certainty: 'advice',
-    message: sentences(report.message, '(The keys are not in the files: addresses say which host is which.)'),
+    message: joinSentences(violation.message, '(The keys are not in the files: addresses say which host is which.)'),
   }
 }

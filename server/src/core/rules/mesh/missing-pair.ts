@@ -1,24 +1,29 @@
 /** Two nodes of one cluster and one tunnel network that do not know each other. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds } from '../../ip/ip-network.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { isShared } from '../../model/mesh/mesh-ends.ts'
-import { covers, hasOpenPrefixes, knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { prefixContains } from '../../ip/ip-network.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { isSharedNetwork } from '../../model/mesh/mesh-ends.ts'
+import {
+  areAllPeerKeysKnown,
+  coversAddress,
+  formatInterfaceName,
+  hasUnknownAllowedIps,
+} from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import { addBothPeers } from '../peer-edits.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/missing-pair',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'pair of Cassandra nodes without a tunnel',
-  why: sentences(
+  rationale: joinSentences(
     'Every node of a cluster talks to every other: gossip, writes to replicas, streaming.',
     'Two nodes whose files do not list each other, and whose addresses no third peer carries, never meet.',
   ),
@@ -27,9 +32,9 @@ export default rule({
     'Measured with three nodes: a peer that is not listed',
     'Cassandra: OutboundConnections, one set of connections to every peer',
   ],
-  yieldsTo: [...untilPeersMeet, { rule: 'reach/missing-path', sharing: 'tunnel' }],
+  supersededBy: [...unmatchedPeerRules, { rule: 'reach/missing-path', sharing: 'tunnel' }],
   // The mesh has addresses of its own, which Cassandra does not use.
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db1/wg0.conf
 [Interface]
@@ -75,7 +80,7 @@ AllowedIPs = 10.99.0.2/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- dc1/db1/wg0.conf
 [Interface]
@@ -133,30 +138,37 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   *check(mesh) {
-    const ends = mesh.ends.filter(
-      end =>
-        end.node?.counted && knowsAllItsPeers(end) && !hasOpenPrefixes([end]) && !end.file.interface.addressesUnknown,
+    const interfaces = mesh.interfaces.filter(
+      iface =>
+        iface.node?.counted &&
+        areAllPeerKeysKnown(iface) &&
+        !hasUnknownAllowedIps([iface]) &&
+        !iface.file.interface.addressesUnknown,
     )
-    const linked = new Map<MeshEnd, Set<MeshEnd>>(
-      ends.map(end => [end, new Set(end.peers.flatMap(peer => peer.to ?? []))]),
+    const remotesByInterface = new Map<MeshInterface, Set<MeshInterface>>(
+      interfaces.map(iface => [iface, new Set(iface.peers.flatMap(peer => peer.remote ?? []))]),
     )
-    for (const [index, end] of ends.entries()) {
-      const missing = ends.slice(index + 1).filter(other => isMissing(end, other, linked))
+    for (const [index, iface] of interfaces.entries()) {
+      const missing = interfaces.slice(index + 1).filter(other => isTunnelMissing(iface, other, remotesByInterface))
       if (missing.length === 0) continue
       yield {
-        at: end.addresses[0]?.span ?? end.span,
-        message: sentences(
-          say`Node ${nameOfEnd(end)} has no tunnel to ${missing.map(nameOfEnd)},`,
+        span: iface.addresses[0]?.span ?? iface.span,
+        message: joinSentences(
+          msg`Node ${formatInterfaceName(iface)} has no tunnel to ${missing.map(formatInterfaceName)},`,
           'and no other peer carries the traffic.',
           'Add a [Peer] section on both sides.',
         ),
-        see: missing
+        related: missing
           .slice(0, 20)
-          .map(other => ({ at: other.span, message: say`no [Peer] section for ${nameOfEnd(end)} here either` })),
-        about: [hostOf(end)],
-        concerns: missing.length > 50 ? [] : missing.flatMap(other => [tunnelOfEnds(end, other), hostOf(other)]),
+          .map(other => ({
+            span: other.span,
+            message: msg`no [Peer] section for ${formatInterfaceName(iface)} here either`,
+          })),
+        entities: [hostEntity(iface)],
+        relatedEntities:
+          missing.length > 50 ? [] : missing.flatMap(other => [interfaceTunnelEntity(iface, other), hostEntity(other)]),
         fixes: () => {
-          const edits = missing.slice(0, 20).flatMap(other => addBothPeers(mesh, end, other))
+          const edits = missing.slice(0, 20).flatMap(other => addBothPeers(mesh, iface, other))
           return edits.length > 0 ? [{ title: 'Add [Peer] sections on both sides', safe: false, edits }] : []
         },
       }
@@ -164,18 +176,22 @@ PersistentKeepalive = 25
   },
 })
 
-function isMissing(a: MeshEnd, b: MeshEnd, linked: ReadonlyMap<MeshEnd, ReadonlySet<MeshEnd>>): boolean {
-  if (a.node === b.node || linked.get(a)!.has(b) || linked.get(b)!.has(a)) return false
-  const [name, other] = [knownValue(a.node!.clusterName), knownValue(b.node!.clusterName)]
-  if (name === undefined || name !== other) return false
-  const share = a.addresses.some(
-    own =>
-      isShared(own.network) &&
-      b.addresses.some(theirs => isShared(theirs.network) && holds(own.network, theirs.address)),
+function isTunnelMissing(
+  a: MeshInterface,
+  b: MeshInterface,
+  remotesByInterface: ReadonlyMap<MeshInterface, ReadonlySet<MeshInterface>>,
+): boolean {
+  if (a.node === b.node || remotesByInterface.get(a)!.has(b) || remotesByInterface.get(b)!.has(a)) return false
+  const [clusterName, otherClusterName] = [knownValue(a.node!.clusterName), knownValue(b.node!.clusterName)]
+  if (clusterName === undefined || clusterName !== otherClusterName) return false
+  const shareNetwork = a.addresses.some(
+    local =>
+      isSharedNetwork(local.network) &&
+      b.addresses.some(remote => isSharedNetwork(remote.network) && prefixContains(local.network, remote.address)),
   )
   return (
-    share &&
-    !b.addresses.some(({ address }) => covers(a.node ? a.host.ends : [a], address)) &&
-    !a.addresses.some(({ address }) => covers(b.host.ends, address))
+    shareNetwork &&
+    !b.addresses.some(({ address }) => coversAddress(a.node ? a.host.interfaces : [a], address)) &&
+    !a.addresses.some(({ address }) => coversAddress(b.host.interfaces, address))
   )
 }

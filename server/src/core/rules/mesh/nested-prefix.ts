@@ -1,21 +1,21 @@
 /** A peer's prefix inside a wider one of another peer. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds, type IpPrefix, PrefixTable, showPrefix, widthOf } from '../../ip/ip-network.ts'
-import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd, sameAddress } from '../../model/mesh/mesh-facts.ts'
-import { peerOf, prefixIn } from '../../model/thing.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPrefixesHaveOnePeer } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpPrefix, getAddressWidth, type IpPrefix, PrefixTable, prefixContains } from '../../ip/ip-network.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName, isSameAddress } from '../../model/mesh/mesh-facts.ts'
+import { peerEntity, prefixEntity } from '../../model/thing.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { prefixConflictRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/nested-prefix',
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard prefix inside another peer’s wider one',
-  why: sentences(
+  rationale: joinSentences(
     'The longest prefix wins, in both directions: the narrower network goes to its own peer only,',
     'and packets from it that come through the peer with the wider prefix are dropped.',
     'That is fine as long as nobody counts on the wider peer as a second way.',
@@ -25,8 +25,8 @@ export default rule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: /24 on one peer and /32 on another',
   ],
-  yieldsTo: untilPrefixesHaveOnePeer,
-  bad: `
+  supersededBy: prefixConflictRules,
+  invalid: `
 #- mesh: 3
 #- db1/wg0.conf
 [Interface]
@@ -48,59 +48,62 @@ AllowedIPs = 10.20.1.13/32, 10.30.5.0/24
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
-  good: '#- mesh: 3',
+  valid: '#- mesh: 3',
   *check(mesh) {
-    for (const end of mesh.ends) yield* nestedIn(end)
+    for (const iface of mesh.interfaces) yield* checkInterface(iface)
   },
 })
 
 type PeerPrefix = MeshPeer['prefixes'][number]
-interface Carried {
+interface PeerRoute {
   readonly peer: MeshPeer
-  readonly carried: PeerPrefix
+  readonly allowed: PeerPrefix
 }
 
-function* nestedIn(end: MeshEnd): Generator<Report> {
-  const all = end.peers.flatMap(peer => peer.prefixes.map(carried => ({ peer, carried })))
-  const lengths = [...new Set(all.map(({ carried }) => carried.prefix.length))].sort((a, b) => b - a)
+function* checkInterface(iface: MeshInterface): Generator<Violation> {
+  const routes = iface.peers.flatMap(peer => peer.prefixes.map(allowed => ({ peer, allowed })))
+  const lengths = [...new Set(routes.map(({ allowed }) => allowed.prefix.length))].sort((a, b) => b - a)
   if (lengths.length < 2) return
-  const byLength = new Map(lengths.map(length => [length, new PrefixTable<Carried>()]))
-  for (const one of all) {
-    const { prefix, lost } = one.carried
-    if (!lost && prefix.length > 0) byLength.get(prefix.length)!.add(prefix, one)
+  const tablesByLength = new Map(lengths.map(length => [length, new PrefixTable<PeerRoute>()]))
+  for (const route of routes) {
+    const { prefix, isOverridden } = route.allowed
+    if (!isOverridden && prefix.length > 0) tablesByLength.get(prefix.length)!.add(prefix, route)
   }
-  for (const { peer, carried } of all) {
-    if (carried.lost || isItsOwn(peer, carried.prefix)) continue
+  for (const { peer, allowed } of routes) {
+    if (allowed.isOverridden || isPeerHostAddress(peer, allowed.prefix)) continue
     const wider = lengths
-      .filter(length => length < carried.prefix.length)
-      .map(length => byLength.get(length)!.find(carried.prefix))
-      .find(found => found !== undefined)
-    if (wider && wider.peer !== peer && holds(wider.carried.prefix, carried.prefix))
-      yield nested({ peer, carried }, wider)
+      .filter(length => length < allowed.prefix.length)
+      .map(length => tablesByLength.get(length)!.find(allowed.prefix))
+      .find(match => match !== undefined)
+    if (wider && wider.peer !== peer && prefixContains(wider.allowed.prefix, allowed.prefix))
+      yield createViolation({ peer, allowed }, wider)
   }
 }
 
-function nested({ peer, carried }: Carried, wider: Carried): Report {
-  const [inner, outer] = [showPrefix(carried.prefix), showPrefix(wider.carried.prefix)]
-  const [mine, theirs] = [nameOf(peer), nameOf(wider.peer)]
+function createViolation({ peer, allowed }: PeerRoute, wider: PeerRoute): Violation {
+  const [inner, outer] = [formatIpPrefix(allowed.prefix), formatIpPrefix(wider.allowed.prefix)]
+  const [innerPeer, outerPeer] = [formatPeerName(peer), formatPeerName(wider.peer)]
   return {
-    at: carried.written.span,
-    message: sentences(
-      say`${inner} (${mine}) is part of ${outer} (${theirs}). Its traffic goes to ${mine} only:`,
-      say`while ${mine} is down, ${theirs} does not take over. Fine if that is meant.`,
+    span: allowed.entry.span,
+    message: joinSentences(
+      msg`${inner} (${innerPeer}) is part of ${outer} (${outerPeer}). Its traffic goes to ${innerPeer} only:`,
+      msg`while ${innerPeer} is down, ${outerPeer} does not take over. Fine if that is meant.`,
     ),
-    see: [{ at: wider.carried.written.span, message: 'the wider prefix' }],
-    about: [prefixIn(peer.end.file, inner)],
-    concerns: [peerOf(peer.end.file, peer.peer)],
+    related: [{ span: wider.allowed.entry.span, message: 'the wider prefix' }],
+    entities: [prefixEntity(peer.iface.file, inner)],
+    relatedEntities: [peerEntity(peer.iface.file, peer.section)],
   }
 }
 
 /** The one address of the peer's own host; of a peer without a file, any single address. */
-function isItsOwn({ to }: MeshPeer, prefix: IpPrefix): boolean {
-  if (prefix.length !== widthOf(prefix.family)) return false
-  return !to || to.host.ends.some(end => end.addresses.some(own => sameAddress(own.address, prefix)))
+function isPeerHostAddress({ remote }: MeshPeer, prefix: IpPrefix): boolean {
+  if (prefix.length !== getAddressWidth(prefix.family)) return false
+  return (
+    !remote ||
+    remote.host.interfaces.some(iface => iface.addresses.some(assigned => isSameAddress(assigned.address, prefix)))
+  )
 }
 
-function nameOf(peer: MeshPeer): string {
-  return peer.to ? nameOfEnd(peer.to) : (peer.peer.name ?? 'another peer')
+function formatPeerName(peer: MeshPeer): string {
+  return peer.remote ? formatInterfaceName(peer.remote) : (peer.section.name ?? 'another peer')
 }

@@ -1,28 +1,28 @@
 /** A host that lists another, which does not list it. */
 
-import { say, sentences } from '../../format/say.ts'
-import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { knowsAllItsPeers, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { areAllPeerKeysKnown, formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
 import { addReversePeer } from '../peer-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { unlessLikely } from './likely-words.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { downgradeIfUncertain } from './likely-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/one-sided-peer',
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard peer that is listed on one side only',
-  why: sentences(
+  rationale: joinSentences(
     'A host ignores handshakes of keys that its own file does not list.',
     'The other side sees bytes sent and none received, and no error anywhere.',
   ),
   remedy: 'Add the missing [Peer] block, or delete the one that stands alone.',
   sources: ['Measured with three nodes: A lists B, B does not list A; no handshake, no message'],
-  yieldsTo: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
-  bad: `
+  supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
+  invalid: `
 #- db1/wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -43,7 +43,7 @@ Address = 10.20.1.12/24
 ListenPort = 51820
 MTU = 1420
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- mesh: 3
@@ -80,50 +80,54 @@ Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
   ],
-  good: '#- mesh: 2',
+  valid: '#- mesh: 2',
   *check(mesh) {
-    const awaited = new Map<MeshEnd, Set<MeshEnd>>()
-    for (const { from, meant } of mesh.misdirected)
-      awaited.set(from.end, (awaited.get(from.end) ?? new Set()).add(meant))
-    for (const end of mesh.ends) {
-      if (hasCopies(mesh, end)) continue
-      for (const peer of end.peers) {
-        if (!peer.to || awaited.get(peer.to)?.has(end) || !isAlone(mesh, peer)) continue
-        yield unlessLikely(oneSided(mesh, peer, peer.to), isSure(peer) ? undefined : { ...peer, by: 'likely' })
+    const intendedRemotes = new Map<MeshInterface, Set<MeshInterface>>()
+    for (const { peer, intended } of mesh.misdirectedPeers)
+      intendedRemotes.set(peer.iface, (intendedRemotes.get(peer.iface) ?? new Set()).add(intended))
+    for (const iface of mesh.interfaces) {
+      if (hasDuplicateKey(mesh, iface)) continue
+      for (const peer of iface.peers) {
+        if (!peer.remote || intendedRemotes.get(peer.remote)?.has(iface) || !isOneSided(mesh, peer)) continue
+        yield downgradeIfUncertain(
+          createViolation(mesh, peer, peer.remote),
+          areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' },
+        )
       }
     }
   },
 })
 
-const hasCopies = ({ endsByKey }: Mesh, { publicKey }: MeshEnd) =>
-  publicKey !== undefined && (endsByKey.get(publicKey)?.length ?? 0) > 1
+const hasDuplicateKey = ({ interfacesByKey }: Mesh, { publicKey }: MeshInterface) =>
+  publicKey !== undefined && (interfacesByKey.get(publicKey)?.length ?? 0) > 1
 
-const isSure = ({ by, end }: MeshPeer) => by === 'key' && end.publicKey !== undefined
+const areBothKeysKnown = ({ matchedBy, iface }: MeshPeer) => matchedBy === 'key' && iface.publicKey !== undefined
 
 /** The other file certainly has no block for this host. */
-function isAlone(mesh: Mesh, peer: MeshPeer): boolean {
-  const { end, to, back } = peer
-  if (!to || back || to === end || !knowsAllItsPeers(to) || hasCopies(mesh, to)) return false
+function isOneSided(mesh: Mesh, peer: MeshPeer): boolean {
+  const { iface, remote, reverse } = peer
+  if (!remote || reverse || remote === iface || !areAllPeerKeysKnown(remote) || hasDuplicateKey(mesh, remote))
+    return false
   // Without keys, only where every block of the other file is known to be for somebody else.
-  return isSure(peer) || (!end.file.linesMayBeElsewhere && to.peers.every(other => other.to))
+  return areBothKeysKnown(peer) || (!iface.file.linesMayBeElsewhere && remote.peers.every(other => other.remote))
 }
 
-function oneSided(mesh: Mesh, meshPeer: MeshPeer, to: MeshEnd): Report {
-  const { end, peer } = meshPeer
-  const [here, there] = [nameOfEnd(end), nameOfEnd(to)]
-  const { path } = to.file.file
+function createViolation(mesh: Mesh, meshPeer: MeshPeer, remote: MeshInterface): Violation {
+  const { iface, section } = meshPeer
+  const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote)]
+  const { path } = remote.file.file
   return {
-    at: peer.publicKeySpan ?? peer.header,
-    message: sentences(
-      say`Host ${there} does not list ${here} as a peer and ignores its handshakes, so the tunnel will never come up.`,
-      say`Add a [Peer] section for ${here} to ${path}.`,
+    span: section.publicKeySpan ?? section.header,
+    message: joinSentences(
+      msg`Host ${remoteName} does not list ${localName} as a peer and ignores its handshakes, so the tunnel will never come up.`,
+      msg`Add a [Peer] section for ${localName} to ${path}.`,
     ),
-    see: [{ at: to.span, message: say`no [Peer] section for ${here} in this file` }],
-    about: [tunnelOfEnds(end, to)],
-    concerns: [hostOf(end), hostOf(to)],
+    related: [{ span: remote.span, message: msg`no [Peer] section for ${localName} in this file` }],
+    entities: [interfaceTunnelEntity(iface, remote)],
+    relatedEntities: [hostEntity(iface), hostEntity(remote)],
     fixes: () => {
       const edits = addReversePeer(mesh, meshPeer)
-      return edits.length > 0 ? [{ title: say`Add ${here} to ${path}`, safe: false, edits }] : []
+      return edits.length > 0 ? [{ title: msg`Add ${localName} to ${path}`, safe: false, edits }] : []
     },
   }
 }

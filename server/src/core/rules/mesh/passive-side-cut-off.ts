@@ -1,29 +1,29 @@
 /** One side alone can call, and it stays silent until it has something to say. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { MeshPeer, MeshTunnel } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { interfaceTunnelEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { insertBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/passive-side-cut-off',
   scope: 'mesh',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard side that can only wait',
-  why: sentences(
+  rationale: joinSentences(
     'A host without an Endpoint for its peer knows where the peer is only after the peer has sent something.',
     'After a restart it cannot reach the peer until then, unless the peer keeps the tunnel alive.',
   ),
   remedy: 'Write PersistentKeepalive = 25 on the side that has the Endpoint, or an Endpoint on both.',
   sources: ['Measured with two nodes: Endpoint on one side only, 0 of 3 packets; with keepalive a restart costs 0.0 s'],
-  yieldsTo: untilPeersMeet,
-  bad: `
+  supersededBy: unmatchedPeerRules,
+  invalid: `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
 [Interface]
@@ -49,7 +49,7 @@ PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
 AllowedIPs = 10.20.1.11/32
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- db1/wg0.conf
 [Interface]
@@ -76,7 +76,7 @@ AllowedIPs = 10.20.1.11/32
 PersistentKeepalive = 25
 `,
   ],
-  good: `
+  valid: `
 #- mesh: 2
 #- db2/wg0.conf
 [Interface]
@@ -92,36 +92,36 @@ PersistentKeepalive = 25
 `,
   *check(mesh) {
     for (const tunnel of mesh.tunnels) {
-      const caller = onlyCaller(tunnel)
-      if (!caller || !isSilent(caller) || caller.end.file.linesMayBeElsewhere) continue
-      const waiting = caller.back!
-      const [name, other] = [nameOfEnd(caller.end), nameOfEnd(waiting.end)]
+      const initiator = findSoleInitiator(tunnel)
+      if (!initiator || !hasNoKeepalive(initiator) || initiator.iface.file.linesMayBeElsewhere) continue
+      const passive = initiator.reverse!
+      const [initiatorName, passiveName] = [formatInterfaceName(initiator.iface), formatInterfaceName(passive.iface)]
       yield {
-        at: caller.endpoint!.span,
-        effect: caller.end.node || waiting.end.node ? 'breaks-later' : 'informs',
-        message: sentences(
-          say`${other} has no Endpoint for ${name}: once restarted, it waits until ${name} sends something.`,
+        span: initiator.endpoint!.span,
+        effect: initiator.iface.node || passive.iface.node ? 'breaks-later' : 'informs',
+        message: joinSentences(
+          msg`${passiveName} has no Endpoint for ${initiatorName}: once restarted, it waits until ${initiatorName} sends something.`,
           'Write PersistentKeepalive = 25 here.',
         ),
-        see: [{ at: waiting.peer.header, message: say`no Endpoint for ${name} here` }],
-        about: [tunnelOfEnds(caller.end, waiting.end)],
-        fixes: () => [withKeepalive(caller)],
+        related: [{ span: passive.section.header, message: msg`no Endpoint for ${initiatorName} here` }],
+        entities: [interfaceTunnelEntity(initiator.iface, passive.iface)],
+        fixes: () => [createKeepaliveFix(initiator)],
       }
     }
   },
 })
 
-function onlyCaller({ a, b }: MeshTunnel): MeshPeer | undefined {
-  if (a.endpoint && b.peer.endpoint.kind === 'absent') return a
-  return b.endpoint && a.peer.endpoint.kind === 'absent' ? b : undefined
+function findSoleInitiator({ a, b }: MeshTunnel): MeshPeer | undefined {
+  if (a.endpoint && b.section.endpoint.kind === 'absent') return a
+  return b.endpoint && a.section.endpoint.kind === 'absent' ? b : undefined
 }
 
-function isSilent({ peer }: MeshPeer): boolean {
-  return peer.keepalive.kind === 'absent' || knownValue(peer.keepalive) === 0
+function hasNoKeepalive({ section }: MeshPeer): boolean {
+  return section.keepalive.kind === 'absent' || knownValue(section.keepalive) === 0
 }
 
-function withKeepalive({ peer, endpoint }: MeshPeer): Fix {
-  const setting = peer.settings.findLast(({ key }) => key === 'PersistentKeepalive')
-  const edit = setting ? replace(setting.valueSpan, '25') : insertBelow(endpoint!.span, 'PersistentKeepalive = 25')
+function createKeepaliveFix({ section, endpoint }: MeshPeer): Fix {
+  const setting = section.settings.findLast(({ key }) => key === 'PersistentKeepalive')
+  const edit = setting ? replaceSpan(setting.valueSpan, '25') : insertBelow(endpoint!.span, 'PersistentKeepalive = 25')
   return { title: 'Write PersistentKeepalive = 25', safe: false, edits: [edit] }
 }

@@ -1,19 +1,19 @@
 /** Prefixes that open the mesh to more than Cassandra. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds, prefixKey, readAddress, showPrefix, widthOf } from '../../ip/ip-network.ts'
-import { addressKeysOf, nameOfEnd, uncoveredAddresses } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, prefixIn } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpPrefix, getAddressWidth, getPrefixKey, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
+import { findUncoveredAddresses, formatInterfaceName, getMeshAddressKeys } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, prefixEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/prefix-without-node',
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard prefix in which no node lives',
-  why: sentences(
+  rationale: joinSentences(
     'What AllowedIPs list is routed into the tunnel and accepted from the peer.',
     'A prefix without a node of this mesh opens it to other machines, or is left over from one that is gone.',
   ),
@@ -22,7 +22,7 @@ export default rule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'digitalis.io: Meshing with Cassandra, advertise only the Cassandra subnets',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- mesh: 3
 #- dc1/db1/wg0.conf
@@ -45,40 +45,45 @@ AllowedIPs = 10.20.1.13/32
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- mesh: 3
 `,
   *check(mesh) {
-    const nodes = mesh.ends.filter(end => end.node)
+    const nodeInterfaces = mesh.interfaces.filter(iface => iface.node)
     if (
-      nodes.length < 2 ||
-      nodes.some(
-        end =>
-          end.file.linesMayBeElsewhere ||
-          end.file.interface.addressesUnknown ||
-          end.peers.some(peer => !peer.to || peer.peer.allowedIpsUnknown),
+      nodeInterfaces.length < 2 ||
+      nodeInterfaces.some(
+        iface =>
+          iface.file.linesMayBeElsewhere ||
+          iface.file.interface.addressesUnknown ||
+          iface.peers.some(peer => !peer.remote || peer.section.allowedIpsUnknown),
       )
     )
       return
-    const cassandra = nodes.flatMap(({ node }) => node!.knownAs.flatMap(text => readAddress(text) ?? []))
-    const addresses = [...mesh.ends.flatMap(end => end.addresses.map(({ address }) => address)), ...cassandra]
-    const keys = addressKeysOf(mesh)
-    for (const end of nodes)
-      for (const peer of end.peers) {
+    const nodeAddresses = nodeInterfaces.flatMap(({ node }) =>
+      node!.knownAddresses.flatMap(text => parseIpAddress(text) ?? []),
+    )
+    const addresses = [
+      ...mesh.interfaces.flatMap(iface => iface.addresses.map(({ address }) => address)),
+      ...nodeAddresses,
+    ]
+    const addressKeys = getMeshAddressKeys(mesh)
+    for (const iface of nodeInterfaces)
+      for (const peer of iface.peers) {
         // A block with the wrong address is another rule's matter.
-        if (uncoveredAddresses(peer).length > 0) continue
-        for (const { prefix, written } of peer.prefixes) {
-          if (prefix.length === widthOf(prefix.family) && keys.has(prefixKey(prefix))) continue
-          if (addresses.some(address => holds(prefix, address))) continue
+        if (findUncoveredAddresses(peer).length > 0) continue
+        for (const { prefix, entry } of peer.prefixes) {
+          if (prefix.length === getAddressWidth(prefix.family) && addressKeys.has(getPrefixKey(prefix))) continue
+          if (addresses.some(address => prefixContains(prefix, address))) continue
           yield {
-            at: written.span,
-            message: sentences(
-              say`No node of this mesh is in ${showPrefix(prefix)}: through it other machines reach ${nameOfEnd(end)}.`,
+            span: entry.span,
+            message: joinSentences(
+              msg`No node of this mesh is in ${formatIpPrefix(prefix)}: through it other machines reach ${formatInterfaceName(iface)}.`,
               'Delete it if nothing needs it.',
             ),
-            about: [prefixIn(end.file, showPrefix(prefix))],
-            concerns: [hostOf(end)],
+            entities: [prefixEntity(iface.file, formatIpPrefix(prefix))],
+            relatedEntities: [hostEntity(iface)],
           }
         }
       }

@@ -1,23 +1,23 @@
 /** Preshared keys that differ, or stand on one side only. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { presharedKeysAgree } from '../../model/mesh/wireguard-keys.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { doPresharedKeysMatch } from '../../model/mesh/wireguard-keys.ts'
+import { interfaceTunnelEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
-import { unlessLikely } from './likely-words.ts'
+import { defineRule } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
+import { downgradeIfUncertain } from './likely-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/preshared-key-mismatch',
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard preshared keys that differ',
-  why: sentences(
+  rationale: joinSentences(
     'A preshared key is mixed into the handshake on both sides.',
     'With it on one side only, or with two different ones, no handshake completes and neither side says why.',
   ),
@@ -25,8 +25,8 @@ export default rule({
   sources: [
     'Measured with two nodes: a preshared key on one side, "Received invalid response message" in the debug log alone',
   ],
-  yieldsTo: untilPeersMeet,
-  bad: `
+  supersededBy: unmatchedPeerRules,
+  invalid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -43,7 +43,7 @@ PersistentKeepalive = 25
 PresharedKey = foretellExampleKeyOfDb4///////////////////A=
 #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[mesh/preshared-key-mismatch]: db2
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
@@ -74,22 +74,26 @@ Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
   ],
-  good: '#- mesh: 2',
+  valid: '#- mesh: 2',
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
-      if (mayBeElsewhere(a) || mayBeElsewhere(b) || presharedKeysAgree(a.peer, b.peer) !== false) continue
-      const [odd, other] = placeOfKey(b) ? [b, a] : [a, b]
-      const [here, there] = [nameOfEnd(odd.end), nameOfEnd(other.end)]
-      yield unlessLikely(
+      if (mayBeSetElsewhere(a) || mayBeSetElsewhere(b) || doPresharedKeysMatch(a.section, b.section) !== false) continue
+      const [offender, other] = findPresharedKeySpan(b) ? [b, a] : [a, b]
+      const [localName, remoteName] = [formatInterfaceName(offender.iface), formatInterfaceName(other.iface)]
+      yield downgradeIfUncertain(
         {
-          at: placeOfKey(odd) ?? odd.peer.header,
-          message: sentences(
-            say`The tunnel between ${here} and ${there} never comes up:`,
-            placeOfKey(other) ? 'their preshared keys differ.' : say`only ${here} has a PresharedKey for it.`,
+          span: findPresharedKeySpan(offender) ?? offender.section.header,
+          message: joinSentences(
+            msg`The tunnel between ${localName} and ${remoteName} never comes up:`,
+            findPresharedKeySpan(other)
+              ? 'their preshared keys differ.'
+              : msg`only ${localName} has a PresharedKey for it.`,
             'Write the same on both sides.',
           ),
-          see: [{ at: placeOfKey(other) ?? other.peer.header, message: say`the block of ${there}` }],
-          about: [tunnelOfEnds(a.end, b.end)],
+          related: [
+            { span: findPresharedKeySpan(other) ?? other.section.header, message: msg`the block of ${remoteName}` },
+          ],
+          entities: [interfaceTunnelEntity(a.iface, b.iface)],
         },
         a,
         b,
@@ -98,11 +102,11 @@ PersistentKeepalive = 25
   },
 })
 
-function mayBeElsewhere({ end }: MeshPeer): boolean {
-  const { linesMayBeElsewhere, interface: own } = end.file
-  return linesMayBeElsewhere || own.hooks.some(({ wholeCommand }) => /\bpreshared-key\b/.test(wholeCommand))
+function mayBeSetElsewhere({ iface }: MeshPeer): boolean {
+  const { linesMayBeElsewhere, interface: interfaceSection } = iface.file
+  return linesMayBeElsewhere || interfaceSection.hooks.some(({ fullCommand }) => /\bpreshared-key\b/.test(fullCommand))
 }
 
-function placeOfKey({ peer: { presharedKey } }: MeshPeer): Span | undefined {
-  return presharedKey.kind === 'known' && !presharedKey.value.zero ? presharedKey.value.span : undefined
+function findPresharedKeySpan({ section: { presharedKey } }: MeshPeer): Span | undefined {
+  return presharedKey.kind === 'known' && !presharedKey.value.isZero ? presharedKey.value.span : undefined
 }

@@ -1,30 +1,30 @@
 /** Two peers behind one address and one port. */
 
-import { say, sentences } from '../../format/say.ts'
-import { kindOfAddress, showAddress } from '../../ip/ip-network.ts'
-import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, peerOf } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { classifyIpAddress, formatIpAddress } from '../../ip/ip-network.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, peerEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/shared-endpoint',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard peers with one endpoint',
-  why: sentences(
+  rationale: joinSentences(
     'A UDP port leads to one interface, and an interface has one key.',
     'Of two peers with the same address and port only one can answer; handshakes for the other are dropped.',
     'Two hosts behind one router need a forwarded port each.',
   ),
   remedy: 'Forward a port of its own to each host, and write it in the Endpoint.',
   sources: ['wireguard-go: device/receive.go (a handshake for another key is dropped)', 'udp(7): bind, EADDRINUSE'],
-  yieldsTo: untilPeersMeet,
-  bad: `
+  supersededBy: unmatchedPeerRules,
+  invalid: `
 #- mesh: 3
 #- db1/wg0.conf
 [Interface]
@@ -46,7 +46,7 @@ Endpoint = 192.0.2.9:51820
 #          ^^^^^^^^^^^^^^^ error[mesh/shared-endpoint]: db2
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- mesh: 3
 #- db1/wg0.conf
 [Interface]
@@ -68,46 +68,46 @@ Endpoint = 192.0.2.9:51821
 PersistentKeepalive = 25
 `,
   *check(mesh) {
-    for (const end of mesh.ends) yield* sharedIn(end)
+    for (const iface of mesh.interfaces) yield* checkInterface(iface)
   },
 })
 
-function* sharedIn(end: MeshEnd): Generator<Report> {
-  const first = new Map<string, MeshPeer>()
-  for (const peer of end.peers) {
-    const place = placeOf(peer)
-    if (place === undefined) continue
-    const other = first.get(place)
+function* checkInterface(iface: MeshInterface): Generator<Violation> {
+  const peersByEndpoint = new Map<string, MeshPeer>()
+  for (const peer of iface.peers) {
+    const endpointKey = findEndpointKey(peer)
+    if (endpointKey === undefined) continue
+    const other = peersByEndpoint.get(endpointKey)
     if (!other) {
-      first.set(place, peer)
+      peersByEndpoint.set(endpointKey, peer)
       continue
     }
     // One key twice is one peer.
-    if (knownValue(other.peer.publicKey) === knownValue(peer.peer.publicKey)) continue
-    const [mine, theirs] = [nameOf(peer), nameOf(other)]
+    if (knownValue(other.section.publicKey) === knownValue(peer.section.publicKey)) continue
+    const [peerName, otherName] = [formatPeerName(peer), formatPeerName(other)]
     yield {
-      at: peer.endpoint!.span,
-      message: sentences(
-        say`${mine} and ${theirs} have the same endpoint ${place}: a port leads to one host, so only one can answer.`,
+      span: peer.endpoint!.span,
+      message: joinSentences(
+        msg`${peerName} and ${otherName} have the same endpoint ${endpointKey}: a port leads to one host, so only one can answer.`,
         'Forward a port of its own to each.',
       ),
-      see: [{ at: other.endpoint!.span, message: say`the endpoint of ${theirs}` }],
-      about: [peerOf(end.file, peer.peer)],
-      concerns: [hostOf(end), peerOf(end.file, other.peer)],
+      related: [{ span: other.endpoint!.span, message: msg`the endpoint of ${otherName}` }],
+      entities: [peerEntity(iface.file, peer.section)],
+      relatedEntities: [hostEntity(iface), peerEntity(iface.file, other.section)],
     }
   }
 }
 
 /** Known keys only; what stands on this host itself is a forwarder's business. */
-function placeOf({ endpoint, peer }: MeshPeer): string | undefined {
-  if (!endpoint || peer.publicKey.kind !== 'known' || endpoint.port === 0) return undefined
+function findEndpointKey({ endpoint, section }: MeshPeer): string | undefined {
+  if (!endpoint || section.publicKey.kind !== 'known' || endpoint.port === 0) return undefined
   const { address, host, port } = endpoint
   if (!address) return `${host.toLowerCase()}:${port}`
-  const kind = kindOfAddress(address)
+  const kind = classifyIpAddress(address)
   if (kind !== 'public' && kind !== 'private') return undefined
-  return address.family === 6 ? `[${showAddress(address)}]:${port}` : `${showAddress(address)}:${port}`
+  return address.family === 6 ? `[${formatIpAddress(address)}]:${port}` : `${formatIpAddress(address)}:${port}`
 }
 
-function nameOf({ to, peer }: MeshPeer): string {
-  return to ? nameOfEnd(to) : (peer.name ?? 'another peer')
+function formatPeerName({ remote, section }: MeshPeer): string {
+  return remote ? formatInterfaceName(remote) : (section.name ?? 'another peer')
 }

@@ -1,29 +1,29 @@
 /** Two hosts with one private key. */
 
-import { say, sentences } from '../../format/say.ts'
-import { showAddress } from '../../ip/ip-network.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/shared-private-key',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard private key on two hosts',
-  why: sentences(
+  rationale: joinSentences(
     'Peers know a host by its key. With one key on two hosts they send to whichever of the two spoke last:',
     'each takes the tunnel away from the other.',
   ),
   remedy: 'Make a new key for one of the two and tell its peers.',
   sources: ['Measured with three nodes: a cloned private key, 0 of 6 packets reach the real node'],
-  yieldsTo: untilPeersMeet,
-  bad: `
+  supersededBy: unmatchedPeerRules,
+  invalid: `
 #- db1/wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -50,22 +50,22 @@ AllowedIPs = 10.20.1.11/32
 Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
-  good: '#- mesh: 2',
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const ends of mesh.endsByKey.values()) {
-      const [first, ...rest] = ends
-      for (const end of rest) {
-        if (end.host === first!.host || !differ(first!, end)) continue
-        const [here, there] = [nameOfEnd(end), nameOfEnd(first!)]
+    for (const interfaces of mesh.interfacesByKey.values()) {
+      const [first, ...rest] = interfaces
+      for (const iface of rest) {
+        if (iface.host === first!.host || !areDifferentHosts(first!, iface)) continue
+        const [localName, firstName] = [formatInterfaceName(iface), formatInterfaceName(first!)]
         yield {
-          at: placeOf(end.file.interface.privateKey) ?? end.span,
-          message: sentences(
-            say`${here} has the PrivateKey of ${there}: the other hosts send to whichever of the two spoke last.`,
-            say`Make a new key for ${here}.`,
+          span: findFactSpan(iface.file.interface.privateKey) ?? iface.span,
+          message: joinSentences(
+            msg`${localName} has the PrivateKey of ${firstName}: the other hosts send to whichever of the two spoke last.`,
+            msg`Make a new key for ${localName}.`,
           ),
-          see: [{ at: placeOf(first!.file.interface.privateKey) ?? first!.span, message: 'the same key' }],
-          about: [tunnelOfEnds(first!, end)],
-          concerns: [hostOf(end)],
+          related: [{ span: findFactSpan(first!.file.interface.privateKey) ?? first!.span, message: 'the same key' }],
+          entities: [interfaceTunnelEntity(first!, iface)],
+          relatedEntities: [hostEntity(iface)],
         }
       }
     }
@@ -73,9 +73,9 @@ PersistentKeepalive = 25
 })
 
 /** Two files with one key and one address are copies of one host’s file. */
-function differ(a: MeshEnd, b: MeshEnd): boolean {
+function areDifferentHosts(a: MeshInterface, b: MeshInterface): boolean {
   if (a.node && b.node) return a.node !== b.node
-  const shown = (end: MeshEnd) => end.addresses.map(({ address }) => showAddress(address)).sort()
-  const [mine, theirs] = [shown(a), shown(b)]
-  return mine.length > 0 && theirs.length > 0 && !mine.some(address => theirs.includes(address))
+  const listAddresses = (iface: MeshInterface) => iface.addresses.map(({ address }) => formatIpAddress(address)).sort()
+  const [addressesA, addressesB] = [listAddresses(a), listAddresses(b)]
+  return addressesA.length > 0 && addressesB.length > 0 && !addressesA.some(address => addressesB.includes(address))
 }

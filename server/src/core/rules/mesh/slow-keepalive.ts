@@ -1,22 +1,22 @@
 /** Keepalives that are too rare for address translation, or missing between database nodes. */
 
-import { say, sentences } from '../../format/say.ts'
-import type { MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow, replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { insertBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/slow-keepalive',
   scope: 'mesh',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard keepalive above 25 seconds',
-  why: sentences(
+  rationale: joinSentences(
     'A router that translates addresses forgets an idle UDP connection after 30 s,',
     'or after 120 s if packets have gone both ways for a while (Linux).',
     'A peer without an Endpoint for this host then reaches it no more until this side sends something.',
@@ -28,8 +28,8 @@ export default rule({
     'Measured with two nodes behind address translation: keepalive 60 loses 3 of 3 packets, keepalive 25 none',
     'Measured with two nodes: a restart costs 16.1 s without keepalive, 0.0 s with it',
   ],
-  yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
-  bad: `
+  supersededBy: [...unmatchedPeerRules, { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' }],
+  invalid: `
 #- db1/wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -55,7 +55,7 @@ PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
 AllowedIPs = 10.20.1.11/32
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x2
 #- mesh: 2
@@ -73,64 +73,67 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 `,
   ],
-  good: '#- mesh: 2',
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const end of mesh.ends) {
-      for (const peer of end.peers) {
-        const report = tooRare(peer)
-        if (report) yield report
+    for (const iface of mesh.interfaces) {
+      for (const peer of iface.peers) {
+        const violation = checkInterval(peer)
+        if (violation) yield violation
       }
-      const silent = end.file.linesMayBeElsewhere ? [] : end.peers.filter(keepsSilent)
-      if (silent.length > 0) yield withoutKeepalive(end, silent)
+      const silentPeers = iface.file.linesMayBeElsewhere ? [] : iface.peers.filter(lacksKeepalive)
+      if (silentPeers.length > 0) yield reportMissingKeepalives(iface, silentPeers)
     }
   },
 })
 
-const settingOf = ({ peer }: MeshPeer) => peer.settings.findLast(({ key }) => key === 'PersistentKeepalive')
+const findKeepaliveSetting = ({ section }: MeshPeer) =>
+  section.settings.findLast(({ key }) => key === 'PersistentKeepalive')
 
-function tooRare(peer: MeshPeer): Report | undefined {
-  const { to, end, back } = peer
-  const interval = knownValue(peer.peer.keepalive)
-  const setting = settingOf(peer)
-  if (!to || !setting || interval === undefined || interval <= 25 || back?.peer.endpoint.kind !== 'absent')
+function checkInterval(peer: MeshPeer): Violation | undefined {
+  const { remote, iface, reverse } = peer
+  const interval = knownValue(peer.section.keepalive)
+  const setting = findKeepaliveSetting(peer)
+  if (!remote || !setting || interval === undefined || interval <= 25 || reverse?.section.endpoint.kind !== 'absent')
     return undefined
-  const [here, there] = [nameOfEnd(end), nameOfEnd(to)]
+  const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote)]
   return {
-    at: setting.valueSpan,
+    span: setting.valueSpan,
     effect: 'breaks-later',
-    message: sentences(
-      say`${there} has no Endpoint for ${here} and depends on this keepalive.`,
+    message: joinSentences(
+      msg`${remoteName} has no Endpoint for ${localName} and depends on this keepalive.`,
       'Routers forget an idle connection after 30 s, some after 120 s:',
-      say`with ${String(interval)} s ${there} can lose ${here}.`,
+      msg`with ${String(interval)} s ${remoteName} can lose ${localName}.`,
       'Write 25.',
     ),
-    see: [{ at: back.peer.header, message: 'no Endpoint here' }],
-    about: [tunnelOfEnds(end, to)],
-    fixes: () => [{ title: 'Write 25', safe: true, edits: [replace(setting.valueSpan, '25')] }],
+    related: [{ span: reverse.section.header, message: 'no Endpoint here' }],
+    entities: [interfaceTunnelEntity(iface, remote)],
+    fixes: () => [{ title: 'Write 25', safe: true, edits: [replaceSpan(setting.valueSpan, '25')] }],
   }
 }
 
 /** Between two database nodes that can both call; where one side alone can, another rule says more. */
-function keepsSilent({ peer, end, to, endpoint, back }: MeshPeer): boolean {
-  if (!end.node || !to?.node || !endpoint || back?.peer.endpoint.kind === 'absent') return false
-  return peer.keepalive.kind === 'absent' || knownValue(peer.keepalive) === 0
+function lacksKeepalive({ section, iface, remote, endpoint, reverse }: MeshPeer): boolean {
+  if (!iface.node || !remote?.node || !endpoint || reverse?.section.endpoint.kind === 'absent') return false
+  return section.keepalive.kind === 'absent' || knownValue(section.keepalive) === 0
 }
 
-function withoutKeepalive(end: MeshEnd, silent: readonly MeshPeer[]): Report {
-  const [first, ...rest] = silent
+function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly MeshPeer[]): Violation {
+  const [first, ...rest] = silentPeers
   return {
-    at: first!.peer.header,
+    span: first!.section.header,
     effect: 'tidies',
-    message: sentences(
-      say`After a restart of ${nameOfEnd(end)} its tunnels may take 16 s to come up.`,
+    message: joinSentences(
+      msg`After a restart of ${formatInterfaceName(iface)} its tunnels may take 16 s to come up.`,
       'With PersistentKeepalive = 25 it calls the others at once.',
     ),
-    see: rest.slice(0, 20).map(({ peer }) => ({ at: peer.header, message: 'no keepalive here either' })),
-    about: [hostOf(end)],
+    related: rest.slice(0, 20).map(({ section }) => ({ span: section.header, message: 'no keepalive here either' })),
+    entities: [hostEntity(iface)],
     fixes: () => {
-      const edits = silent.map(peer => {
-        const setting = settingOf(peer)
-        return setting ? replace(setting.valueSpan, '25') : insertBelow(peer.endpoint!.span, 'PersistentKeepalive = 25')
+      const edits = silentPeers.map(peer => {
+        const setting = findKeepaliveSetting(peer)
+        return setting
+          ? replaceSpan(setting.valueSpan, '25')
+          : insertBelow(peer.endpoint!.span, 'PersistentKeepalive = 25')
       })
       return [{ title: 'Write PersistentKeepalive = 25', safe: false, edits }]
     },

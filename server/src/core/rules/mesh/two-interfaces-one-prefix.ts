@@ -1,23 +1,23 @@
 /** Two interfaces of one host that both want the same route. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds, type IpPrefix, prefixKey, showPrefix } from '../../ip/ip-network.ts'
-import type { MeshEnd, MeshHost } from '../../model/mesh/mesh.ts'
-import { isShared } from '../../model/mesh/mesh-ends.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpPrefix, getPrefixKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
+import type { MeshHost, MeshInterface } from '../../model/mesh/mesh.ts'
+import { isSharedNetwork } from '../../model/mesh/mesh-ends.ts'
 import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
-import { hostOf, prefixIn } from '../../model/thing.ts'
+import { hostEntity, prefixEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { type Report, rule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/two-interfaces-one-prefix',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard interfaces of one host with the same route',
-  why: sentences(
+  rationale: joinSentences(
     'wg-quick makes a route for every prefix in AllowedIPs that lies outside of Address.',
     'If another interface has that route already, `ip route add` answers "File exists"',
     'and wg-quick removes the interface again. At boot the order decides which of the two is missing.',
@@ -27,7 +27,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_route',
     'Measured in a network namespace: "RTNETLINK answers: File exists"',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
 [Interface]
@@ -55,7 +55,7 @@ AllowedIPs = 10.98.0.0/24, 10.20.1.0/24
 Endpoint = 192.0.2.4:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- dc1/db1/wg0.conf
 [Interface]
@@ -83,64 +83,65 @@ Endpoint = 192.0.2.4:51820
 PersistentKeepalive = 25
 `,
   *check(mesh) {
-    for (const host of mesh.hosts) if (host.node && host.ends.length > 1) yield* conflictsOf(host)
+    for (const host of mesh.hosts) if (host.node && host.interfaces.length > 1) yield* checkHost(host)
   },
 })
 
 interface Route {
-  readonly end: MeshEnd
+  readonly iface: MeshInterface
   readonly prefix: IpPrefix
-  readonly at: Span
+  readonly span: Span
   /** Made by `ip route add`, which fails where the route exists; that of an address is added in silence. */
-  readonly isAdded: boolean
+  readonly isExplicit: boolean
 }
 
-function* conflictsOf(host: MeshHost): Generator<Report> {
+function* checkHost(host: MeshHost): Generator<Violation> {
   const routes = new Map<string | number, Route>()
-  for (const end of host.ends)
-    for (const route of routesOf(end)) {
-      const key = prefixKey(route.prefix)
-      const there = routes.get(key)
-      if (!there) routes.set(key, route)
-      if (!there || there.end === end || areAlternatives(there.end, end)) continue
-      const isRefused = there.isAdded || route.isAdded
+  for (const iface of host.interfaces)
+    for (const route of listRoutes(iface)) {
+      const key = getPrefixKey(route.prefix)
+      const existing = routes.get(key)
+      if (!existing) routes.set(key, route)
+      if (!existing || existing.iface === iface || areAlternatives(existing.iface, iface)) continue
+      const failsToStart = existing.isExplicit || route.isExplicit
       // The one that is added is the odd one: it may come second.
-      const [odd, other] = route.isAdded || !there.isAdded ? [route, there] : [there, route]
-      const prefix = showPrefix(route.prefix)
+      const [offender, other] = route.isExplicit || !existing.isExplicit ? [route, existing] : [existing, route]
+      const prefix = formatIpPrefix(route.prefix)
       yield {
-        at: odd.at,
-        message: sentences(
-          say`${other.end.interfaceName} of ${host} has the route ${prefix}, too.`,
-          isRefused
+        span: offender.span,
+        message: joinSentences(
+          msg`${other.iface.interfaceName} of ${host} has the route ${prefix}, too.`,
+          failsToStart
             ? 'Whichever interface comes up second fails with "File exists", and wg-quick removes it.'
             : 'All packets for it go to one of the two interfaces.',
           'Give each interface networks of its own.',
         ),
-        see: [{ at: other.at, message: say`the same route for ${other.end.interfaceName}` }],
-        about: [prefixIn(odd.end.file, prefix)],
-        concerns: [hostOf(odd.end)],
+        related: [{ span: other.span, message: msg`the same route for ${other.iface.interfaceName}` }],
+        entities: [prefixEntity(offender.iface.file, prefix)],
+        relatedEntities: [hostEntity(offender.iface)],
       }
     }
 }
 
-function* routesOf(end: MeshEnd): Generator<Route> {
-  if (knownValue(end.file.interface.table) === 'off' || !routesAllowedIps(end)) return
-  const networks = end.addresses.filter(({ network, written }) => written && isShared(network))
-  for (const { network, span } of networks) yield { end, prefix: network, at: span, isAdded: false }
+function* listRoutes(iface: MeshInterface): Generator<Route> {
+  if (knownValue(iface.file.interface.table) === 'off' || !routesAllowedIps(iface)) return
+  const networks = iface.addresses.filter(({ network, entry }) => entry && isSharedNetwork(network))
+  for (const { network, span } of networks) yield { iface, prefix: network, span, isExplicit: false }
   const seen = new Set<string | number>()
-  for (const peer of end.peers)
-    for (const { prefix, written } of peer.prefixes) {
-      const key = prefixKey(prefix)
+  for (const peer of iface.peers)
+    for (const { prefix, entry } of peer.prefixes) {
+      const key = getPrefixKey(prefix)
       // A default route goes into a table of its own.
-      if (prefix.length === 0 || seen.has(key) || networks.some(({ network }) => holds(network, prefix))) continue
+      if (prefix.length === 0 || seen.has(key) || networks.some(({ network }) => prefixContains(network, prefix)))
+        continue
       seen.add(key)
-      yield { end, prefix, at: written.span, isAdded: true }
+      yield { iface, prefix, span: entry.span, isExplicit: true }
     }
 }
 
 /** Two files for one remote host or with one key are two ways to it, of which one is up at a time. */
-function areAlternatives(a: MeshEnd, b: MeshEnd): boolean {
+function areAlternatives(a: MeshInterface, b: MeshInterface): boolean {
   if (a.publicKey !== undefined && a.publicKey === b.publicKey) return true
-  const keys = new Set(a.peers.map(({ peer }) => knownValue(peer.publicKey)))
-  return b.peers.some(({ peer }) => peer.publicKey.kind !== 'known' || keys.has(peer.publicKey.value))
+  const peerKeys = new Set(a.peers.map(({ section }) => knownValue(section.publicKey)))
+  return b.peers.some(({ section }) => section.publicKey.kind !== 'known' || peerKeys.has(section.publicKey.value))
 }

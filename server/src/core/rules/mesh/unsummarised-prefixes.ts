@@ -1,23 +1,30 @@
 /** Many prefixes of one peer that are exactly one. */
 
-import { say, sentences } from '../../format/say.ts'
-import { holds, type IpPrefix, overlap, showPrefix, summarise, widthOf } from '../../ip/ip-network.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import {
+  aggregatePrefixes,
+  formatIpPrefix,
+  getAddressWidth,
+  type IpPrefix,
+  prefixContains,
+  prefixesOverlap,
+} from '../../ip/ip-network.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { prefixIn } from '../../model/thing.ts'
-import { deleteLines, replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { prefixEntity } from '../../model/thing.ts'
+import { deleteLines, replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
 /** From here on a list is worth a summary. */
-const many = 8
+const minPrefixCount = 8
 
-export default rule({
+export default defineRule({
   id: 'mesh/unsummarised-prefixes',
   scope: 'mesh',
   effects: ['tidies'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'list of WireGuard prefixes that one prefix says',
-  why: sentences(
+  rationale: joinSentences(
     'wg-quick makes a route for every prefix, and every file of the mesh repeats the list:',
     'one summary per datacenter is one route, and stays true when a node is added.',
   ),
@@ -26,7 +33,7 @@ export default rule({
     'digitalis.io: Meshing with Cassandra, summarised prefixes on gateways',
     'Measured with wireguard-tools 1.0.20210914: one ip route for each prefix',
   ],
-  bad: `
+  invalid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -42,7 +49,7 @@ AllowedIPs = 10.20.1.12/32, 10.30.0.0/24, 10.30.1.0/24, 10.30.2.0/24, 10.30.3.0/
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -58,27 +65,33 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   *check(mesh) {
-    for (const end of mesh.ends)
-      for (const peer of end.peers) {
-        if (peer.prefixes.length < many || peer.peer.allowedIpsUnknown || end.file.linesMayBeElsewhere) continue
-        const all = peer.prefixes.map(({ prefix }) => prefix)
+    for (const iface of mesh.interfaces)
+      for (const peer of iface.peers) {
+        if (peer.prefixes.length < minPrefixCount || peer.section.allowedIpsUnknown || iface.file.linesMayBeElsewhere)
+          continue
+        const allPrefixes = peer.prefixes.map(({ prefix }) => prefix)
         // What lies inside another prefix of the same peer is no part of a sum.
-        const prefixes = outermost(all)
-        for (const { summary, count } of counted(prefixes)) {
-          if (count < many || summary.length === widthOf(summary.family) || elsewhere(peer, summary)) continue
-          const settings = peer.peer.settings.filter(({ key }) => key === 'AllowedIPs')
+        const prefixes = removeNestedPrefixes(allPrefixes)
+        for (const { summary, count } of aggregateWithCounts(prefixes)) {
+          if (
+            count < minPrefixCount ||
+            summary.length === getAddressWidth(summary.family) ||
+            overlapsOtherPeer(peer, summary)
+          )
+            continue
+          const settings = peer.section.settings.filter(({ key }) => key === 'AllowedIPs')
           yield {
-            at: settings[0]!.valueSpan,
-            message: say`Together ${count} prefixes of this peer are ${showPrefix(summary)}. Write that one instead.`,
-            about: [prefixIn(end.file, showPrefix(summary))],
+            span: settings[0]!.valueSpan,
+            message: msg`Together ${count} prefixes of this peer are ${formatIpPrefix(summary)}. Write that one instead.`,
+            entities: [prefixEntity(iface.file, formatIpPrefix(summary))],
             fixes: () => {
-              const rest = prefixes.filter(prefix => !holds(summary, prefix)).map(showPrefix)
+              const rest = prefixes.filter(prefix => !prefixContains(summary, prefix)).map(formatIpPrefix)
               return [
                 {
-                  title: `Write ${showPrefix(summary)}`,
+                  title: `Write ${formatIpPrefix(summary)}`,
                   safe: false,
                   edits: [
-                    replace(settings[0]!.valueSpan, [...rest, showPrefix(summary)].join(', ')),
+                    replaceSpan(settings[0]!.valueSpan, [...rest, formatIpPrefix(summary)].join(', ')),
                     ...settings.slice(1).map(({ lineSpan }) => deleteLines(lineSpan)),
                   ],
                 },
@@ -91,33 +104,37 @@ PersistentKeepalive = 25
 })
 
 /** What contains others comes before them. */
-function inOrder(a: IpPrefix, b: IpPrefix): number {
+function comparePrefixes(a: IpPrefix, b: IpPrefix): number {
   if (a.family !== b.family) return a.family - b.family
   if (a.bits !== b.bits) return a.bits < b.bits ? -1 : 1
   return a.length - b.length
 }
 
 /** Those that lie inside no other, as they were written. */
-function outermost(prefixes: readonly IpPrefix[]): readonly IpPrefix[] {
-  const inside = new Set<IpPrefix>()
+function removeNestedPrefixes(prefixes: readonly IpPrefix[]): readonly IpPrefix[] {
+  const nested = new Set<IpPrefix>()
   let outer: IpPrefix | undefined
-  for (const prefix of [...prefixes].sort(inOrder))
-    if (!outer || !holds(outer, prefix)) outer = prefix
-    else if (prefix.length > outer.length) inside.add(prefix)
-  return prefixes.filter(prefix => !inside.has(prefix))
+  for (const prefix of [...prefixes].sort(comparePrefixes))
+    if (!outer || !prefixContains(outer, prefix)) outer = prefix
+    else if (prefix.length > outer.length) nested.add(prefix)
+  return prefixes.filter(prefix => !nested.has(prefix))
 }
 
 /** The sums of prefixes that do not contain each other, and how many each stands for. */
-function counted(prefixes: readonly IpPrefix[]): readonly { readonly summary: IpPrefix; readonly count: number }[] {
-  const sums = summarise(prefixes).map(summary => ({ summary, count: 0 }))
-  let at = 0
-  for (const prefix of [...prefixes].sort(inOrder)) {
-    while (at < sums.length && !holds(sums[at]!.summary, prefix)) at++
-    if (at < sums.length) sums[at]!.count++
+function aggregateWithCounts(
+  prefixes: readonly IpPrefix[],
+): readonly { readonly summary: IpPrefix; readonly count: number }[] {
+  const aggregates = aggregatePrefixes(prefixes).map(summary => ({ summary, count: 0 }))
+  let index = 0
+  for (const prefix of [...prefixes].sort(comparePrefixes)) {
+    while (index < aggregates.length && !prefixContains(aggregates[index]!.summary, prefix)) index++
+    if (index < aggregates.length) aggregates[index]!.count++
   }
-  return sums
+  return aggregates
 }
 
-function elsewhere(peer: MeshPeer, summary: IpPrefix): boolean {
-  return peer.end.peers.some(other => other !== peer && other.prefixes.some(({ prefix }) => overlap(prefix, summary)))
+function overlapsOtherPeer(peer: MeshPeer, summary: IpPrefix): boolean {
+  return peer.iface.peers.some(
+    other => other !== peer && other.prefixes.some(({ prefix }) => prefixesOverlap(prefix, summary)),
+  )
 }

@@ -1,22 +1,22 @@
 /** An endpoint's port on which the peer does not listen. */
 
-import { say, sentences } from '../../format/say.ts'
-import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { diallersOf, hostOfEndpoint, nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { tunnelOfEnds } from '../../model/thing.ts'
-import { replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { untilPeersMeet } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-facts.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { interfaceTunnelEntity } from '../../model/thing.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/wrong-endpoint-port',
   scope: 'mesh',
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard endpoint with a port that the peer does not listen on',
-  why: sentences(
+  rationale: joinSentences(
     'Packets to another port reach nobody. The tunnel works all the same once the peer has called from its side,',
     'so that the mistake shows after the next restart.',
     'A peer without ListenPort takes a new random port at every start.',
@@ -26,8 +26,8 @@ export default rule({
     'Measured with two nodes: a wrong port on one side heals when the right side calls',
     'wg(8): ListenPort, chosen randomly if not given',
   ],
-  yieldsTo: [...untilPeersMeet, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
-  bad: `
+  supersededBy: [...unmatchedPeerRules, { rule: 'mesh/endpoint-out-of-reach', sharing: 'tunnel' }],
+  invalid: `
 #- mesh: 4
 #- db1/wg0.conf
 [Interface]
@@ -55,7 +55,7 @@ AllowedIPs = 10.20.1.14/32
 Endpoint = 192.0.2.4:51820
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- mesh: 4
 #- db1/wg0.conf
@@ -108,48 +108,50 @@ Endpoint = 192.0.2.4:51820
 PersistentKeepalive = 25
 `,
   ],
-  good: '#- mesh: 4',
+  valid: '#- mesh: 4',
   *check(mesh) {
-    for (const end of mesh.ends)
-      for (const peer of end.peers) {
-        const port = peer.to && listenPortOf(peer.to)
+    for (const iface of mesh.interfaces)
+      for (const peer of iface.peers) {
+        const port = peer.remote && findListenPort(peer.remote)
         if (port === undefined || !peer.endpoint || peer.endpoint.portKind === 'any') continue
-        if (port !== peer.endpoint.port && isItsOwnAddress(mesh, peer)) yield wrongPort(peer, port)
+        if (port !== peer.endpoint.port && isDirectEndpoint(mesh, peer)) yield createViolation(peer, port)
       }
   },
 })
 
 /** 0 where every start takes a random one; undefined when it is not known. */
-function listenPortOf({ file }: MeshEnd): number | undefined {
+function findListenPort({ file }: MeshInterface): number | undefined {
   const { listenPort, hooks } = file.interface
   if (listenPort.kind === 'unknown' || file.linesMayBeElsewhere) return undefined
-  if (hooks.some(({ wholeCommand }) => /\blisten-port\b/.test(wholeCommand))) return undefined
+  if (hooks.some(({ fullCommand }) => /\blisten-port\b/.test(fullCommand))) return undefined
   return listenPort.kind === 'known' ? listenPort.value : 0
 }
 
-function wrongPort({ end, endpoint, to, back, by }: MeshPeer, port: number): Report {
-  const [here, there] = [nameOfEnd(end), nameOfEnd(to!)]
+function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPeer, port: number): Violation {
+  const [localName, remoteName] = [formatInterfaceName(iface), formatInterfaceName(remote!)]
   const { portText, portSpan } = endpoint!
-  const noWayBack = back?.peer.endpoint.kind === 'absent' && by === 'key'
+  const isRemotePassive = reverse?.section.endpoint.kind === 'absent' && matchedBy === 'key'
   return {
-    at: portSpan,
-    effect: noWayBack ? 'never-works' : 'breaks-later',
-    message: sentences(
+    span: portSpan,
+    effect: isRemotePassive ? 'never-works' : 'breaks-later',
+    message: joinSentences(
       port === 0
-        ? say`${here} dials port ${portText}, but ${there} listens on another port at every start.`
-        : say`${here} dials port ${portText}, but ${there} listens on ${String(port)}.`,
-      noWayBack ? say`${there} cannot call back: it has no Endpoint.` : say`The tunnel waits until ${there} calls.`,
-      port === 0 ? say`Write ListenPort = ${portText} on ${there}.` : say`Write ${String(port)}.`,
+        ? msg`${localName} dials port ${portText}, but ${remoteName} listens on another port at every start.`
+        : msg`${localName} dials port ${portText}, but ${remoteName} listens on ${String(port)}.`,
+      isRemotePassive
+        ? msg`${remoteName} cannot call back: it has no Endpoint.`
+        : msg`The tunnel waits until ${remoteName} calls.`,
+      port === 0 ? msg`Write ListenPort = ${portText} on ${remoteName}.` : msg`Write ${String(port)}.`,
     ),
-    see: [
+    related: [
       {
-        at: placeOf(to!.file.interface.listenPort) ?? to!.span,
-        message: port === 0 ? 'no fixed ListenPort' : say`${there} listens here`,
+        span: findFactSpan(remote!.file.interface.listenPort) ?? remote!.span,
+        message: port === 0 ? 'no fixed ListenPort' : msg`${remoteName} listens here`,
       },
     ],
-    about: [tunnelOfEnds(end, to!)],
+    entities: [interfaceTunnelEntity(iface, remote!)],
     fixes: () =>
-      port === 0 ? [] : [{ title: `Write port ${port}`, safe: false, edits: [replace(portSpan, String(port))] }],
+      port === 0 ? [] : [{ title: `Write port ${port}`, safe: false, edits: [replaceSpan(portSpan, String(port))] }],
   }
 }
 
@@ -157,9 +159,9 @@ function wrongPort({ end, endpoint, to, back, by }: MeshPeer, port: number): Rep
  * A file or hook of the host carries the address, foretell.yaml says so, or two other blocks dial it for the same key;
  * else a port may be forwarded.
  */
-function isItsOwnAddress(mesh: Mesh, peer: MeshPeer): boolean {
-  const host = hostOfEndpoint(peer)!
-  const diallers = diallersOf(mesh).get(peer.to!)?.get(host) ?? []
-  if (diallers.filter(other => other !== peer).length >= 2) return true
-  return diallers.length < 2 && peer.to!.underlayAddresses.has(host)
+function isDirectEndpoint(mesh: Mesh, peer: MeshPeer): boolean {
+  const host = findEndpointHost(peer)!
+  const peersUsingHost = indexPeersByEndpointHost(mesh).get(peer.remote!)?.get(host) ?? []
+  if (peersUsingHost.filter(other => other !== peer).length >= 2) return true
+  return peersUsingHost.length < 2 && peer.remote!.underlayAddresses.has(host)
 }

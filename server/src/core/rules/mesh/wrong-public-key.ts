@@ -1,19 +1,19 @@
 /** A block that was meant for one host and has another key. */
 
-import { say, sentences } from '../../format/say.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { hostOf, tunnelOfEnds } from '../../model/thing.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { hostEntity, interfaceTunnelEntity } from '../../model/thing.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mesh/wrong-public-key',
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard block with the wrong key',
-  why: sentences(
+  rationale: joinSentences(
     'A handshake is encrypted for the key in the block;',
     'the host at the other end cannot read it and drops it without a word.',
     'It happens when keys are renewed on one side,',
@@ -24,7 +24,7 @@ export default rule({
     'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" in the debug log alone',
     'Measured: a private key as PublicKey is accepted',
   ],
-  bad: `
+  invalid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -40,26 +40,32 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: '#- mesh: 2',
+  valid: '#- mesh: 2',
   *check(mesh) {
-    for (const { from, meant, why } of mesh.misdirected) {
-      const [here, there] = [nameOfEnd(from.end), nameOfEnd(meant)]
-      const at = from.peer.publicKeySpan ?? from.peer.header
+    for (const { peer, intended, reason } of mesh.misdirectedPeers) {
+      const [localName, remoteName] = [formatInterfaceName(peer.iface), formatInterfaceName(intended)]
+      const span = peer.section.publicKeySpan ?? peer.section.header
       yield {
-        at,
-        message: sentences(
-          why === 'private-key'
-            ? say`This block has the private key of ${there} in the place of the public one.`
-            : say`This block of ${here} is for ${there}, but has another key.`,
-          say`${there} ignores the handshakes. Write the public key of ${there}.`,
+        span,
+        message: joinSentences(
+          reason === 'private-key'
+            ? msg`This block has the private key of ${remoteName} in the place of the public one.`
+            : msg`This block of ${localName} is for ${remoteName}, but has another key.`,
+          msg`${remoteName} ignores the handshakes. Write the public key of ${remoteName}.`,
         ),
-        see: [{ at: meant.span, message: say`the file of ${there}` }],
-        about: [tunnelOfEnds(from.end, meant)],
-        concerns: [hostOf(meant)],
+        related: [{ span: intended.span, message: msg`the file of ${remoteName}` }],
+        entities: [interfaceTunnelEntity(peer.iface, intended)],
+        relatedEntities: [hostEntity(intended)],
         fixes: () =>
-          meant.publicKey === undefined
+          intended.publicKey === undefined
             ? []
-            : [{ title: `Write the public key of ${there}`, safe: true, edits: [replace(at, meant.publicKey)] }],
+            : [
+                {
+                  title: `Write the public key of ${remoteName}`,
+                  safe: true,
+                  edits: [replaceSpan(span, intended.publicKey)],
+                },
+              ],
       }
     }
   },

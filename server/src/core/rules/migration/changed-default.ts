@@ -1,21 +1,21 @@
 /** Defaults that change with an upgrade, where the file leaves them to the release. */
 
-import { isBefore, linesSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { nameInLine, newestName } from '../../catalog/settings-catalogue.ts'
+import { isBefore, listSeriesSince } from '../../catalog/release.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { findSettingNameInSeries, getLatestSettingName } from '../../catalog/settings-catalogue.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { sentences } from '../../format/say.ts'
+import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { judgementOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { defaultSetting, type SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import { getDefaultSetting, type SettingValue } from '../../validation/cassandra-yaml/setting/as-started.ts'
 import { appendLines } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
 /** Settings whose default an operator would notice, and what the new one does. */
-const watched: { readonly [setting: string]: string } = {
+const notableSettings: { readonly [setting: string]: string } = {
   internode_timeout:
     'Nodes then drop late requests by the clock of the sender: keep all clocks in sync, or write the old value.',
   compaction_throughput: 'Compactions may then use more of the disk.',
@@ -29,17 +29,18 @@ const watched: { readonly [setting: string]: string } = {
   streaming_keep_alive_period: '',
 }
 
-export default rule({
+export default defineRule({
   id: 'migration/changed-default',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'default that the planned release changes',
-  why: 'What the file does not say is decided by the release. After the upgrade the node behaves differently, and nothing in the file has changed.',
+  rationale:
+    'What the file does not say is decided by the release. After the upgrade the node behaves differently, and nothing in the file has changed.',
   remedy: 'Write the old value into the file before the upgrade, or let the new one come.',
   sources: ['Cassandra: Config of each release', 'Apache Cassandra NEWS'],
-  bad: `
+  invalid: `
 #- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "4.0"
@@ -59,69 +60,83 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(cluster) {
-    const target = cluster.declared.upgradeTo?.line
+    const target = cluster.config.upgradeTo?.series
     if (target === undefined) return
     for (const node of [...cluster.nodes, ...cluster.templates]) {
       const entries = node.yaml?.root?.entries ?? []
-      const first = entries.find(({ key }) => key.text === 'cluster_name') ?? entries[0]
-      if (!judgementOf(node) || !first || node.release.line === target || node.yaml?.keysMayBeElsewhere) continue
-      const written = new Set(entries.map(({ key }) => newestName(key.text)))
-      for (const setting of Object.keys(watched)) {
-        const change = written.has(setting) ? undefined : changeOf(setting, node.release.line, target)
-        if (change) yield report(node, first.key.span, setting, change)
+      const anchor = entries.find(({ key }) => key.text === 'cluster_name') ?? entries[0]
+      if (!validateNodeSettings(node) || !anchor || node.version.series === target || node.yaml?.keysMayBeElsewhere)
+        continue
+      const explicitSettings = new Set(entries.map(({ key }) => getLatestSettingName(key.text)))
+      for (const setting of Object.keys(notableSettings)) {
+        const change = explicitSettings.has(setting)
+          ? undefined
+          : findDefaultChange(setting, node.version.series, target)
+        if (change) yield createViolation(node, anchor.key.span, setting, change)
       }
     }
   },
 })
 
-interface Change {
-  readonly now: SettingValue
-  readonly then: SettingValue
+interface DefaultChange {
+  readonly oldValue: SettingValue
+  readonly newValue: SettingValue
   /** The first release that has another default. */
-  readonly since: ReleaseLine
+  readonly since: VersionSeries
 }
 
-function changeOf(setting: string, from: ReleaseLine, target: ReleaseLine): Change | undefined {
-  const now = knownValue(defaultSetting(from, setting))
-  const then = knownValue(defaultSetting(target, setting))
-  const differs = (other: SettingValue | undefined) => JSON.stringify(other) !== JSON.stringify(now)
-  if (now === undefined || then === undefined || !differs(then)) return undefined
-  const since = linesSince(from).find(line => differs(knownValue(defaultSetting(line, setting)))) ?? target
-  return { now, then, since }
+function findDefaultChange(setting: string, from: VersionSeries, target: VersionSeries): DefaultChange | undefined {
+  const oldValue = knownValue(getDefaultSetting(from, setting))
+  const newValue = knownValue(getDefaultSetting(target, setting))
+  const differs = (value: SettingValue | undefined) => JSON.stringify(value) !== JSON.stringify(oldValue)
+  if (oldValue === undefined || newValue === undefined || !differs(newValue)) return undefined
+  const since = listSeriesSince(from).find(series => differs(knownValue(getDefaultSetting(series, setting)))) ?? target
+  return { oldValue, newValue, since }
 }
 
-function report(node: Node, at: Span, setting: string, { now, then, since }: Change): Report {
-  const { line } = node.release
-  const own = nameInLine(line, setting) ?? setting
-  const written = writtenIn(line, own, now)
+function createViolation(
+  node: Node,
+  span: Span,
+  setting: string,
+  { oldValue, newValue, since }: DefaultChange,
+): Violation {
+  const { series } = node.version
+  const name = findSettingNameInSeries(series, setting) ?? setting
+  const yamlValue = toYamlValue(series, name, oldValue)
   return {
-    at,
-    message: sentences(
-      `\`${own}\` is not set, and its default is ${sayValue(setting, then)} since ${since},`,
-      `no longer ${sayValue(setting, now)}.`,
-      watched[setting],
+    span,
+    message: joinSentences(
+      `\`${name}\` is not set, and its default is ${formatValue(setting, newValue)} since ${since},`,
+      `no longer ${formatValue(setting, oldValue)}.`,
+      notableSettings[setting],
     ),
-    about: [settingOf(node, own)],
+    entities: [nodeSettingEntity(node, name)],
     fixes: () =>
-      written === undefined
+      yamlValue === undefined
         ? []
-        : [{ title: `Keep ${sayValue(setting, now)}`, safe: false, edits: [appendLines(at, `${own}: ${written}`)] }],
+        : [
+            {
+              title: `Keep ${formatValue(setting, oldValue)}`,
+              safe: false,
+              edits: [appendLines(span, `${name}: ${yamlValue}`)],
+            },
+          ],
   }
 }
 
-function sayValue(setting: string, value: SettingValue): string {
+function formatValue(setting: string, value: SettingValue): string {
   if (typeof value !== 'number') return String(value)
   if (setting === 'compaction_throughput') return `${value / 1048576} MiB/s`
   return /_(?:period|timeout)$/.test(setting) ? formatDuration(value) : String(value)
 }
 
 /** The value as this line writes it; undefined where its unit is not plain. */
-function writtenIn(line: ReleaseLine, own: string, value: SettingValue): string | undefined {
+function toYamlValue(series: VersionSeries, name: string, value: SettingValue): string | undefined {
   if (typeof value === 'boolean' || typeof value === 'string') return String(value)
   if (typeof value !== 'number') return undefined
-  if (/_mb_per_sec$/.test(own)) return String(value / 1048576)
-  if (own === 'compaction_throughput') return `${value / 1048576}MiB/s`
-  return isBefore(line, '4.1') ? String(value) : undefined
+  if (/_mb_per_sec$/.test(name)) return String(value / 1048576)
+  if (name === 'compaction_throughput') return `${value / 1048576}MiB/s`
+  return isBefore(series, '4.1') ? String(value) : undefined
 }

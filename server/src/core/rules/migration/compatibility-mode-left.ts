@@ -1,62 +1,63 @@
 /** Nodes of 5.0 that write for 4.x, which is gone. */
 
-import { memo } from '../../cache/memo.ts'
-import { isBetween, linesBetween } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
+import { memoize } from '../../cache/memo.ts'
+import { isBetween, listSeriesBetween } from '../../catalog/release.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { textSetting } from '../../model/node/setting.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-const setting = 'storage_compatibility_mode'
+const settingName = 'storage_compatibility_mode'
 
-const modeOf = memo((node: Node) => textSetting(node, setting))
+const getCompatibilityMode = memoize((node: Node) => getStringSetting(node, settingName))
 
-export default rule({
+export default defineRule({
   id: 'migration/compatibility-mode-left',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: linesBetween('5.0', '6.0'),
+  versions: listSeriesBetween('5.0', '6.0'),
   title: 'compatibility with 4.x after the upgrade',
-  why: 'With CASSANDRA_4, which is the default, 5.0 gives up what 4.x could not read: times to live end in 2038, and the format bti is refused.',
+  rationale:
+    'With CASSANDRA_4, which is the default, 5.0 gives up what 4.x could not read: times to live end in 2038, and the format bti is refused.',
   remedy: 'When no node will go back to 4.x, set UPGRADING on all nodes, and when all run with it, NONE.',
   sources: ['Cassandra: StorageCompatibilityMode (Deletion times will be limited to 2038)'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- cassandra: 5.0
 #- dc1/db1/cassandra.yaml (patch)
 storage_compatibility_mode: CASSANDRA_4
 #                           ^^^^^^^^^^^ info[migration/compatibility-mode-left]: 2038
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- cassandra: 5.0
 #- dc1/*/cassandra.yaml (patch)
 storage_compatibility_mode: NONE
 `,
   *check(cluster) {
-    const { nodes, declared } = cluster
-    if (nodes.length < 2 || !isComplete(cluster) || declared.upgradeTo) return
-    const places: Span[] = []
+    const { nodes, config } = cluster
+    if (nodes.length < 2 || !isClusterComplete(cluster) || config.upgradeTo) return
+    const spans: Span[] = []
     for (const node of nodes) {
-      const mode = modeOf(node)
-      const isNew = node.release.stated && isBetween(node.release.line, '5.0', '6.0')
-      if (!isNew || mode.kind !== 'known' || mode.value !== 'CASSANDRA_4') return
+      const mode = getCompatibilityMode(node)
+      const isVersion5 = node.version.stated && isBetween(node.version.series, '5.0', '6.0')
+      if (!isVersion5 || mode.kind !== 'known' || mode.value !== 'CASSANDRA_4') return
       // Where an image writes the file, nobody here can change it.
       if (!node.yaml || isRendered(node.yaml.file)) return
-      if (mode.span) places.push(mode.span)
+      if (mode.span) spans.push(mode.span)
     }
     yield {
-      at: places[0] ?? nodes[0]!.span,
-      message: sentences(
-        say`All ${nodes.length} nodes run 5.0 and still write for 4.x:`,
+      span: spans[0] ?? nodes[0]!.span,
+      message: joinSentences(
+        msg`All ${nodes.length} nodes run 5.0 and still write for 4.x:`,
         'times to live end in 2038, and the format bti is refused.',
         'When no node will go back, set UPGRADING on all nodes, and when all run with it, NONE.',
       ),
-      about: [cluster],
+      entities: [cluster],
     }
   },
 })

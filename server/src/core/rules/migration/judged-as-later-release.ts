@@ -1,18 +1,19 @@
 /** A release that is judged by the next line's facts: said once, so that nobody takes the verdicts for its own. */
-import { linesBefore } from '../../catalog/release.ts'
-import { rule } from '../rule.ts'
+import { listSeriesBefore } from '../../catalog/release.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/judged-as-later-release',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: linesBefore('4.0'),
+  versions: listSeriesBefore('4.0'),
   title: 'release that is judged as the next one',
-  why: 'The facts behind the rules were taken from 3.11 and later. 3.0 reads nearly the same configuration, but not all of it: a key that came with 3.11 is refused there.',
+  rationale:
+    'The facts behind the rules were taken from 3.11 and later. 3.0 reads nearly the same configuration, but not all of it: a key that came with 3.11 is refused there.',
   remedy: 'Read verdicts about single settings with that in mind, or move on to 3.11, which takes the data of 3.0.',
   sources: ['Cassandra: Config of 3.0 and 3.11', 'Apache Cassandra: NEWS.txt, 3.11'],
-  bad: `
+  invalid: `
 #- cassandra: 3.0
 #- cassandra.yaml
 cluster_name: prod
@@ -28,7 +29,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: `
+  valid: `
 #- cassandra: 3.11
 #- cassandra.yaml
 cluster_name: prod
@@ -44,12 +45,12 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   *check(cluster) {
-    const node = cluster.nodes.find(({ release }) => release.judgedAs30)
+    const node = cluster.nodes.find(({ version }) => version.isVersion30)
     if (!node) return
     yield {
-      at: node.span,
+      span: node.span,
       message: 'Cassandra 3.0 is judged as 3.11 here: settings that came with 3.11 pass, though 3.0 refuses them.',
-      about: [node],
+      entities: [node],
     }
   },
 })

@@ -1,24 +1,25 @@
 /** Nodes of one cluster that state different releases. */
 import { isBefore, isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { addTo } from '../../collections/groups.ts'
-import { say, sentences } from '../../format/say.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { textSetting } from '../../model/node/setting.ts'
+import { getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/mixed-versions',
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one cluster on different releases',
-  why: 'While releases are mixed, schema changes, repairs and new nodes wait: each may fail between nodes that speak different versions.',
+  rationale:
+    'While releases are mixed, schema changes, repairs and new nodes wait: each may fail between nodes that speak different versions.',
   remedy: 'Finish the upgrade. Until then leave 5.0 nodes in their compatibility mode.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: StorageCompatibilityMode'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- foretell.yaml
 cassandra: "4.1"
@@ -28,7 +29,7 @@ nodes:
 cluster_name: prod
 #^^^^^^^^^^^^^^^^^ info[migration/mixed-versions]: 5.0
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- foretell.yaml
@@ -41,37 +42,40 @@ cluster_name: prod
 storage_compatibility_mode: NONE
 `,
   ],
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const stated = cluster.nodes.filter(node => node.release.stated)
-    const byLine = new Map<ReleaseLine, Node[]>()
-    for (const node of stated) addTo(byLine, node.release.line, node)
-    if (byLine.size < 2) return
-    const lines = [...byLine.keys()].sort((a, b) => byLine.get(b)!.length - byLine.get(a)!.length)
-    const odd = lines.at(-1)!
-    const rest = lines.filter(line => line !== odd).flatMap(line => byLine.get(line)!)
-    const nodes = byLine.get(odd)!
-    const old = lines.some(line => isBefore(line, '5.0'))
-    const strict = stated.find(
-      node =>
-        isSince(node.release.line, '5.0') && knownValue(textSetting(node, 'storage_compatibility_mode')) === 'NONE',
+    const versionedNodes = cluster.nodes.filter(node => node.version.stated)
+    const nodesBySeries = new Map<VersionSeries, Node[]>()
+    for (const node of versionedNodes) addToGroup(nodesBySeries, node.version.series, node)
+    if (nodesBySeries.size < 2) return
+    const sortedSeries = [...nodesBySeries.keys()].sort(
+      (a, b) => nodesBySeries.get(b)!.length - nodesBySeries.get(a)!.length,
     )
-    const at = strict && old ? strict : nodes[0]!
+    const minority = sortedSeries.at(-1)!
+    const otherNodes = sortedSeries.filter(series => series !== minority).flatMap(series => nodesBySeries.get(series)!)
+    const nodes = nodesBySeries.get(minority)!
+    const hasPre50Nodes = sortedSeries.some(series => isBefore(series, '5.0'))
+    const incompatible = versionedNodes.find(
+      node =>
+        isSince(node.version.series, '5.0') &&
+        knownValue(getStringSetting(node, 'storage_compatibility_mode')) === 'NONE',
+    )
+    const reportedNode = incompatible && hasPre50Nodes ? incompatible : nodes[0]!
     yield {
-      at: at.span,
-      effect: strict && old ? 'breaks-later' : 'informs',
+      span: reportedNode.span,
+      effect: incompatible && hasPre50Nodes ? 'breaks-later' : 'informs',
       message:
-        strict && old
-          ? sentences(
-              `${strict.name} runs ${strict.release.line} with storage_compatibility_mode NONE beside older nodes,`,
+        incompatible && hasPre50Nodes
+          ? joinSentences(
+              `${incompatible.name} runs ${incompatible.version.series} with storage_compatibility_mode NONE beside older nodes,`,
               'which cannot read what it streams. Write CASSANDRA_4 until all nodes are upgraded.',
             )
-          : sentences(
-              say`${nodes} [runs|run] ${odd}, but ${rest} ${lines.filter(line => line !== odd).join(', ')}.`,
+          : joinSentences(
+              msg`${nodes} [runs|run] ${minority}, but ${otherNodes} ${sortedSeries.filter(series => series !== minority).join(', ')}.`,
               'Finish the upgrade before you change the schema, repair or add nodes.',
             ),
-      about: [cluster],
-      concerns: nodes.slice(0, 100),
+      entities: [cluster],
+      relatedEntities: nodes.slice(0, 100),
     }
   },
 })

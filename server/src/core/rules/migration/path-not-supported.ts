@@ -1,20 +1,21 @@
 /** Upgrades that skip a release which must lie between. */
 
-import { stopOnTheWay } from '../../catalog/upgrade-path.ts'
-import { sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
+import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
+import { joinSentences } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/path-not-supported',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'upgrade that skips a release which must lie between',
-  why: 'During an upgrade old and new nodes talk to each other. 5.0 and later speak only to 4.0 and later: the first upgraded node would find no cluster.',
+  rationale:
+    'During an upgrade old and new nodes talk to each other. 5.0 and later speak only to 4.0 and later: the first upgraded node would find no cluster.',
   remedy: 'Upgrade all nodes to the release between, then go on.',
   sources: ['Apache Cassandra NEWS: upgrading', 'Cassandra: MessagingService.accept_messaging'],
-  bad: `
+  invalid: `
 #- foretell.yaml
 cassandra: "3.11"
 upgradeTo: "5.0"
@@ -31,31 +32,34 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(cluster) {
-    const target = cluster.declared.upgradeTo
+    const target = cluster.config.upgradeTo
     if (!target) return
-    const nodes = cluster.nodes.filter(node => node.release.stated)
-    const node = nodes.find(one => stopOnTheWay(one.release.line, target.line) !== undefined)
+    const nodes = cluster.nodes.filter(node => node.version.stated)
+    const node = nodes.find(candidate => findIntermediateSeries(candidate.version.series, target.series) !== undefined)
     if (node) {
       yield {
-        at: node.span,
-        message: sentences(
-          `Nodes of ${node.release.line} and ${target.line} do not talk to each other.`,
-          `Upgrade all nodes to ${stopOnTheWay(node.release.line, target.line)} first.`,
+        span: node.span,
+        message: joinSentences(
+          `Nodes of ${node.version.series} and ${target.series} do not talk to each other.`,
+          `Upgrade all nodes to ${findIntermediateSeries(node.version.series, target.series)} first.`,
         ),
-        about: [cluster],
+        entities: [cluster],
       }
       return
     }
-    const old = nodes.find(
-      one => one.release.judgedAs30 && target.line !== one.release.line && (one.release.patch ?? 13) < 13,
+    const outdated = nodes.find(
+      candidate =>
+        candidate.version.isVersion30 &&
+        target.series !== candidate.version.series &&
+        (candidate.version.patch ?? 13) < 13,
     )
-    if (old)
+    if (outdated)
       yield {
-        at: old.span,
-        message: `3.0.${old.release.patch} cannot be upgraded to ${target.line}: go to the newest 3.0 or 3.11 first.`,
-        about: [cluster],
+        span: outdated.span,
+        message: `3.0.${outdated.version.patch} cannot be upgraded to ${target.series}: go to the newest 3.0 or 3.11 first.`,
+        entities: [cluster],
       }
   },
 })

@@ -1,31 +1,32 @@
 /** What the release that an upgrade is planned to will refuse, seen before the upgrade. */
 import { isBefore } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { findProperty, newestName, topClass } from '../../catalog/settings-catalogue.ts'
-import { sentences } from '../../format/say.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { findConfigProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalogue.ts'
+import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { setting } from '../../model/node/setting.ts'
-import { judgementIn, judgementOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { validateNodeSettings, validateSettingsForSeries } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { LoadRefusalKind } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import { defaultSetting } from '../../validation/cassandra-yaml/setting/as-started.ts'
-import type { StartRefusal } from '../../validation/cassandra-yaml/start/start-refusal.ts'
-import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
-import { type Report, rule } from '../rule.ts'
-import { conflictWords } from '../settings/conflict-words.ts'
-import { renameEdits } from '../settings/setting-words.ts'
-import { optionsRefusedBy, schemaRefusedBy } from './schema-of-target-table.ts'
+import type { LoadErrorKind } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { getDefaultSetting } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/start/start-refusal.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/start/start-words.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { describeStartupConflict } from '../settings/conflict-words.ts'
+import { buildLegacyRenameEdits } from '../settings/setting-words.ts'
+import { checkJavaOptionsForUpgrade, checkSchemaForUpgrade } from './schema-of-target-table.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/refused-after-upgrade',
   scope: 'cluster',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'setting, table or Java option that the planned release refuses',
-  why: 'An upgraded node starts with the old files and the old schema. What the new release refuses keeps the first node of the upgrade down.',
+  rationale:
+    'An upgraded node starts with the old files and the old schema. What the new release refuses keeps the first node of the upgrade down.',
   remedy: 'Change it before the upgrade where both releases take the new way, else with it.',
   sources: [
     'Cassandra: SchemaKeyspace.createTableParamsFromRow, CompactionParams.classFromName',
@@ -33,7 +34,7 @@ export default rule({
     'Cassandra: Config of each release',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: `
+  invalid: `
 #- foretell.yaml
 cassandra: "4.0"
 upgradeTo: "5.0"
@@ -55,7 +56,7 @@ enable_scripted_user_defined_functions: true
 enable_user_defined_functions_threads: true
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ hint[migration/refused-after-upgrade]: user_defined_functions_threads_enabled
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -76,73 +77,79 @@ CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANG
 --              ^^^^^^^^^^ warning[migration/refused-after-upgrade]: in Java alone
 `,
   ],
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(cluster) {
-    const target = cluster.declared.upgradeTo?.line
+    const target = cluster.config.upgradeTo?.series
     if (target === undefined) return
     for (const node of [...cluster.nodes, ...cluster.templates]) {
-      const now = judgementOf(node)
-      const then = judgementIn(node, target)
-      if (!now || !then || node.release.line === target) continue
-      const known = new Set([...now.loading, ...now.start].map(({ at }) => at.start))
-      const isNew = ({ at }: { readonly at: Span }) => !known.has(at.start)
-      for (const refusal of then.loading.filter(isNew))
+      const current = validateNodeSettings(node)
+      const upgraded = validateSettingsForSeries(node, target)
+      if (!current || !upgraded || node.version.series === target) continue
+      const existingOffsets = new Set([...current.loadErrors, ...current.startupErrors].map(({ span }) => span.start))
+      const isNew = ({ span }: { readonly span: Span }) => !existingOffsets.has(span.start)
+      for (const error of upgraded.loadErrors.filter(isNew))
         yield {
-          at: refusal.at,
-          message: sentences(
-            `Cassandra ${target} refuses \`${refusal.path}\`: ${reasons[refusal.kind] ?? 'the value is not of its type'}.`,
-            refusal.kind === 'unknown-key' && whenToRemove(node, refusal.path),
+          span: error.span,
+          message: joinSentences(
+            `Cassandra ${target} refuses \`${error.path}\`: ${loadErrorReasons[error.kind] ?? 'the value is not of its type'}.`,
+            error.kind === 'unknown-key' && describeRemovalTime(node, error.path),
           ),
-          about: [settingOf(node, refusal.path)],
+          entities: [nodeSettingEntity(node, error.path)],
         }
-      for (const refusal of then.start.filter(isNew))
+      for (const error of upgraded.startupErrors.filter(isNew))
         yield {
-          at: refusal.at,
-          message: `Cassandra ${target} refuses this: ${reasonOf(refusal)}`,
-          about: refusal.settings.map(name => settingOf(node, name)),
+          span: error.span,
+          message: `Cassandra ${target} refuses this: ${describeErrorReason(error)}`,
+          entities: error.settings.map(name => nodeSettingEntity(node, name)),
         }
-      yield* renamedKeys(node, target)
-      yield* optionsRefusedBy(target, node)
+      yield* checkRenamedSettings(node, target)
+      yield* checkJavaOptionsForUpgrade(target, node)
     }
     for (const keyspace of cluster.keyspaces)
-      if (isBefore(keyspace.release.line, target)) yield* schemaRefusedBy(target, keyspace)
+      if (isBefore(keyspace.version.series, target)) yield* checkSchemaForUpgrade(target, keyspace)
   },
 })
 
 /** A line that says what the release does without it can go first. */
-function whenToRemove(node: Node, name: string): string {
-  const { line } = node.release
-  const written = knownValue(setting(node, newestName(name)))
-  const isDefault = written !== undefined && written === knownValue(defaultSetting(line, newestName(name)))
-  return isDefault ? `Take the line out now: ${line} does the same without it.` : 'Take the line out with the upgrade.'
+function describeRemovalTime(node: Node, name: string): string {
+  const { series } = node.version
+  const value = knownValue(getSetting(node, getLatestSettingName(name)))
+  const isDefault = value !== undefined && value === knownValue(getDefaultSetting(series, getLatestSettingName(name)))
+  return isDefault
+    ? `Take the line out now: ${series} does the same without it.`
+    : 'Take the line out with the upgrade.'
 }
 
-const reasons: { readonly [K in LoadRefusalKind]?: string } = {
+const loadErrorReasons: { readonly [K in LoadErrorKind]?: string } = {
   'unknown-key': 'it has no such setting',
   'null-value': 'the value is missing',
   'wrong-unit': 'the value wants a unit',
   'old-and-new-name': 'old and new name stand together',
 }
 
-function reasonOf(refusal: StartRefusal): string {
-  if (refusal.kind === 'conflict') return conflictWords(refusal)
-  return `\`${refusal.settings[0]}\` ${refusal.wanted ? `must be ${wantedWords(refusal.wanted)}` : 'is not taken'}.`
+function describeErrorReason(error: StartupError): string {
+  if (error.kind === 'conflict') return describeStartupConflict(error)
+  return `\`${error.settings[0]}\` ${error.expected ? `must be ${describeExpectedSetting(error.expected)}` : 'is not taken'}.`
 }
 
 /** Names that the target has new ones for. */
-function* renamedKeys(node: Node, target: ReleaseLine): Iterable<Report> {
-  const { line } = node.release
+function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Violation> {
+  const { series } = node.version
   for (const entry of node.yaml?.root?.entries ?? []) {
-    const found = findProperty(target, topClass, entry.key.text)
-    const isRenamed = found?.renamed !== undefined && found.name !== entry.key.text
-    if (!isRenamed || findProperty(line, topClass, entry.key.text)?.renamed) continue
-    const edits = () => (findProperty(line, topClass, found.name) ? renameEdits(entry, found) : undefined) ?? []
+    const property = findConfigProperty(target, rootConfigClass, entry.key.text)
+    const isRenamed = property?.renamed !== undefined && property.name !== entry.key.text
+    if (!isRenamed || findConfigProperty(series, rootConfigClass, entry.key.text)?.renamed) continue
+    const createEdits = () =>
+      (findConfigProperty(series, rootConfigClass, property.name)
+        ? buildLegacyRenameEdits(entry, property)
+        : undefined) ?? []
     yield {
-      at: entry.key.span,
+      span: entry.key.span,
       effect: 'tidies',
-      message: `In ${target} this is \`${found.name}\`. The old name still works there, with a warning at every start.`,
-      about: [settingOf(node, entry.key.text)],
-      fixes: () => [{ title: `Write ${found.name}`, safe: false, edits: edits() }].filter(fix => fix.edits.length > 0),
+      message: `In ${target} this is \`${property.name}\`. The old name still works there, with a warning at every start.`,
+      entities: [nodeSettingEntity(node, entry.key.text)],
+      fixes: () =>
+        [{ title: `Write ${property.name}`, safe: false, edits: createEdits() }].filter(fix => fix.edits.length > 0),
     }
   }
 }

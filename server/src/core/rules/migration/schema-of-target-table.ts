@@ -1,107 +1,109 @@
 /** What the release that an upgrade is planned to refuses of schemas and of options of Java, and today's does not. */
-import type { Release } from '../../catalog/release.ts'
+import type { CassandraVersion } from '../../catalog/release.ts'
 import { isBefore, isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { say, sentences } from '../../format/say.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { refusalsOf } from '../../model/keyspace/keyspace-situation.ts'
-import { isReadByServer, jvmFacts } from '../../model/node/jvm-facts.ts'
+import { findKeyspaceErrors } from '../../model/keyspace/keyspace-situation.ts'
+import { getJvmFacts, isReadByServer } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { fileThing, settingIn, tableOf } from '../../model/thing.ts'
+import { fileEntity, settingEntity, tableEntity } from '../../model/thing.ts'
 import { baseName } from '../../source/source-file.ts'
-import { judgeTableStatement } from '../../validation/cql/table-statement.ts'
-import { optionName } from '../jvm/flag-words.ts'
-import { javaOfRelease } from '../jvm/java-of-release-table.ts'
-import { sayRefusal } from '../jvm/option-refusal-words.ts'
-import { refusedOptionsOf } from '../jvm/refused-options-table.ts'
-import { tableRefusalWords } from '../repair/table-refusal-words.ts'
-import { refusalMessage, reportedElsewhere } from '../replication/refusal-words.ts'
-import type { Report } from '../rule.ts'
+import { validateTableStatement } from '../../validation/cql/table-statement.ts'
+import { getJavaOptionName } from '../jvm/flag-words.ts'
+import { findJavaSupport } from '../jvm/java-of-release-table.ts'
+import { describeJavaOptionError } from '../jvm/option-refusal-words.ts'
+import { findRejectedJavaOptions } from '../jvm/refused-options-table.ts'
+import { describeTableError } from '../repair/table-refusal-words.ts'
+import { describeKeyspaceError, errorKindsReportedElsewhere } from '../replication/refusal-words.ts'
+import type { Violation } from '../rule.ts'
 
-const statedAs = (line: ReleaseLine): Release => ({ stated: true, line, candidates: [line] })
+const toExplicitVersion = (series: VersionSeries): CassandraVersion => ({ stated: true, series, candidates: [series] })
 
-export function* schemaRefusedBy(target: ReleaseLine, keyspace: Keyspace): Iterable<Report> {
-  yield* tablesRefusedBy(target, keyspace)
-  const later: Keyspace = { ...keyspace, release: statedAs(target) }
+export function* checkSchemaForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<Violation> {
+  yield* checkTablesForUpgrade(target, keyspace)
+  const upgraded: Keyspace = { ...keyspace, version: toExplicitVersion(target) }
   for (const run of keyspace.statements) {
-    const known = new Set(refusalsOf(keyspace, run).map(({ at }) => at.start))
-    for (const refusal of refusalsOf(later, run))
-      if (!known.has(refusal.at.start) && !reportedElsewhere.has(refusal.kind))
-        yield { at: refusal.at, message: refusalMessage(refusal, later, run.statement), about: [keyspace] }
+    const existingOffsets = new Set(findKeyspaceErrors(keyspace, run).map(({ span }) => span.start))
+    for (const error of findKeyspaceErrors(upgraded, run))
+      if (!existingOffsets.has(error.span.start) && !errorKindsReportedElsewhere.has(error.kind))
+        yield { span: error.span, message: describeKeyspaceError(error, upgraded, run.statement), entities: [keyspace] }
   }
-  if (isBefore(keyspace.release.line, '5.0') && isSince(target, '5.0')) yield* functionsWithoutLanguage(keyspace)
+  if (isBefore(keyspace.version.series, '5.0') && isSince(target, '5.0')) yield* checkFunctionLanguages(keyspace)
 }
 
-function* tablesRefusedBy(target: ReleaseLine, keyspace: Keyspace): Iterable<Report> {
-  const now = keyspace.release.line
+function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<Violation> {
+  const current = keyspace.version.series
   for (const table of keyspace.tables)
     for (const statement of table.statements) {
-      const known = new Set(judgeTableStatement(statement, now).map(({ at }) => at.start))
-      for (const refusal of judgeTableStatement(statement, target)) {
-        if (known.has(refusal.at.start)) continue
-        const isClass = refusal.option === 'compaction' && refusal.key === undefined
+      const existingOffsets = new Set(validateTableStatement(statement, current).map(({ span }) => span.start))
+      for (const error of validateTableStatement(statement, target)) {
+        if (existingOffsets.has(error.span.start)) continue
+        const isCompactionClass = error.option === 'compaction' && error.key === undefined
         yield {
-          at: refusal.at,
-          message: sentences(
-            tableRefusalWords(refusal, `Cassandra ${target}`, statement, target),
-            isClass
-              ? `A node with such a table does not start after the upgrade: alter the table while all nodes run ${now}.`
+          span: error.span,
+          message: joinSentences(
+            describeTableError(error, `Cassandra ${target}`, statement, target),
+            isCompactionClass
+              ? `A node with such a table does not start after the upgrade: alter the table while all nodes run ${current}.`
               : 'Change the statement before it runs there; a table that exists is no obstacle.',
           ),
-          about: [tableOf(keyspace, table)],
-          concerns: [keyspace],
+          entities: [tableEntity(keyspace, table)],
+          relatedEntities: [keyspace],
         }
       }
     }
 }
 
-function* functionsWithoutLanguage(keyspace: Keyspace): Iterable<Report> {
-  for (const { at, language } of keyspace.features)
+function* checkFunctionLanguages(keyspace: Keyspace): Iterable<Violation> {
+  for (const { span, language } of keyspace.features)
     if (language !== undefined && language !== 'java')
       yield {
-        at,
-        message: sentences(
+        span,
+        message: joinSentences(
           `From 5.0 on functions are written in Java alone, and calls of this one in ${language} fail.`,
           'Replace it before the upgrade.',
         ),
-        about: [keyspace],
+        entities: [keyspace],
       }
 }
 
 /** The node as it starts with the same files and the new release; with another Java where today's is too old for it. */
-function upgraded(node: Node, target: ReleaseLine): Node {
-  const { java, ...declared } = node.declared
-  const keepsJava = java !== undefined && javaOfRelease(target)?.takes(java) !== false
-  return { ...node, release: statedAs(target), declared: keepsJava ? node.declared : declared }
+function toUpgradedNode(node: Node, target: VersionSeries): Node {
+  const { java, ...configWithoutJava } = node.config
+  const keepsJava = java !== undefined && findJavaSupport(target)?.accepts(java) !== false
+  return { ...node, version: toExplicitVersion(target), config: keepsJava ? node.config : configWithoutJava }
 }
 
-export function* optionsRefusedBy(target: ReleaseLine, node: Node): Iterable<Report> {
-  const then = upgraded(node, target)
+export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): Iterable<Violation> {
+  const upgraded = toUpgradedNode(node, target)
   for (const file of node.jvmOptions) {
-    const first = file.lines.find(({ taken }) => taken)
-    if (!first || !isReadByServer(file, node) || isReadByServer(file, then)) continue
+    const firstLine = file.lines.find(({ passedToJvm }) => passedToJvm)
+    if (!firstLine || !isReadByServer(file, node) || isReadByServer(file, upgraded)) continue
     const name = baseName(file.file.path)
     yield {
-      at: first.span,
-      message: sentences(
-        say`Cassandra ${target} does not read ${name}:`,
+      span: firstLine.span,
+      message: joinSentences(
+        msg`Cassandra ${target} does not read ${name}:`,
         'the node would start with the heap and the collector of its shipped files.',
         'Move the lines to jvm-server.options with the upgrade.',
       ),
-      about: [fileThing(file.file)],
-      concerns: [node],
+      entities: [fileEntity(file.file)],
+      relatedEntities: [node],
     }
   }
-  const known = new Set([...refusedOptionsOf(node, jvmFacts(node).flags)].map(({ flag }) => flag.span.start))
-  for (const { flag, refusal, java } of refusedOptionsOf(then, jvmFacts(then).flags))
-    if (!known.has(flag.span.start))
+  const existingOffsets = new Set(
+    [...findRejectedJavaOptions(node, getJvmFacts(node).flags)].map(({ flag }) => flag.span.start),
+  )
+  for (const { flag, error, java } of findRejectedJavaOptions(upgraded, getJvmFacts(upgraded).flags))
+    if (!existingOffsets.has(flag.span.start))
       yield {
-        at: flag.span,
-        message: sentences(
-          `Cassandra ${target} needs ${javaOfRelease(target)?.words ?? java}, which does not start with this:`,
-          sayRefusal(refusal, java),
+        span: flag.span,
+        message: joinSentences(
+          `Cassandra ${target} needs ${findJavaSupport(target)?.description ?? java}, which does not start with this:`,
+          describeJavaOptionError(error, java),
         ),
-        about: [settingIn(node, optionName(flag.span))],
-        concerns: [node],
+        entities: [settingEntity(node, getJavaOptionName(flag.span))],
+        relatedEntities: [node],
       }
 }

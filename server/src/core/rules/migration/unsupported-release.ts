@@ -1,24 +1,25 @@
 /** A release that gets no more fixes. */
 import { endOfSupport } from '../../catalog/release-support.ts'
-import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
+import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { joinSentences } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/unsupported-release',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  releases: releaseLines.filter(line => endOfSupport[line] !== undefined),
+  versions: allVersionSeries.filter(series => endOfSupport[series] !== undefined),
   appliesTo: 'production',
   title: 'release without support',
-  why: 'The project mends three release lines at a time. Mistakes and holes that are found later may stay in the older ones for ever.',
+  rationale:
+    'The project mends three release lines at a time. Mistakes and holes that are found later may stay in the older ones for ever.',
   remedy: 'Plan the upgrade: with upgradeTo in foretell.yaml the files are judged for the new release, too.',
   sources: [
     'Foretell: catalog/release-support.ts, the dates',
     'Apache Cassandra: End-of-Life Announcement for 3.0.x and 3.11.x',
   ],
-  bad: `
+  invalid: `
 #- cassandra: 3.11
 #- cassandra.yaml
 cluster_name: prod
@@ -33,23 +34,23 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- cassandra: 5.0
 `,
   *check(cluster) {
-    const node = cluster.nodes.find(({ release }) => release.stated && endOfSupport[release.line] !== undefined)
-    if (!node || cluster.declared.upgradeTo) return
-    const end = endOfSupport[node.release.line]!
-    const line = node.release.judgedAs30 ? '3.0' : node.release.line
+    const node = cluster.nodes.find(({ version }) => version.stated && endOfSupport[version.series] !== undefined)
+    if (!node || cluster.config.upgradeTo) return
+    const endOfLife = endOfSupport[node.version.series]!
+    const versionName = node.version.isVersion30 ? '3.0' : node.version.series
     yield {
-      at: node.span,
-      message: sentences(
-        `The project ended its support of Cassandra ${line} when ${end.with} came out, on ${end.date}.`,
+      span: node.span,
+      message: joinSentences(
+        `The project ended its support of Cassandra ${versionName} when ${endOfLife.endedBy} came out, on ${endOfLife.date}.`,
         'Count on no more fixes, not even for security.',
-        `To see what stands in the way of ${end.next}, write \`upgradeTo: "${end.next}"\` into foretell.yaml.`,
+        `To see what stands in the way of ${endOfLife.upgradeTarget}, write \`upgradeTo: "${endOfLife.upgradeTarget}"\` into foretell.yaml.`,
       ),
-      about: [cluster],
+      entities: [cluster],
     }
   },
 })

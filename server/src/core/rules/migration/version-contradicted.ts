@@ -1,24 +1,25 @@
 /** A file that is plainly for another release than the one that is stated. */
 
-import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { acceptsKey } from '../../catalog/settings-catalogue.ts'
-import { say, sentences } from '../../format/say.ts'
-import { judgementOf } from '../../model/node/settings-verdict.ts'
-import { fileThing, settingOf } from '../../model/thing.ts'
-import { refusalsOfLoading } from '../../validation/cassandra-yaml/load/load-settings.ts'
-import { rule } from '../rule.ts'
+import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { acceptsSetting } from '../../catalog/settings-catalogue.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
+import { findLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'migration/version-contradicted',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'keys of another release than the stated one',
-  why: 'Several keys are refused by the stated release and all taken by one other: the statement is wrong, or the file belongs to another node.',
+  rationale:
+    'Several keys are refused by the stated release and all taken by one other: the statement is wrong, or the file belongs to another node.',
   remedy: 'State the release that runs, in foretell.yaml or with --cassandra.',
   sources: ['Cassandra: Config of each release'],
-  bad: `
+  invalid: `
 #- cassandra: 3.11
 #- cassandra.yaml
 cluster_name: prod
@@ -38,25 +39,27 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const { release, yaml } = node
-    if (!release.stated || !yaml?.root || !judgementOf(node)) return
-    if (refusalsOfLoading(yaml, release.line).length === 0) return
+    const { version, yaml } = node
+    if (!version.stated || !yaml?.root || !validateNodeSettings(node)) return
+    if (findLoadErrors(yaml, version.series).length === 0) return
     const keys = yaml.root.entries.filter(entry => !entry.key.placeholder).map(entry => entry.key.text)
-    const refused = keys.filter(key => !acceptsKey(release.line, key))
-    if (refused.length < 3) return
-    const others = releaseLines.filter(line => line !== release.line && keys.every(key => acceptsKey(line, key)))
-    if (others.length === 0) return
-    const first = yaml.root.entries.find(entry => entry.key.text === 'cluster_name') ?? yaml.root.entries[0]!
+    const rejected = keys.filter(key => !acceptsSetting(version.series, key))
+    if (rejected.length < 3) return
+    const matchingSeries = allVersionSeries.filter(
+      series => series !== version.series && keys.every(key => acceptsSetting(series, key)),
+    )
+    if (matchingSeries.length === 0) return
+    const anchor = yaml.root.entries.find(entry => entry.key.text === 'cluster_name') ?? yaml.root.entries[0]!
     yield {
-      at: first.key.span,
-      message: sentences(
-        say`Cassandra ${release.line} refuses ${refused.length} keys of this file (${refused}),`,
-        `and ${others.join(' or ')} takes them all. State the release that runs.`,
+      span: anchor.key.span,
+      message: joinSentences(
+        msg`Cassandra ${version.series} refuses ${rejected.length} keys of this file (${rejected}),`,
+        `and ${matchingSeries.join(' or ')} takes them all. State the release that runs.`,
       ),
-      about: [fileThing(yaml.file)],
-      concerns: refused.map(name => settingOf(node, name)),
+      entities: [fileEntity(yaml.file)],
+      relatedEntities: rejected.map(name => nodeSettingEntity(node, name)),
     }
   },
 })

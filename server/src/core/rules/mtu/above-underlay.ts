@@ -1,25 +1,25 @@
 /** A tunnel MTU whose packets do not fit the network below. */
-import { outerLength } from '../../analysis/network/tunnel-mtu.ts'
-import { say, sentences } from '../../format/say.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
-import { hostOf, settingIn } from '../../model/thing.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { findExplicitMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import { hostEntity, settingEntity } from '../../model/thing.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mtu/above-underlay',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard MTU above what the network carries',
-  why: sentences(
+  rationale: joinSentences(
     'WireGuard adds 60 bytes to a packet (80 over IPv6). Where that does not fit, packets are fragmented or lost.',
     'Gossip is small and passes, so every node looks up,',
     'while big reads, repair and streaming hang until their sockets time out.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Find the MTU of the path, for example with `tracepath`, and set MTU to 60 less (80 with IPv6 endpoints).',
     'The internet carries at most 1500 bytes; PPPoE, DS-Lite, VXLAN and cloud networks carry less.',
   ),
@@ -28,7 +28,7 @@ export default rule({
     'Measured: 38 of 38 underlays; small messages pass, 64 KiB frames and streams stall',
     'Cassandra: OutboundConnections, urgent, small and large messages',
   ],
-  bad: `
+  invalid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -47,42 +47,42 @@ PersistentKeepalive = 25
 network:
   underlayMtu: 1500
 `,
-  good: `
+  valid: `
 #- mesh: 2
 #- foretell.yaml
 network:
   underlayMtu: 1500
 `,
   *check(mesh) {
-    for (const end of mesh.ends) {
-      const mtu = writtenMtu(end)
-      const budget = tightestBudget(mesh, end)
-      if (mtu === undefined || !budget || mtu <= budget.largest) continue
-      const setting = end.file.interface.settings.findLast(({ key }) => key === 'MTU')!
-      const { underlay, largest, outer } = budget
-      const isDeclared = budget.declared
-      const length = String(outerLength(mtu, mtu, outer))
+    for (const iface of mesh.interfaces) {
+      const mtu = findExplicitMtu(iface)
+      const budget = findTightestMtuBudget(mesh, iface)
+      if (mtu === undefined || !budget || mtu <= budget.maxMtu) continue
+      const setting = iface.file.interface.settings.findLast(({ key }) => key === 'MTU')!
+      const { underlayMtu, maxMtu, outerFamily } = budget
+      const isConfigured = budget.isConfigured
+      const packetLength = String(computeOuterPacketLength(mtu, mtu, outerFamily))
       yield {
-        at: setting.valueSpan,
-        message: sentences(
-          say`Outside the tunnel full packets of ${nameOfEnd(end)} are ${length} bytes long.`,
-          isDeclared
-            ? say`The network carries ${String(underlay)}:`
-            : say`The internet carries ${String(underlay)} at most:`,
+        span: setting.valueSpan,
+        message: joinSentences(
+          msg`Outside the tunnel full packets of ${formatInterfaceName(iface)} are ${packetLength} bytes long.`,
+          isConfigured
+            ? msg`The network carries ${String(underlayMtu)}:`
+            : msg`The internet carries ${String(underlayMtu)} at most:`,
           'the nodes seem to be up, but big reads, repair and streaming hang.',
-          isDeclared
-            ? say`Set MTU = ${String(largest)}.`
-            : say`Find the MTU of the path, and set MTU to ${String(underlay - largest)} less.`,
+          isConfigured
+            ? msg`Set MTU = ${String(maxMtu)}.`
+            : msg`Find the MTU of the path, and set MTU to ${String(underlayMtu - maxMtu)} less.`,
         ),
-        see:
-          isDeclared && mesh.declared.underlayMtu
-            ? [{ at: mesh.declared.underlayMtu.span, message: 'the network as declared' }]
+        related:
+          isConfigured && mesh.config.underlayMtu
+            ? [{ span: mesh.config.underlayMtu.span, message: 'the network as declared' }]
             : [],
-        about: [settingIn(end.file, 'MTU')],
-        concerns: [hostOf(end)],
+        entities: [settingEntity(iface.file, 'MTU')],
+        relatedEntities: [hostEntity(iface)],
         fixes: () =>
-          isDeclared
-            ? [{ title: `Set MTU = ${largest}`, safe: false, edits: [replace(setting.valueSpan, String(largest))] }]
+          isConfigured
+            ? [{ title: `Set MTU = ${maxMtu}`, safe: false, edits: [replaceSpan(setting.valueSpan, String(maxMtu))] }]
             : [],
       }
     }

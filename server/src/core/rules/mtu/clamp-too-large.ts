@@ -1,22 +1,22 @@
 /** A TCP clamp that forgets the padding. */
-import { safeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
-import { say, sentences } from '../../format/say.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { type MtuBudget, tightestBudget, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
-import { hostOf, settingIn } from '../../model/thing.ts'
-import { spanOf } from '../../source/span.ts'
-import { replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+import { computeSafeSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { findExplicitMtu, findTightestMtuBudget, type MtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import { hostEntity, settingEntity } from '../../model/thing.ts'
+import { createSpan } from '../../source/span.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mtu/clamp-too-large',
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'TCP segment clamp that leaves no room for padding',
-  why: sentences(
+  rationale: joinSentences(
     'Where the tunnel’s MTU is too large for the path, a clamp of the segment size can help.',
     'But WireGuard pads packets to 16 bytes: without room for that, full segments still do not fit.',
   ),
@@ -25,7 +25,7 @@ export default rule({
     'wireguard-go: device/send.go, calculatePaddingSize',
     'Measured: 90 of 90 packet lengths; a clamp of 1280 on a path of 1400 bytes works',
   ],
-  bad: `
+  invalid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -45,7 +45,7 @@ PersistentKeepalive = 25
 network:
   underlayMtu: 1500
 `,
-  good: `
+  valid: `
 #- mesh: 2
 #- db1/wg0.conf
 [Interface]
@@ -65,44 +65,47 @@ network:
   underlayMtu: 1500
 `,
   *check(mesh) {
-    for (const end of mesh.ends) {
-      const mtu = writtenMtu(end)
-      const budget = tightestBudget(mesh, end)
-      if (mtu !== undefined && budget && mtu > budget.largest) yield* clampsOf(end, budget)
+    for (const iface of mesh.interfaces) {
+      const mtu = findExplicitMtu(iface)
+      const budget = findTightestMtuBudget(mesh, iface)
+      if (mtu !== undefined && budget && mtu > budget.maxMtu) yield* checkClamps(iface, budget)
     }
   },
 })
 
 /** What `iptables` and `ip6tables` clamp to, and where the number stands. */
-function* segmentSizesIn(commands: string) {
+function* findMssClamps(commands: string) {
   for (const { 0: command, index } of commands.matchAll(/[^;&|]+/g)) {
     const program = /\bip6?tables\b/.exec(command)?.[0]
     if (program === undefined) continue
-    for (const { 0: option, 1: size = '', index: inside } of command.matchAll(/--set-mss[ =](\d{1,5})/g))
-      yield { program, size, at: index + inside + option.length - size.length }
+    for (const { 0: option, 1: size = '', index: optionIndex } of command.matchAll(/--set-mss[ =](\d{1,5})/g))
+      yield { program, size, offset: index + optionIndex + option.length - size.length }
   }
 }
 
-function* clampsOf(end: MeshEnd, { underlay, outer, largest, declared: isDeclared }: MtuBudget): Generator<Report> {
-  for (const { command, setting } of end.file.interface.hooks)
-    for (const { program, size, at: offset } of segmentSizesIn(command)) {
-      const most = safeSegmentSize(underlay, outer, program === 'ip6tables' ? 6 : 4)
-      if (Number(size) <= most) continue
+function* checkClamps(
+  iface: MeshInterface,
+  { underlayMtu, outerFamily, maxMtu, isConfigured }: MtuBudget,
+): Generator<Violation> {
+  for (const { command, setting } of iface.file.interface.hooks)
+    for (const { program, size, offset } of findMssClamps(command)) {
+      const maxMss = computeSafeSegmentSize(underlayMtu, outerFamily, program === 'ip6tables' ? 6 : 4)
+      if (Number(size) <= maxMss) continue
       const start = setting.valueSpan.start + offset
-      const at = spanOf(setting.valueSpan.file, start, start + size.length)
+      const span = createSpan(setting.valueSpan.file, start, start + size.length)
       yield {
-        at,
-        message: sentences(
-          say`Segments of ${size} bytes make packets of ${nameOfEnd(end)} larger than ${String(underlay)} bytes,`,
+        span,
+        message: joinSentences(
+          msg`Segments of ${size} bytes make packets of ${formatInterfaceName(iface)} larger than ${String(underlayMtu)} bytes,`,
           'since WireGuard fills them up to 16.',
-          isDeclared
-            ? say`Clamp to ${String(most)}, or set MTU = ${String(largest)}.`
+          isConfigured
+            ? msg`Clamp to ${String(maxMss)}, or set MTU = ${String(maxMtu)}.`
             : 'Set the MTU by the path instead.',
         ),
-        about: [settingIn(end.file, 'MTU')],
-        concerns: [hostOf(end)],
+        entities: [settingEntity(iface.file, 'MTU')],
+        relatedEntities: [hostEntity(iface)],
         fixes: () =>
-          isDeclared ? [{ title: `Clamp to ${most}`, safe: true, edits: [replace(at, String(most))] }] : [],
+          isConfigured ? [{ title: `Clamp to ${maxMss}`, safe: true, edits: [replaceSpan(span, String(maxMss))] }] : [],
       }
     }
 }

@@ -1,22 +1,22 @@
 /** Two ends of a tunnel with different MTUs. */
-import { pathForUnequalMtus } from '../../analysis/network/tunnel-mtu.ts'
-import { addTo } from '../../collections/groups.ts'
-import { say, sentences } from '../../format/say.ts'
-import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { nameOfEnd, outerFamilyOf } from '../../model/mesh/mesh-facts.ts'
-import { declaredUnderlay, writtenMtu } from '../../model/mesh/mesh-mtu.ts'
-import { hostOf, settingIn, tunnelOfEnds } from '../../model/thing.ts'
-import { replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+import { computePathMtuForUnequalEnds } from '../../analysis/network/tunnel-mtu.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName, getOuterFamily } from '../../model/mesh/mesh-facts.ts'
+import { findConfiguredUnderlayMtu, findExplicitMtu } from '../../model/mesh/mesh-mtu.ts'
+import { hostEntity, interfaceTunnelEntity, settingEntity } from '../../model/thing.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mtu/differs',
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard ends with different MTUs',
-  why: sentences(
+  rationale: joinSentences(
     'TCP agrees on the smaller of two MTUs, but WireGuard fills every packet up to 16 bytes within the sender’s MTU.',
     'On a narrow path the packets of the side with the larger MTU are then a little too long, and get lost.',
   ),
@@ -25,11 +25,11 @@ export default rule({
     'wireguard-go: device/send.go, calculatePaddingSize',
     'Measured: 1420 against 1340 on a path of 1400 bytes, one direction stalls; 1420 against 1380 on 1500 is harmless',
   ],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'mtu/above-underlay', sharing: 'node' },
     { rule: 'mtu/above-underlay', sharing: 'setting' },
   ],
-  bad: `
+  invalid: `
 #- mesh: 3
 #- db2/wg0.conf
 [Interface]
@@ -51,14 +51,14 @@ AllowedIPs = 10.20.1.13/32
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
-  good: '#- mesh: 3',
+  valid: '#- mesh: 3',
   *check(mesh) {
-    const told = new Set<MeshPeer>()
-    for (const [end, peers] of unequalPeers(mesh)) {
-      const fresh = peers.filter(peer => !told.has(peer) && !(peer.back && told.has(peer.back)))
-      if (fresh.length === 0) continue
-      for (const peer of fresh) told.add(peer)
-      yield unequal(end, fresh)
+    const reported = new Set<MeshPeer>()
+    for (const [iface, peers] of groupMismatchedPeers(mesh)) {
+      const unreported = peers.filter(peer => !reported.has(peer) && !(peer.reverse && reported.has(peer.reverse)))
+      if (unreported.length === 0) continue
+      for (const peer of unreported) reported.add(peer)
+      yield createViolation(iface, unreported)
     }
   },
 })
@@ -66,40 +66,45 @@ PersistentKeepalive = 25
 /**
  * By end, those of its tunnels whose ends differ and whose path is not declared; whoever differs from most is first.
  */
-function unequalPeers(mesh: Mesh): readonly (readonly [MeshEnd, readonly MeshPeer[]])[] {
-  const found = new Map<MeshEnd, MeshPeer[]>()
-  const note = (peer: MeshPeer) => addTo(found, peer.end, peer)
+function groupMismatchedPeers(mesh: Mesh): readonly (readonly [MeshInterface, readonly MeshPeer[]])[] {
+  const peersByInterface = new Map<MeshInterface, MeshPeer[]>()
+  const addPeer = (peer: MeshPeer) => addToGroup(peersByInterface, peer.iface, peer)
   for (const { a, b } of mesh.tunnels) {
-    const [mine, theirs] = [writtenMtu(a.end), writtenMtu(b.end)]
-    if (mine === undefined || theirs === undefined || mine === theirs) continue
-    if (declaredUnderlay(mesh.declared, a) !== undefined) continue
-    note(a)
-    note(b)
+    const [mtuA, mtuB] = [findExplicitMtu(a.iface), findExplicitMtu(b.iface)]
+    if (mtuA === undefined || mtuB === undefined || mtuA === mtuB) continue
+    if (findConfiguredUnderlayMtu(mesh.config, a) !== undefined) continue
+    addPeer(a)
+    addPeer(b)
   }
-  return [...found].sort((x, y) => y[1].length - x[1].length || (x[0].file.file.path < y[0].file.file.path ? 1 : -1))
+  return [...peersByInterface].sort(
+    (x, y) => y[1].length - x[1].length || (x[0].file.file.path < y[0].file.file.path ? 1 : -1),
+  )
 }
 
-const placeOfMtu = (end: MeshEnd) => end.file.interface.settings.findLast(({ key }) => key === 'MTU')!.valueSpan
+const getMtuSpan = (iface: MeshInterface) =>
+  iface.file.interface.settings.findLast(({ key }) => key === 'MTU')!.valueSpan
 
-function unequal(end: MeshEnd, peers: readonly MeshPeer[]): Report {
+function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Violation {
   const [first] = peers
-  const others = peers.map(({ to }) => to!)
-  const [mine, theirs] = [writtenMtu(end)!, writtenMtu(first!.to!)!]
-  const [smaller, larger] = [Math.min(mine, theirs), Math.max(mine, theirs)]
-  const path = pathForUnequalMtus(smaller, larger, outerFamilyOf(first!))
+  const remotes = peers.map(({ remote }) => remote!)
+  const [localMtu, remoteMtu] = [findExplicitMtu(iface)!, findExplicitMtu(first!.remote!)!]
+  const [smaller, larger] = [Math.min(localMtu, remoteMtu), Math.max(localMtu, remoteMtu)]
+  const pathMtu = computePathMtuForUnequalEnds(smaller, larger, getOuterFamily(first!))
   return {
-    at: placeOfMtu(end),
-    message: sentences(
-      say`${nameOfEnd(end)} has MTU ${String(mine)}, ${nameOfEnd(others[0]!)} ${String(theirs)}.`,
-      say`If the path between them carries less than ${String(path)} bytes, big packets get lost in one direction.`,
-      say`Use ${String(smaller)} on all hosts.`,
+    span: getMtuSpan(iface),
+    message: joinSentences(
+      msg`${formatInterfaceName(iface)} has MTU ${String(localMtu)}, ${formatInterfaceName(remotes[0]!)} ${String(remoteMtu)}.`,
+      msg`If the path between them carries less than ${String(pathMtu)} bytes, big packets get lost in one direction.`,
+      msg`Use ${String(smaller)} on all hosts.`,
     ),
-    see: others.slice(0, 20).map(other => ({ at: placeOfMtu(other), message: say`MTU of ${nameOfEnd(other)}` })),
-    about: [settingIn(end.file, 'MTU')],
-    concerns: [hostOf(end), ...others.slice(0, 50).map(other => tunnelOfEnds(end, other))],
+    related: remotes
+      .slice(0, 20)
+      .map(remote => ({ span: getMtuSpan(remote), message: msg`MTU of ${formatInterfaceName(remote)}` })),
+    entities: [settingEntity(iface.file, 'MTU')],
+    relatedEntities: [hostEntity(iface), ...remotes.slice(0, 50).map(remote => interfaceTunnelEntity(iface, remote))],
     fixes: () => {
-      const wide = [end, ...others].filter(each => writtenMtu(each)! > smaller)
-      const edits = wide.map(each => replace(placeOfMtu(each), String(smaller)))
+      const oversized = [iface, ...remotes].filter(candidate => findExplicitMtu(candidate)! > smaller)
+      const edits = oversized.map(candidate => replaceSpan(getMtuSpan(candidate), String(smaller)))
       return [{ title: `Set MTU = ${smaller} everywhere`, safe: false, edits }]
     },
   }

@@ -1,26 +1,26 @@
 /** No MTU on a database node: wg-quick guesses from the local link. */
 
-import { say, sentences } from '../../format/say.ts'
-import type { Mesh, MeshEnd } from '../../model/mesh/mesh.ts'
-import { nameOfEnd } from '../../model/mesh/mesh-facts.ts'
-import { automaticMtuOf, declaredUnderlay, tightestBudget } from '../../model/mesh/mesh-mtu.ts'
-import { hostOf, settingIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-facts.ts'
+import { computeInterfaceAutoMtu, findConfiguredUnderlayMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import { hostEntity, settingEntity } from '../../model/thing.ts'
 import { insertBelow } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'mtu/left-to-chance',
   scope: 'mesh',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard interface of a Cassandra node without MTU',
-  why: sentences(
+  rationale: joinSentences(
     'Without MTU wg-quick takes that of a local network card, less 80, and knows nothing of the way behind it:',
     '8921 on a jumbo card whose traffic crosses the internet.',
     'Which of several cards it takes changed in 2026.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Find the MTU of the path, for example with `tracepath`, and set MTU to 60 less (80 with IPv6 endpoints).',
     '1420 does not fit PPPoE with IPv6, DS-Lite, VXLAN and some cloud networks.',
   ),
@@ -29,7 +29,7 @@ export default rule({
     'wireguard-tools: commit 5150cd6',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223: 16 cases',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -45,7 +45,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x2
 #- mesh: 2
@@ -65,41 +65,41 @@ PersistentKeepalive = 25
 network: { underlayMtu: 9000 }
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 `,
   *check(mesh) {
-    for (const end of mesh.ends) if (end.node && hasNoMtu(end)) yield leftToChance(mesh, end)
+    for (const iface of mesh.interfaces) if (iface.node && hasNoMtu(iface)) yield createViolation(mesh, iface)
   },
 })
 
-function hasNoMtu({ file }: MeshEnd): boolean {
+function hasNoMtu({ file }: MeshInterface): boolean {
   const { mtu, headers, settings, hooks } = file.interface
   if (mtu.kind !== 'absent' || file.linesMayBeElsewhere || !headers[0]) return false
-  return !settings.some(({ key }) => key === 'MTU') && !hooks.some(({ wholeCommand }) => /\bmtu\b/.test(wholeCommand))
+  return !settings.some(({ key }) => key === 'MTU') && !hooks.some(({ fullCommand }) => /\bmtu\b/.test(fullCommand))
 }
 
-function leftToChance(mesh: Mesh, end: MeshEnd): Report {
-  const at = end.file.interface.headers[0]!
-  const declared = new Set(end.peers.flatMap(peer => declaredUnderlay(mesh.declared, peer) ?? []))
-  const budget = tightestBudget(mesh, end)
-  const fitting = budget?.declared ? budget.largest : undefined
+function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
+  const span = iface.file.interface.headers[0]!
+  const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh.config, peer) ?? []))
+  const budget = findTightestMtuBudget(mesh, iface)
+  const safeMtu = budget?.isConfigured ? budget.maxMtu : undefined
   return {
-    at,
-    effect: declared.size > 1 || [...declared].some(underlay => underlay > 1500) ? 'breaks-later' : 'informs',
-    message: sentences(
-      say`${nameOfEnd(end)} sets no MTU: wg-quick takes that of a local network card less 80,`,
-      say`probably ${String(automaticMtuOf(mesh, end))}, and knows nothing of smaller links on the way.`,
-      fitting === undefined
+    span,
+    effect: underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
+    message: joinSentences(
+      msg`${formatInterfaceName(iface)} sets no MTU: wg-quick takes that of a local network card less 80,`,
+      msg`probably ${String(computeInterfaceAutoMtu(mesh, iface))}, and knows nothing of smaller links on the way.`,
+      safeMtu === undefined
         ? 'Find the MTU of the path, and set MTU to 60 less (80 with IPv6 endpoints).'
-        : say`Set MTU = ${String(fitting)}.`,
+        : msg`Set MTU = ${String(safeMtu)}.`,
     ),
-    about: [settingIn(end.file, 'MTU')],
-    concerns: [hostOf(end)],
+    entities: [settingEntity(iface.file, 'MTU')],
+    relatedEntities: [hostEntity(iface)],
     fixes: () =>
-      fitting === undefined
+      safeMtu === undefined
         ? []
-        : [{ title: `Set MTU = ${fitting}`, safe: false, edits: [insertBelow(at, `MTU = ${fitting}`)] }],
+        : [{ title: `Set MTU = ${safeMtu}`, safe: false, edits: [insertBelow(span, `MTU = ${safeMtu}`)] }],
   }
 }

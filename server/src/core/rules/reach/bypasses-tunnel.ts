@@ -1,25 +1,25 @@
 /** A node in the mesh that is dialled outside it. */
 
-import { say, sentences } from '../../format/say.ts'
-import { type IpAddress, kindOfAddress, readAddress, showAddress } from '../../ip/ip-network.ts'
-import type { Mesh, OwnAddress } from '../../model/mesh/mesh.ts'
-import { covers, endsOfNode, hostOfEndpoint, inTunnelNetwork } from '../../model/mesh/mesh-facts.ts'
-import { placeOf } from '../../model/node/agreement.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import type { InterfaceAddress, Mesh } from '../../model/mesh/mesh.ts'
+import { coversAddress, findEndpointHost, getNodeInterfaces, isInTunnelNetwork } from '../../model/mesh/mesh-facts.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { insertBelow, replace } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { insertBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'reach/bypasses-tunnel',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'node of a mesh that is dialled at its public address',
-  why: sentences(
+  rationale: joinSentences(
     'The other nodes send to the broadcast address.',
     'When that is a public address or the very endpoint of the tunnel,',
     'traffic between datacenters runs beside the tunnel: unencrypted unless Cassandra’s own encryption is on,',
@@ -30,8 +30,8 @@ export default rule({
     'cassandra.yaml: broadcast_address',
     'Measured with three nodes: an address outside AllowedIPs leaves by the default route',
   ],
-  yieldsTo: [unlessLoopback],
-  bad: `
+  supersededBy: [loopbackRule],
+  invalid: `
 #- cluster: 2x1
 #- mesh: 2
 #- */*/cassandra.yaml (patch)
@@ -45,7 +45,7 @@ rpc_address: 10.20.1.12
 broadcast_address: 192.0.2.2
 #                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2
 `,
-  good: `
+  valid: `
 #- cluster: 2x1
 #- mesh: 2
 #- */*/cassandra.yaml (patch)
@@ -60,49 +60,52 @@ rpc_address: 10.20.1.12
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    const placed = cluster.nodes
-      .map(node => ({ node, ends: endsOfNode(mesh, node), datacenter: knownValue(node.location.datacenter) }))
+    const meshNodes = cluster.nodes
+      .map(node => ({ node, ends: getNodeInterfaces(mesh, node), datacenter: knownValue(node.location.datacenter) }))
       .filter(({ ends }) => ends.length > 0)
     const endpoints = new Map(
-      mesh.ends.flatMap(end => end.peers.flatMap(peer => (peer.to ? [[hostOfEndpoint(peer), peer.to] as const] : []))),
+      mesh.interfaces.flatMap(iface =>
+        iface.peers.flatMap(peer => (peer.remote ? [[findEndpointHost(peer), peer.remote] as const] : [])),
+      ),
     )
-    for (const { node, ends, datacenter } of placed) {
-      const address = dialledBesideTunnel(mesh, node)
+    for (const { node, ends, datacenter } of meshNodes) {
+      const address = findBroadcastOutsideTunnel(mesh, node)
       if (!address || datacenter === undefined) continue
-      if (!placed.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)) continue
-      const isEndpoint = endpoints.get(showAddress(address))?.node === node
-      if (!isEndpoint && kindOfAddress(address) !== 'public') continue
-      if (placed.some(other => other.node !== node && covers(other.ends, address))) continue
-      const own = ends[0]!.addresses.find(each => each.address.family === address.family)
-      yield besideTunnel(node, address, own)
+      if (!meshNodes.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)) continue
+      const isEndpoint = endpoints.get(formatIpAddress(address))?.node === node
+      if (!isEndpoint && classifyIpAddress(address) !== 'public') continue
+      if (meshNodes.some(other => other.node !== node && coversAddress(other.ends, address))) continue
+      const tunnelAddress = ends[0]!.addresses.find(assigned => assigned.address.family === address.family)
+      yield createViolation(node, address, tunnelAddress)
     }
   },
 })
 
 /** The address that other nodes dial, where no tunnel carries it. */
-function dialledBesideTunnel(mesh: Mesh, node: Node): IpAddress | undefined {
-  const address = readAddress(knownValue(node.addresses.effectiveBroadcast) ?? '')
-  return !address || inTunnelNetwork(mesh, address) ? undefined : address
+function findBroadcastOutsideTunnel(mesh: Mesh, node: Node): IpAddress | undefined {
+  const address = parseIpAddress(knownValue(node.addresses.effectiveBroadcast) ?? '')
+  return !address || isInTunnelNetwork(mesh, address) ? undefined : address
 }
 
-function besideTunnel(node: Node, address: IpAddress, own: OwnAddress | undefined): Report {
-  const at = placeOf(node.addresses.effectiveBroadcast)
-  const right = own && showAddress(own.address)
+function createViolation(node: Node, address: IpAddress, tunnelAddress: InterfaceAddress | undefined): Violation {
+  const span = findFactSpan(node.addresses.effectiveBroadcast)
+  const replacement = tunnelAddress && formatIpAddress(tunnelAddress.address)
   return {
-    at: at ?? node.span,
-    message: sentences(
-      say`The other nodes dial ${node} at ${showAddress(address)}, past the WireGuard tunnel.`,
-      right === undefined ? 'Announce its address in the mesh.' : say`Set broadcast_address to ${right}.`,
+    span: span ?? node.span,
+    message: joinSentences(
+      msg`The other nodes dial ${node} at ${formatIpAddress(address)}, past the WireGuard tunnel.`,
+      replacement === undefined ? 'Announce its address in the mesh.' : msg`Set broadcast_address to ${replacement}.`,
     ),
-    see: own ? [{ at: own.span, message: say`the address of ${node} in the mesh` }] : [],
-    about: [settingOf(node, 'broadcast_address')],
-    concerns: [node],
+    related: tunnelAddress ? [{ span: tunnelAddress.span, message: msg`the address of ${node} in the mesh` }] : [],
+    entities: [nodeSettingEntity(node, 'broadcast_address')],
+    relatedEntities: [node],
     fixes: () => {
-      if (right === undefined || !at) return []
+      if (replacement === undefined || !span) return []
       // Announced alone, nobody would listen there.
-      const listensThere = node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === right
-      const edits = listensThere ? [] : [insertBelow(at, 'listen_on_broadcast_address: true')]
-      return [{ title: say`Write ${right}`, safe: false, edits: [replace(at, right), ...edits] }]
+      const listensOnBroadcast =
+        node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === replacement
+      const edits = listensOnBroadcast ? [] : [insertBelow(span, 'listen_on_broadcast_address: true')]
+      return [{ title: msg`Write ${replacement}`, safe: false, edits: [replaceSpan(span, replacement), ...edits] }]
     },
   }
 }

@@ -1,21 +1,21 @@
 /** IPv6 addresses under a Java that was told to stay with IPv4. */
 
-import { say, sentences } from '../../format/say.ts'
-import { readAddress } from '../../ip/ip-network.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { parseIpAddress } from '../../ip/ip-network.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'reach/ipv6-on-ipv4-only-java',
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'IPv6 address under preferIPv4Stack',
-  why: sentences(
+  rationale: joinSentences(
     'With -Djava.net.preferIPv4Stack=true, which every shipped options file sets, Java opens IPv4 sockets only:',
     'it does not bind or dial an IPv6 address.',
   ),
@@ -24,8 +24,8 @@ export default rule({
     'Java: Networking Properties, java.net.preferIPv4Stack',
     'jvm-server.options of Cassandra: -Djava.net.preferIPv4Stack=true',
   ],
-  yieldsTo: [unlessLoopback],
-  bad: `
+  supersededBy: [loopbackRule],
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 listen_address: fd00:20::11
@@ -38,7 +38,7 @@ seed_provider:
 -Djava.net.preferIPv4Stack=true
 -XX:+UseThreadPriorities
 `,
-  good: `
+  valid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 listen_address: fd00:20::11
@@ -50,22 +50,22 @@ seed_provider:
 -XX:+UseThreadPriorities
 `,
   *check(node) {
-    const flag = jvmFacts(node).properties.get('java.net.preferIPv4Stack')
+    const flag = getJvmFacts(node).properties.get('java.net.preferIPv4Stack')
     if (flag?.value !== 'true' || flag.placeholder) return
     for (const [setting, fact] of [
       ['listen_address', node.addresses.listen],
       ['broadcast_address', node.addresses.broadcast],
     ] as const) {
-      if (fact.kind !== 'known' || readAddress(fact.value)?.family !== 6) continue
+      if (fact.kind !== 'known' || parseIpAddress(fact.value)?.family !== 6) continue
       yield {
-        at: fact.span ?? node.span,
-        message: sentences(
-          say`With -Djava.net.preferIPv4Stack=true ${node} uses IPv4 only and cannot listen on ${fact.value}.`,
-          say`Delete the flag from ${flag.file.path}.`,
+        span: fact.span ?? node.span,
+        message: joinSentences(
+          msg`With -Djava.net.preferIPv4Stack=true ${node} uses IPv4 only and cannot listen on ${fact.value}.`,
+          msg`Delete the flag from ${flag.file.path}.`,
         ),
-        see: [{ at: flag.span, message: 'the flag' }],
-        about: [settingOf(node, setting)],
-        concerns: [node],
+        related: [{ span: flag.span, message: 'the flag' }],
+        entities: [nodeSettingEntity(node, setting)],
+        relatedEntities: [node],
         fixes: () =>
           flag.fromScript ? [] : [{ title: 'Take the flag out', safe: false, edits: [deleteLines(flag.span)] }],
       }

@@ -1,38 +1,38 @@
 /** A node whose tunnels carry nothing for another node's address. */
 
-import { say, sentences } from '../../format/say.ts'
-import { showAddress, widthOf } from '../../ip/ip-network.ts'
-import type { Mesh, MeshEnd, MeshPeer } from '../../model/mesh/mesh.ts'
-import { type MeshMember, type MissingPath, missingPaths } from '../../model/mesh/missing-paths.ts'
-import { tunnelBetween } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { findMissingPeerGroups, type MeshMember, type MissingPeerGroup } from '../../model/mesh/missing-paths.ts'
+import { tunnelEntity } from '../../model/thing.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { insertBelow } from '../line-edits.ts'
 import { addBothPeers, addReversePeer } from '../peer-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { unlessLoopback, untilPeersMeet } from '../yields.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { loopbackRule, unmatchedPeerRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'reach/missing-path',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'Cassandra node without a tunnel to another',
-  why: sentences(
+  rationale: joinSentences(
     'A node dials the others at their broadcast address.',
     'Where that lies in the tunnel network and no peer’s AllowedIPs hold it, packets are dropped before they leave:',
     'to each other the two nodes are down, however healthy the rest is.',
   ),
   remedy: 'Add the address to the AllowedIPs of the other node’s block, or add the block.',
   sources: ['Linux: drivers/net/wireguard/device.c, ENOKEY', 'Measured with three nodes: a peer without the prefix'],
-  yieldsTo: [
-    unlessLoopback,
-    ...untilPeersMeet,
+  supersededBy: [
+    loopbackRule,
+    ...unmatchedPeerRules,
     { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' },
     { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
     { rule: 'mesh/preshared-key-mismatch', sharing: 'tunnel' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- mesh: 3
 #- dc1/db1/wg0.conf
@@ -62,76 +62,76 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- mesh: 3
 `,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    for (const path of missingPaths(cluster)) {
-      const { node, ends, address } = path.of
-      const end = ends[0]!
-      const isUnknown = path.kind === 'unknown'
-      const there = path.others.map(other => other.node)
+    for (const group of findMissingPeerGroups(cluster)) {
+      const { node, interfaces, address } = group.member
+      const iface = interfaces[0]!
+      const isUnknown = group.kind === 'unknown'
+      const otherNodes = group.others.map(other => other.node)
       yield {
-        at: end.addresses[0]?.span ?? end.span,
+        span: iface.addresses[0]?.span ?? iface.span,
         message: isUnknown
-          ? sentences(
-              say`No WireGuard peer of ${there} has ${showAddress(address)} in AllowedIPs,`,
-              say`so ${there.length > 1 ? 'they' : 'it'} cannot reach ${node}.`,
-              say`Add the address to the [Peer] sections for ${node}, or add those sections.`,
+          ? joinSentences(
+              msg`No WireGuard peer of ${otherNodes} has ${formatIpAddress(address)} in AllowedIPs,`,
+              msg`so ${otherNodes.length > 1 ? 'they' : 'it'} cannot reach ${node}.`,
+              msg`Add the address to the [Peer] sections for ${node}, or add those sections.`,
             )
-          : sentences(
-              say`No WireGuard peer of ${node} has ${path.others.map(other => showAddress(other.address))}`,
-              say`in AllowedIPs, so ${node} cannot reach ${there}.`,
+          : joinSentences(
+              msg`No WireGuard peer of ${node} has ${group.others.map(other => formatIpAddress(other.address))}`,
+              msg`in AllowedIPs, so ${node} cannot reach ${otherNodes}.`,
               'Add the address to the AllowedIPs of a peer, or add a [Peer] section for the node.',
             ),
-        see: path.others.slice(0, 20).map(other => ({
-          at: isUnknown ? (other.ends[0]!.addresses[0]?.span ?? other.ends[0]!.span) : other.node.span,
+        related: group.others.slice(0, 20).map(other => ({
+          span: isUnknown ? (other.interfaces[0]!.addresses[0]?.span ?? other.interfaces[0]!.span) : other.node.span,
           message: isUnknown
-            ? say`no tunnel for ${node} here`
-            : say`${other.node} is dialed at ${showAddress(other.address)}`,
+            ? msg`no tunnel for ${node} here`
+            : msg`${other.node} is dialed at ${formatIpAddress(other.address)}`,
         })),
-        about: [node],
+        entities: [node],
         // Two nodes that do not list each other are one cause.
-        ...(there.length === 1 ? { cause: [node.name, there[0]!.name].sort().join('–') } : {}),
+        ...(otherNodes.length === 1 ? { cause: [node.name, otherNodes[0]!.name].sort().join('–') } : {}),
         // A node without a way to so many lacks more than one tunnel: no finding of a tunnel is the cause.
-        concerns: path.others.length > 50 ? [] : path.others.map(other => tunnelBetween(node, other.node)),
-        fixes: () => fixesOf(mesh, path),
+        relatedEntities: group.others.length > 50 ? [] : group.others.map(other => tunnelEntity(node, other.node)),
+        fixes: () => buildFixes(mesh, group),
       }
     }
   },
 })
 
-function fixesOf(mesh: Mesh, { kind, of, others }: MissingPath): readonly Fix[] {
-  const few = others.slice(0, 20)
-  const pairs = few.map(other => (kind === 'unknown' ? ([other, of] as const) : ([of, other] as const)))
-  const edits = pairs.map(([sender, target]) => editsForPair(mesh, sender, target))
+function buildFixes(mesh: Mesh, { kind, member, others }: MissingPeerGroup): readonly Fix[] {
+  const firstOthers = others.slice(0, 20)
+  const pairs = firstOthers.map(other => (kind === 'unknown' ? ([other, member] as const) : ([member, other] as const)))
+  const edits = pairs.map(([sender, target]) => buildPairEdits(mesh, sender, target))
   if (edits.some(({ length }) => length === 0)) return []
   const isBothSided = edits.some(({ length }) => length > 1)
-  const added = (kind === 'unknown' ? [of] : few).map(({ node }) => node)
-  const files = [...new Set(pairs.map(([{ ends }]) => ends[0]!.file.file.path))]
-  const title = isBothSided ? say`Add ${added} on both sides` : say`Add ${added} to ${files}`
+  const added = (kind === 'unknown' ? [member] : firstOthers).map(({ node }) => node)
+  const files = [...new Set(pairs.map(([{ interfaces }]) => interfaces[0]!.file.file.path))]
+  const title = isBothSided ? msg`Add ${added} on both sides` : msg`Add ${added} to ${files}`
   return [{ title, safe: false, edits: edits.flat() }]
 }
 
 /** Returns no edits if the tunnel would not work afterward. */
-function editsForPair(mesh: Mesh, sender: MeshMember, target: MeshMember): readonly TextEdit[] {
-  const [forward, reverse] = [findPeer(sender.ends.slice(0, 1), target), findPeer(target.ends, sender)]
+function buildPairEdits(mesh: Mesh, sender: MeshMember, target: MeshMember): readonly TextEdit[] {
+  const [forward, reverse] = [findPeer(sender.interfaces.slice(0, 1), target), findPeer(target.interfaces, sender)]
   if (forward && reverse) return allowAddress(forward, target)
   if (forward) {
     const reverseEdits = addReversePeer(mesh, forward)
     return reverseEdits.length > 0 ? [...allowAddress(forward, target), ...reverseEdits] : []
   }
-  return reverse ? addReversePeer(mesh, reverse) : addBothPeers(mesh, sender.ends[0]!, target.ends[0]!)
+  return reverse ? addReversePeer(mesh, reverse) : addBothPeers(mesh, sender.interfaces[0]!, target.interfaces[0]!)
 }
 
-function findPeer(ends: readonly MeshEnd[], { node }: MeshMember): MeshPeer | undefined {
-  return ends.flatMap(({ peers }) => peers).find(({ to }) => to?.node === node)
+function findPeer(interfaces: readonly MeshInterface[], { node }: MeshMember): MeshPeer | undefined {
+  return interfaces.flatMap(({ peers }) => peers).find(({ remote }) => remote?.node === node)
 }
 
-function allowAddress({ peer }: MeshPeer, { address }: MeshMember): readonly TextEdit[] {
-  const below = peer.settings.findLast(({ key }) => key === 'AllowedIPs')?.lineSpan ?? peer.header
-  return [insertBelow(below, `AllowedIPs = ${showAddress(address)}/${widthOf(address.family)}`)]
+function allowAddress({ section }: MeshPeer, { address }: MeshMember): readonly TextEdit[] {
+  const anchor = section.settings.findLast(({ key }) => key === 'AllowedIPs')?.lineSpan ?? section.header
+  return [insertBelow(anchor, `AllowedIPs = ${formatIpAddress(address)}/${getAddressWidth(address.family)}`)]
 }

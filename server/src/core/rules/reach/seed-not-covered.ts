@@ -1,29 +1,35 @@
 /** A seed in the tunnel network that no peer of the node carries. */
 
-import { say, sentences } from '../../format/say.ts'
-import { readAddress, showAddress } from '../../ip/ip-network.ts'
-import { covers, endsOfNode, hasOpenPrefixes, inTunnelNetwork, knowsAllItsPeers } from '../../model/mesh/mesh-facts.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import {
+  areAllPeerKeysKnown,
+  coversAddress,
+  getNodeInterfaces,
+  hasUnknownAllowedIps,
+  isInTunnelNetwork,
+} from '../../model/mesh/mesh-facts.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'reach/seed-not-covered',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'seed that no tunnel of the node leads to',
-  why: sentences(
+  rationale: joinSentences(
     'A node asks its seeds when it starts.',
     'A seed address in the tunnel network that no peer’s AllowedIPs hold is never reached:',
     'with other seeds the node starts, without them it does not.',
   ),
   remedy: 'Add the address to the AllowedIPs of a peer, or take the seed off the list.',
   sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address that no AllowedIPs hold'],
-  yieldsTo: [unlessLoopback, { rule: 'reach/missing-path', sharing: 'tunnel' }],
-  bad: `
+  supersededBy: [loopbackRule, { rule: 'reach/missing-path', sharing: 'tunnel' }],
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/cassandra.yaml (patch)
@@ -33,31 +39,39 @@ seed_provider:
       - seeds: "10.20.1.11,10.20.1.12,10.20.1.99"
 #                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 `,
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    const dialled = new Set(cluster.nodes.flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? []))
+    const broadcastAddresses = new Set(
+      cluster.nodes.flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? []),
+    )
     for (const node of cluster.nodes) {
-      const ends = endsOfNode(mesh, node)
-      if (ends.length === 0 || hasOpenPrefixes(ends) || !ends.every(knowsAllItsPeers)) continue
+      const interfaces = getNodeInterfaces(mesh, node)
+      if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown))
+        continue
       for (const { value, span } of knownValue(node.seeds) ?? []) {
-        const address = value.address === undefined ? undefined : readAddress(value.address)
+        const address = value.address === undefined ? undefined : parseIpAddress(value.address)
         // A node's own address without a way is a missing path, which says more.
-        if (!address || dialled.has(value.address!) || !inTunnelNetwork(mesh, address) || covers(ends, address))
+        if (
+          !address ||
+          broadcastAddresses.has(value.address!) ||
+          !isInTunnelNetwork(mesh, address) ||
+          coversAddress(interfaces, address)
+        )
           continue
         yield {
-          at: span,
-          message: sentences(
-            say`${node} cannot reach the seed ${showAddress(address)}: no WireGuard peer carries that address.`,
+          span,
+          message: joinSentences(
+            msg`${node} cannot reach the seed ${formatIpAddress(address)}: no WireGuard peer carries that address.`,
             'Add it to the AllowedIPs of a peer, or delete it from the seed list.',
           ),
-          see: [{ at: ends[0]!.span, message: `the tunnel of ${node.name}` }],
-          about: [settingOf(node, 'seeds')],
-          concerns: [node],
+          related: [{ span: interfaces[0]!.span, message: `the tunnel of ${node.name}` }],
+          entities: [nodeSettingEntity(node, 'seeds')],
+          relatedEntities: [node],
         }
       }
     }

@@ -1,27 +1,27 @@
 /** A firewall command in a hook that keeps the other nodes out. */
 
-import { say, sentences } from '../../format/say.ts'
-import type { MeshEnd } from '../../model/mesh/mesh.ts'
-import { blockedStoragePort } from '../../model/mesh/node-faults.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { findBlockedStoragePort } from '../../model/mesh/node-faults.ts'
 import { insertBelow } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'reach/storage-port-blocked',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'firewall command in a hook that closes the storage port',
-  why: sentences(
+  rationale: joinSentences(
     'Gossip, writes and streaming all come in on the storage port.',
     'A hook that drops it on the tunnel’s interface leaves the node alone, while the tunnel itself looks healthy.',
   ),
   remedy: 'Accept the port on the interface before the command that drops the rest.',
   sources: ['cassandra.yaml: storage_port, ssl_storage_port', 'iptables(8): the first rule that matches decides'],
-  yieldsTo: [unlessLoopback],
-  bad: `
+  supersededBy: [loopbackRule],
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -39,7 +39,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -59,25 +59,25 @@ PersistentKeepalive = 25
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    for (const end of mesh.ends) {
-      const blocked = blockedStoragePort(mesh, end)
-      const { node } = end
+    for (const iface of mesh.interfaces) {
+      const blocked = findBlockedStoragePort(mesh, iface)
+      const { node } = iface
       if (!blocked || !node || !cluster.nodes.includes(node)) continue
-      const { port, by } = blocked
+      const { port, hook } = blocked
       yield {
-        at: by.setting.valueSpan,
-        message: sentences(
-          say`This hook drops TCP port ${String(port)} on ${end.interfaceName}: to the other nodes ${node} is down.`,
-          port === 7000 && opensOldTlsPort(end) && 'Since 4.0 TLS uses this port, too, and no longer 7001.',
+        span: hook.setting.valueSpan,
+        message: joinSentences(
+          msg`This hook drops TCP port ${String(port)} on ${iface.interfaceName}: to the other nodes ${node} is down.`,
+          port === 7000 && opensLegacyTlsPort(iface) && 'Since 4.0 TLS uses this port, too, and no longer 7001.',
           'Accept the port before it.',
         ),
-        about: [node],
+        entities: [node],
         fixes: () => [
           {
             title: `Accept TCP ${port} first`,
             safe: false,
             edits: [
-              insertBelow(by.setting.lineSpan, `PostUp = iptables -I INPUT 1 -i %i -p tcp --dport ${port} -j ACCEPT`),
+              insertBelow(hook.setting.lineSpan, `PostUp = iptables -I INPUT 1 -i %i -p tcp --dport ${port} -j ACCEPT`),
             ],
           },
         ],
@@ -87,7 +87,7 @@ PersistentKeepalive = 25
 })
 
 /** Advice for 3.x opens 7001, which newer releases do not use. */
-function opensOldTlsPort({ file }: MeshEnd): boolean {
+function opensLegacyTlsPort({ file }: MeshInterface): boolean {
   return file.interface.hooks.some(({ command }) =>
     /-j\s+ACCEPT/.test(
       command

@@ -1,29 +1,32 @@
 /** Repairs of two datacenters at once share the link between them. */
 
-import { sentences } from '../../format/say.ts'
-import { weeklyWindows } from '../../model/keyspace/repair-window.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/say.ts'
+import { parseWeeklyWindows } from '../../model/keyspace/repair-window.ts'
+import { datacenterEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-const days = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
+const dayNames = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
 
 /** Of a week: `Sat 05:00`. */
-function sayMinute(ofWeek: number): string {
-  const [hour, minute] = [Math.floor((ofWeek % 1440) / 60), ofWeek % 60].map(part => String(part).padStart(2, '0'))
-  return `${days[Math.floor(ofWeek / 1440) % 7]} ${hour}:${minute}`
+function formatMinuteOfWeek(minuteOfWeek: number): string {
+  const [hour, minute] = [Math.floor((minuteOfWeek % 1440) / 60), minuteOfWeek % 60].map(part =>
+    String(part).padStart(2, '0'),
+  )
+  return `${dayNames[Math.floor(minuteOfWeek / 1440) % 7]} ${hour}:${minute}`
 }
 
-export default rule({
+export default defineRule({
   id: 'repair/windows-overlap',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'repair windows of two datacenters that overlap',
-  why: 'A repair compares and streams data between all replicas, over the link between datacenters too. Two at once share it, and each validates what the other is changing.',
+  rationale:
+    'A repair compares and streams data between all replicas, over the link between datacenters too. Two at once share it, and each validates what the other is changing.',
   remedy: 'Let the windows of datacenters follow each other.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter', 'Apache Cassandra documentation: Repair, best practices'],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- foretell.yaml
 repair:
@@ -32,7 +35,7 @@ repair:
     dc2: "Sat 05:00-08:00"
 #        ^^^^^^^^^^^^^^^^^ info[repair/windows-overlap]: Sat 05:00
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- foretell.yaml
 repair:
@@ -41,32 +44,32 @@ repair:
     dc2: "Sun 02:00-06:00"
 `,
   *check(cluster) {
-    const names = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
-    const windows = [...cluster.declared.repairWindows]
-      .filter(([name]) => names.has(name))
-      .flatMap(([name, written]) =>
-        weeklyWindows(written.value).map(window => ({ name, span: written.span, ...window })),
+    const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
+    const windows = [...cluster.config.repairWindows]
+      .filter(([name]) => datacenterNames.has(name))
+      .flatMap(([name, schedule]) =>
+        parseWeeklyWindows(schedule.value).map(window => ({ name, span: schedule.span, ...window })),
       )
       .sort((a, b) => a.from - b.from)
-    const told = new Set<string>()
-    let longest = windows[0]
+    const reportedPairs = new Set<string>()
+    let lastToEnd = windows[0]
     for (const window of windows.slice(1)) {
-      if (longest && window.from < longest.to && window.name !== longest.name) {
-        const pair = [longest.name, window.name].sort().join(' ')
-        if (!told.has(pair)) {
-          told.add(pair)
+      if (lastToEnd && window.from < lastToEnd.to && window.name !== lastToEnd.name) {
+        const pair = [lastToEnd.name, window.name].sort().join(' ')
+        if (!reportedPairs.has(pair)) {
+          reportedPairs.add(pair)
           yield {
-            at: window.span,
-            message: sentences(
-              `${longest.name} and ${window.name} repair at the same time from ${sayMinute(window.from)} on,`,
+            span: window.span,
+            message: joinSentences(
+              `${lastToEnd.name} and ${window.name} repair at the same time from ${formatMinuteOfWeek(window.from)} on,`,
               'and both stream over the link between them. Move one of the windows.',
             ),
-            see: [{ at: longest.span, message: longest.name }],
-            about: [datacenterNamed(cluster, longest.name), datacenterNamed(cluster, window.name)],
+            related: [{ span: lastToEnd.span, message: lastToEnd.name }],
+            entities: [datacenterEntity(cluster, lastToEnd.name), datacenterEntity(cluster, window.name)],
           }
         }
       }
-      if (!longest || window.to > longest.to) longest = window
+      if (!lastToEnd || window.to > lastToEnd.to) lastToEnd = window
     }
   },
 })

@@ -1,68 +1,77 @@
 /** A keyspace that keeps nothing in a datacenter of its cluster. */
 
-import { list } from '../../format/words.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { stands } from '../../model/keyspace/keyspace-situation.ts'
-import { datacenterNamed } from '../../model/thing.ts'
-import { spanOf } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
-import { operationalDatacenters, writtenMap } from './replication-words.ts'
+import { formatList } from '../../format/words.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { datacenterEntity } from '../../model/thing.ts'
+import { createSpan } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules } from '../yields.ts'
+import { findReplicationMap, listOperationalDatacenters } from './replication-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/datacenter-left-out',
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'keyspace without copies in an operational datacenter',
-  why: 'Clients of that datacenter read and write over the wide-area network, and LOCAL_QUORUM or LOCAL_ONE always fail there.',
+  rationale:
+    'Clients of that datacenter read and write over the wide-area network, and LOCAL_QUORUM or LOCAL_ONE always fail there.',
   remedy: 'Add the datacenter to the replication map and rebuild it, or declare its role in foretell.yaml.',
   sources: ['Apache Cassandra documentation: Adding a datacenter to a cluster', 'Cassandra: ConsistencyLevel.blockFor'],
-  yieldsTo: untilNamesAreRight,
-  bad: `
+  supersededBy: locationNameRules,
+  invalid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/datacenter-left-out]: dc2
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
-    const factors = factorsOf(keyspace)
+    const factors = getReplicationFactors(keyspace)
     const { cluster, replication, name } = keyspace
-    if (!factors || !cluster || keyspace.isSystem || replication.kind !== 'network-topology' || !stands(keyspace))
+    if (
+      !factors ||
+      !cluster ||
+      keyspace.isSystem ||
+      replication.kind !== 'network-topology' ||
+      !isReplicationApplied(keyspace)
+    )
       return
-    const serving = operationalDatacenters(cluster)
-    const missing = serving.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
-    const held = serving.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
-    if (missing.length === 0 || held.length === 0) return
+    const operational = listOperationalDatacenters(cluster)
+    const missing = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
+    const replicated = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
+    if (missing.length === 0 || replicated.length === 0) return
     const names = missing.map(datacenter => datacenter.name as string)
     yield {
-      at: replication.span,
-      message: `${name} keeps nothing in ${list(names, 6)}: there LOCAL_QUORUM and LOCAL_ONE on it always fail. Add ${
+      span: replication.span,
+      message: `${name} keeps nothing in ${formatList(names, 6)}: there LOCAL_QUORUM and LOCAL_ONE on it always fail. Add ${
         names.length === 1 ? 'it' : 'them'
       } to the map and run nodetool rebuild, if clients use it there.`,
-      about: [keyspace],
-      concerns: names.map(name => datacenterNamed(cluster, name)),
+      entities: [keyspace],
+      relatedEntities: names.map(name => datacenterEntity(cluster, name)),
       fixes: () => {
-        const last = writtenMap(keyspace)?.entries.at(-1)
+        const lastEntry = findReplicationMap(keyspace)?.entries.at(-1)
         if (
-          !last ||
-          missing.some(datacenter => writtenMap(keyspace)!.entries.some(({ key }) => key.text === datacenter.name))
+          !lastEntry ||
+          missing.some(datacenter =>
+            findReplicationMap(keyspace)!.entries.some(({ key }) => key.text === datacenter.name),
+          )
         )
           return []
-        const factor = Math.max(...held.map(datacenter => factors.get(datacenter.name)!.total))
+        const rf = Math.max(...replicated.map(datacenter => factors.get(datacenter.name)!.total))
         const newText = missing
-          .map(datacenter => `, '${datacenter.name}': ${Math.min(factor, datacenter.nodes.length)}`)
+          .map(datacenter => `, '${datacenter.name}': ${Math.min(rf, datacenter.nodes.length)}`)
           .join('')
-        const at = spanOf(last.span.file, last.span.end, last.span.end)
-        return [{ title: `Add ${list(names, 6)}`, safe: false, edits: [{ at, newText }] }]
+        const span = createSpan(lastEntry.span.file, lastEntry.span.end, lastEntry.span.end)
+        return [{ title: `Add ${formatList(names, 6)}`, safe: false, edits: [{ span, newText }] }]
       },
     }
   },

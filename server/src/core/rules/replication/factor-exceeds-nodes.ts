@@ -1,65 +1,69 @@
 /** More copies than nodes: the copies are not made, yet consistency levels count them. */
 
-import { say, sentences } from '../../format/say.ts'
-import { count } from '../../format/words.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { pluralize } from '../../format/words.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
-import { datacenterFor } from '../../model/thing.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { keyspaceDatacenterEntities } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
-import { entryOfDatacenter } from './replication-words.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules } from '../yields.ts'
+import { findDatacenterEntry } from './replication-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/factor-exceeds-nodes',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'replication factor above the number of nodes',
-  why: 'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor. With two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
+  rationale:
+    'Cassandra stores at most one replica per node, but calculates a quorum from the configured replication factor. With two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
   remedy: 'Add nodes, or lower the replication factor to the number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy.maybeWarnOnOptions, ConsistencyLevel.blockFor'],
-  yieldsTo: untilNamesAreRight,
-  bad: `
+  supersededBy: locationNameRules,
+  invalid: `
 #- cluster: 2x2
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};
 --                                                        ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
-    const known = knownDatacenters(keyspace.cluster)
+    const nodeCounts = countNodesByDatacenter(keyspace.cluster)
     // The server warns of none of its own keyspaces.
-    if (!known || keyspace.isSystem || !stands(keyspace)) return
+    if (!nodeCounts || keyspace.isSystem || !isReplicationApplied(keyspace)) return
     const { name } = keyspace
-    for (const found of [...tooFewInAll(keyspace, known), ...tooFewIn(keyspace, known)]) {
-      const { factor, nodes, datacenter, at, written } = found
+    for (const shortage of [
+      ...findClusterShortage(keyspace, nodeCounts),
+      ...findDatacenterShortages(keyspace, nodeCounts),
+    ]) {
+      const { rf, nodeCount, datacenter, span, isLiteral } = shortage
       const [scope, level] = datacenter ? [`datacenter ${datacenter}`, 'LOCAL_QUORUM'] : ['the cluster', 'QUORUM']
       yield {
-        at,
-        message: sentences(
-          say`Keyspace ${name} has RF ${factor}, but ${scope} has only ${count(nodes, 'node')}.`,
-          say`${level} needs ${quorumOf(factor)} replicas${quorumOf(factor) > nodes && ' and will always fail'}.`,
+        span,
+        message: joinSentences(
+          msg`Keyspace ${name} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}.`,
+          msg`${level} needs ${computeQuorum(rf)} replicas${computeQuorum(rf) > nodeCount && ' and will always fail'}.`,
           'Add nodes or lower the replication factor.',
         ),
-        about: [keyspace, ...(datacenter ? datacenterFor(keyspace, datacenter) : [])],
-        concerns: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
+        entities: [keyspace, ...(datacenter ? keyspaceDatacenterEntities(keyspace, datacenter) : [])],
+        relatedEntities: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
         fixes: () =>
-          written
+          isLiteral
             ? [
                 {
-                  title: `Set the replication factor to ${nodes}`,
+                  title: `Set the replication factor to ${nodeCount}`,
                   safe: false,
-                  edits: [{ at, newText: String(nodes) }],
+                  edits: [{ span, newText: String(nodeCount) }],
                 },
               ]
             : [],
@@ -68,36 +72,39 @@ CREATE KEYSPACE shop WITH replication =
   },
 })
 
-const quorumOf = (factor: number) => Math.floor(factor / 2) + 1
+const computeQuorum = (rf: number) => Math.floor(rf / 2) + 1
 
-interface TooFewNodes {
-  readonly factor: number
-  readonly nodes: number
+interface NodeShortage {
+  readonly rf: number
+  readonly nodeCount: number
   readonly datacenter: string | undefined
-  readonly at: Span
+  readonly span: Span
   /** The factor itself stands at the place. */
-  readonly written: boolean
+  readonly isLiteral: boolean
 }
 
 /** Of SimpleStrategy, which counts all nodes. */
-function tooFewInAll({ replication }: Keyspace, known: ReadonlyMap<string, number>): readonly TooFewNodes[] {
+function findClusterShortage(
+  { replication }: Keyspace,
+  nodeCounts: ReadonlyMap<string, number>,
+): readonly NodeShortage[] {
   if (replication.kind !== 'simple') return []
-  const nodes = [...known.values()].reduce((sum, some) => sum + some, 0)
-  const factor = knownValue(replication.factor)?.total ?? 0
-  if (factor <= nodes || nodes === 0) return []
-  const at = replication.factor.kind === 'known' ? replication.factor.span : undefined
-  return [{ factor, nodes, datacenter: undefined, at: at ?? replication.span, written: at !== undefined }]
+  const nodeCount = [...nodeCounts.values()].reduce((sum, size) => sum + size, 0)
+  const rf = knownValue(replication.rf)?.total ?? 0
+  if (rf <= nodeCount || nodeCount === 0) return []
+  const rfSpan = replication.rf.kind === 'known' ? replication.rf.span : undefined
+  return [{ rf, nodeCount, datacenter: undefined, span: rfSpan ?? replication.span, isLiteral: rfSpan !== undefined }]
 }
 
-function tooFewIn(keyspace: Keyspace, known: ReadonlyMap<string, number>): readonly TooFewNodes[] {
+function findDatacenterShortages(keyspace: Keyspace, nodeCounts: ReadonlyMap<string, number>): readonly NodeShortage[] {
   const { replication } = keyspace
-  const expanded = replication.kind === 'network-topology' ? replication.otherDatacenters : undefined
-  const others = expanded?.kind === 'known' ? expanded.span : undefined
-  return [...(factorsOf(keyspace) ?? [])].flatMap(([datacenter, { total }]) => {
-    const nodes = known.get(datacenter) ?? 0
-    if (nodes === 0 || total <= nodes) return []
-    const factor = entryOfDatacenter(keyspace, datacenter)?.value
-    const at = factor?.span ?? others ?? replication.span
-    return [{ factor: total, nodes, datacenter, at, written: factor !== undefined }]
+  const implicitRf = replication.kind === 'network-topology' ? replication.otherDatacenters : undefined
+  const implicitSpan = implicitRf?.kind === 'known' ? implicitRf.span : undefined
+  return [...(getReplicationFactors(keyspace) ?? [])].flatMap(([datacenter, { total }]) => {
+    const nodeCount = nodeCounts.get(datacenter) ?? 0
+    if (nodeCount === 0 || total <= nodeCount) return []
+    const rfLiteral = findDatacenterEntry(keyspace, datacenter)?.value
+    const span = rfLiteral?.span ?? implicitSpan ?? replication.span
+    return [{ rf: total, nodeCount, datacenter, span, isLiteral: rfLiteral !== undefined }]
   })
 }

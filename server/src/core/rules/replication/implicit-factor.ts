@@ -1,28 +1,33 @@
 /** Factors that are not written for each datacenter: they are those of the day on which the statement ran. */
 
-import { replicationBehaves } from '../../catalog/cql-replication.ts'
-import { linesSince } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
-import { list } from '../../format/words.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { keyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
-import { datacenterNames, lastStatement, stands } from '../../model/keyspace/keyspace-situation.ts'
+import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
+import { listSeriesSince } from '../../catalog/release.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatList } from '../../format/words.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { getKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
+import {
+  findReplicationStatement,
+  isReplicationApplied,
+  listKnownDatacenterNames,
+} from '../../model/keyspace/keyspace-situation.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { networkTopologyMap, writtenMap } from './replication-words.ts'
+import { defineRule } from '../rule.ts'
+import { findReplicationMap, formatNetworkTopologyMap } from './replication-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/implicit-factor',
   scope: 'keyspace',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  releases: linesSince('4.0'),
+  versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
   title: 'factor that expands to the datacenters of today',
-  why: '`replication_factor` with NetworkTopologyStrategy is written out for the datacenters that are known when the statement runs. One that joins later gets no copy until somebody alters the keyspace, and the file does not show it.',
+  rationale:
+    '`replication_factor` with NetworkTopologyStrategy is written out for the datacenters that are known when the statement runs. One that joins later gets no copy until somebody alters the keyspace, and the file does not show it.',
   remedy: 'Write every datacenter with its factor.',
   sources: ['Cassandra: NetworkTopologyStrategy.prepareOptions', 'NEWS.txt of 4.0 and 4.1'],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- cassandra: 4.1
 #- schema.cql
@@ -30,7 +35,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'replication_factor': 3};
 --                                       ^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/implicit-factor]: dc1 and dc2
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 2x3
 #- cassandra: 4.1
@@ -40,7 +45,7 @@ CREATE KEYSPACE shop WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/implicit-factor]: default_keyspace_rf
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x3
 #- cassandra: 4.1
 #- schema.cql
@@ -48,14 +53,14 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
-    const { name, replication, release } = keyspace
-    const map = writtenMap(keyspace)
-    if (replication.kind !== 'network-topology' || !map || !stands(keyspace)) return
-    const names = datacenterNames(keyspace)
-    const factors = factorsOf(keyspace)
+    const { name, replication, version } = keyspace
+    const map = findReplicationMap(keyspace)
+    if (replication.kind !== 'network-topology' || !map || !isReplicationApplied(keyspace)) return
+    const names = listKnownDatacenterNames(keyspace)
+    const factors = getReplicationFactors(keyspace)
     const fixes = () => {
       if (names.length === 0 || !factors || factors.size === 0) return []
-      const newText = networkTopologyMap(
+      const newText = formatNetworkTopologyMap(
         [...factors].map(([datacenter, { total, transient }]) => [
           datacenter,
           transient > 0 ? `${total}/${transient}` : total,
@@ -64,41 +69,41 @@ CREATE KEYSPACE shop WITH replication =
       return [{ title: 'Write the datacenters out', safe: false, edits: [{ at: map.span, newText }] }]
     }
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')
-    const where =
+    const scopeText =
       names.length > 0
-        ? `in ${list(names, 6)}, the datacenters of today`
+        ? `in ${formatList(names, 6)}, the datacenters of today`
         : 'in the datacenters that are known when this runs'
     if (entry) {
       yield {
-        at: entry.span,
+        span: entry.span,
         effect: 'informs',
-        message: sentences(
-          say`${name} gets ${entry.value?.text ?? 'its'} copies ${where}. A datacenter that is added later gets none.`,
+        message: joinSentences(
+          msg`${name} gets ${entry.value?.text ?? 'its'} copies ${scopeText}. A datacenter that is added later gets none.`,
           'Write each datacenter with its factor.',
         ),
-        about: [keyspace],
+        entities: [keyspace],
         fixes,
       }
       return
     }
-    const bare = map.entries.length === 1
-    const creates = lastStatement(keyspace)?.kind === 'create-keyspace'
-    const usual = knownValue(keyspaceSettings(keyspace.cluster).defaultFactor)
+    const hasOnlyClass = map.entries.length === 1
+    const isCreate = findReplicationStatement(keyspace)?.kind === 'create-keyspace'
+    const defaultRf = knownValue(getKeyspaceSettings(keyspace.cluster).defaultRf)
     if (
-      !bare ||
-      !creates ||
-      usual !== 1 ||
-      !release.candidates.every(line => replicationBehaves('default-keyspace-factor', line))
+      !hasOnlyClass ||
+      !isCreate ||
+      defaultRf !== 1 ||
+      !version.candidates.every(series => hasReplicationBehavior('default-keyspace-factor', series))
     )
       return
     yield {
-      at: map.span,
+      span: map.span,
       effect: 'breaks-later',
-      message: sentences(
-        say`${name} names no datacenter, so it gets default_keyspace_rf, which is 1: one copy ${where}.`,
+      message: joinSentences(
+        msg`${name} names no datacenter, so it gets default_keyspace_rf, which is 1: one copy ${scopeText}.`,
         'Write each datacenter with its factor.',
       ),
-      about: [keyspace],
+      entities: [keyspace],
       fixes,
     }
   },

@@ -1,66 +1,68 @@
 /** A keyspace with replication factor 1. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { knownDatacenters, stands } from '../../model/keyspace/keyspace-situation.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
+import { countNodesByDatacenter, isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
-import { effectiveFactors } from '../../validation/cql/replication-map.ts'
-import { adviseOnFactor, recommendedFactor } from '../replica-advice.ts'
-import { rule } from '../rule.ts'
+import { getEffectiveFactors } from '../../validation/cql/replication-map.ts'
+import { adviseOnRf, recommendedRf } from '../replica-advice.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/single-copy',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'multi-node',
   title: 'keyspace with a single replica',
-  why: 'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
+  rationale:
+    'With RF 1, a disk failure loses data permanently, and part of the data is unavailable whenever a node is down.',
   remedy: 'Use RF 3 in each datacenter, with at least three nodes in different racks, then run a full repair.',
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, replication factor'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 1};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: RF 1
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   *check(keyspace) {
-    const { replication, isSystem, name, release } = keyspace
-    if (isSystem || !stands(keyspace)) return
-    let copies: number | undefined
-    if (replication.kind === 'simple') copies = knownValue(replication.factor)?.total
+    const { replication, isSystem, name, version } = keyspace
+    if (isSystem || !isReplicationApplied(keyspace)) return
+    let replicas: number | undefined
+    if (replication.kind === 'simple') replicas = knownValue(replication.rf)?.total
     if (replication.kind === 'network-topology') {
-      const known = knownDatacenters(keyspace.cluster)
-      if (replication.otherDatacenters.kind !== 'absent' && !known) return
-      const factors = effectiveFactors(replication, known?.keys() ?? [], release.line)
-      copies = factors && [...factors.values()].reduce((sum, { total }) => sum + total, 0)
+      const nodeCounts = countNodesByDatacenter(keyspace.cluster)
+      if (replication.otherDatacenters.kind !== 'absent' && !nodeCounts) return
+      const factors = getEffectiveFactors(replication, nodeCounts?.keys() ?? [], version.series)
+      replicas = factors && [...factors.values()].reduce((sum, { total }) => sum + total, 0)
     }
-    if (copies !== 1) return
+    if (replicas !== 1) return
     yield {
-      at: replication.span,
-      message: sentences(
-        say`Keyspace ${name} has RF 1, so a disk failure will lose data,`,
+      span: replication.span,
+      message: joinSentences(
+        msg`Keyspace ${name} has RF 1, so a disk failure will lose data,`,
         'and part of the data is unavailable while any node is down.',
-        advise(keyspace),
+        formatAdvice(keyspace),
       ),
-      about: [keyspace],
+      entities: [keyspace],
     }
   },
 })
 
-function advise(keyspace: Keyspace): string {
+function formatAdvice(keyspace: Keyspace): string {
   const { cluster } = keyspace
-  const replication = placedReplication(keyspace)
+  const replication = getRingReplication(keyspace)
   if (!cluster || !replication) return 'Raise the replication factor to 3, then run a full repair.'
-  const datacenter = replication.kind === 'simple' ? undefined : [...replication.factors].find(([, { all }]) => all > 0)
-  return adviseOnFactor({ cluster, replication }, [datacenter?.[0] ?? null], recommendedFactor)
+  const datacenter =
+    replication.kind === 'simple' ? undefined : [...replication.rfByDatacenter].find(([, { total }]) => total > 0)
+  return adviseOnRf({ cluster, replication }, [datacenter?.[0] ?? null], recommendedRf)
 }

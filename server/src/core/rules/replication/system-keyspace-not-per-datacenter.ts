@@ -1,48 +1,48 @@
 /** The replication of `system_auth`, which decides whether users can log in during an outage. */
 
-import type { Shortage } from '../../analysis/failure/single-loss.ts'
-import { fatalAlone } from '../../analysis/failure/single-loss-search.ts'
-import { type ConsistencyLevel, isLocal } from '../../analysis/requests/consistency-level.ts'
-import { factorIn, type PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
+import type { ReplicaShortage } from '../../analysis/failure/single-loss.ts'
+import { findSinglePointsOfFailure } from '../../analysis/failure/single-loss-search.ts'
+import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-shape.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { isCertainlySince } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { stands } from '../../model/keyspace/keyspace-situation.ts'
+import { isReplicationApplied } from '../../model/keyspace/keyspace-situation.ts'
 import { authKeyspaceName, findLogins, type Logins, superuserReadLevel } from '../../model/keyspace/logins.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { jvmFacts } from '../../model/node/jvm-facts.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { classSetting } from '../../model/node/setting.ts'
-import { keyspaceNamed } from '../../model/thing.ts'
-import { checksOfUse, lossQuestion, shortAtRest } from '../../simulation/workload-losses.ts'
-import { isShipped } from '../../source/rendered-file.ts'
-import { spanOf } from '../../source/span.ts'
+import { getClassSetting } from '../../model/node/setting.ts'
+import { keyspaceEntity } from '../../model/thing.ts'
+import { buildFailureQuery, findHealthyUseShortage, listUseRequirements } from '../../simulation/workload-losses.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import { createSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import {
   adviseOnNodeFailure,
   adviseOnUnmetLevel,
   findWeakerLevel,
   type ReplicatedRequest,
-  recommendedFactor,
+  recommendedRf,
 } from '../replica-advice.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { networkTopologyMap } from './replication-words.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { formatNetworkTopologyMap } from './replication-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'replication/system-keyspace-not-per-datacenter',
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'system_auth with too few replicas for logins',
-  why: sentences(
+  rationale: joinSentences(
     'With authentication enabled, every login reads its role from system_auth, which has SimpleStrategy and RF 1 by default.',
     'The read uses LOCAL_ONE before 4.1 and auth_read_consistency_level (LOCAL_QUORUM by default) since then.',
     'The default superuser cassandra is always read at QUORUM. If that read fails, the user cannot log in.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Use ALTER KEYSPACE to give system_auth NetworkTopologyStrategy with RF 3 in every datacenter, then repair it.',
     'Do the same for system_distributed and system_traces.',
   ),
@@ -51,18 +51,18 @@ export default rule({
     'Cassandra: AuthKeyspace',
     'Cassandra: CassandraRoleManager.consistencyForRoleRead',
   ],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'replication/statement-refused', sharing: 'keyspace' },
     // A workload that foretell.yaml declares for system_auth is checked like any other.
-    { rule: 'failure/lost-with-one-node', sharing: 'keyspace', ifAtLeast: 'warning' },
+    { rule: 'failure/lost-with-one-node', sharing: 'keyspace', minSeverity: 'warning' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 --              ^^^^ 💡 info[replication/system-keyspace-not-per-datacenter]: system_auth
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
@@ -73,7 +73,7 @@ ALTER KEYSPACE system_auth WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/system-keyspace-not-per-datacenter]: RF 1
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -81,26 +81,28 @@ ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy
 `,
   *check(cluster) {
     const logins = findLogins(cluster)
-    const keyspace = cluster.keyspaces.find(keyspace => keyspace.name === authKeyspaceName && stands(keyspace))
-    const report = keyspace ? logins && checkStated(cluster, keyspace, logins) : checkDefault(cluster, logins)
-    if (report) yield { ...report, about: [keyspaceNamed(cluster, authKeyspaceName)] }
+    const keyspace = cluster.keyspaces.find(
+      keyspace => keyspace.name === authKeyspaceName && isReplicationApplied(keyspace),
+    )
+    const violation = keyspace ? logins && checkExplicit(cluster, keyspace, logins) : checkDefault(cluster, logins)
+    if (violation) yield { ...violation, entities: [keyspaceEntity(cluster, authKeyspaceName)] }
   },
 })
 
-type Problem = Pick<Report, 'effect' | 'message'>
+type Problem = Pick<Violation, 'effect' | 'message'>
 
-function checkStated(cluster: Cluster, keyspace: Keyspace, logins: Logins): Report | undefined {
-  const replication = placedReplication(keyspace)
+function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: Logins): Violation | undefined {
+  const replication = getRingReplication(keyspace)
   if (!replication) return undefined
-  const at = keyspace.replication.span
+  const span = keyspace.replication.span
   const request = { cluster, replication, level: logins.level }
   // An operator that sets the replication also creates its own superuser.
-  const isSetByOperator = isShipped(at)
+  const isSetByOperator = isDeploymentDefault(span)
   const problem =
     checkDatacenters(request) ??
     checkReads(request, logins, isSetByOperator) ??
     (isSetByOperator ? undefined : checkSuperuserReads(request))
-  return problem && { ...problem, at, fixes: () => fixReplication(cluster, logins, newText => ({ at, newText })) }
+  return problem && { ...problem, span, fixes: () => fixReplication(cluster, logins, newText => ({ span, newText })) }
 }
 
 function checkDatacenters({ cluster, replication }: ReplicatedRequest): Problem | undefined {
@@ -109,34 +111,34 @@ function checkDatacenters({ cluster, replication }: ReplicatedRequest): Problem 
   if (replication.kind === 'simple') {
     if (cluster.datacenters.length < 2) return undefined
     const problem = 'Keyspace system_auth uses SimpleStrategy, so logins depend on nodes in other datacenters.'
-    return { effect: 'breaks-later', message: sentences(problem, advice) }
+    return { effect: 'breaks-later', message: joinSentences(problem, advice) }
   }
-  const missing = cluster.datacenters.filter(({ name }) => factorIn(replication, name) === 0)
+  const missing = cluster.datacenters.filter(({ name }) => getDatacenterRf(replication, name) === 0)
   if (missing.length === 0) return undefined
-  const problem = say`Keyspace system_auth has no replicas in ${missing},`
+  const problem = msg`Keyspace system_auth has no replicas in ${missing},`
   const consequence = 'so logins there fail or depend on another datacenter.'
-  return { effect: 'breaks-later', message: sentences(problem, consequence, advice) }
+  return { effect: 'breaks-later', message: joinSentences(problem, consequence, advice) }
 }
 
 function checkReads(request: ReplicatedRequest, logins: Logins, isSetByOperator: boolean): Problem | undefined {
   const { cluster, replication, level } = request
-  const { atRest, withNodeDown } = findShortages(request)
-  const shortages = atRest ? [atRest] : withNodeDown
+  const { withAllUp, withNodeDown } = findShortages(request)
+  const shortages = withAllUp ? [withAllUp] : withNodeDown
   if (shortages.length === 0) return undefined
-  const facts = say`Keyspace system_auth has ${formatFactors(replication, shortages)}, and logins read it at ${level}.`
-  const weaker = isCertainlySince(cluster.release, '4.1') && !atRest && findWeakerLevel(request, shortages)
+  const facts = msg`Keyspace system_auth has ${formatFactors(replication, shortages)}, and logins read it at ${level}.`
+  const weakerLevel = isCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
   const operatorAdvice = 'The operator sets RF to the size of the datacenter, up to 3, so use at least 3 nodes.'
-  const advice = atRest ? adviseOnUnmetLevel(request, atRest) : adviseOnNodeFailure(request, shortages)
+  const advice = withAllUp ? adviseOnUnmetLevel(request, withAllUp) : adviseOnNodeFailure(request, shortages)
   // Without a stated version, the level may be LOCAL_ONE, which needs only one replica.
-  const dependsOnAssumption = logins.isLevelAssumed && shortages.every(({ left }) => left > 0)
+  const dependsOnAssumption = logins.isLevelAssumed && shortages.every(({ remaining }) => remaining > 0)
   return {
     effect: dependsOnAssumption ? 'informs' : 'breaks-later',
-    message: sentences(
+    message: joinSentences(
       facts,
-      atRest ? 'Logins will fail even with every node up.' : 'While one node is down, some or all logins will fail.',
+      withAllUp ? 'Logins will fail even with every node up.' : 'While one node is down, some or all logins will fail.',
       isSetByOperator && level !== 'ALL' && level !== 'THREE' ? operatorAdvice : advice,
-      weaker && level !== 'ALL' && say`Alternatively, set auth_read_consistency_level to ${weaker}.`,
-      dependsOnAssumption && say`(${level} is assumed, because the files do not settle the version or the setting.)`,
+      weakerLevel && level !== 'ALL' && msg`Alternatively, set auth_read_consistency_level to ${weakerLevel}.`,
+      dependsOnAssumption && msg`(${level} is assumed, because the files do not settle the version or the setting.)`,
     ),
   }
 }
@@ -147,8 +149,8 @@ function checkSuperuserReads({ cluster, replication }: ReplicatedRequest): Probl
   if (withNodeDown.length === 0) return undefined
   return {
     effect: 'informs',
-    message: sentences(
-      say`Keyspace system_auth has ${formatFactors(replication, withNodeDown)},`,
+    message: joinSentences(
+      msg`Keyspace system_auth has ${formatFactors(replication, withNodeDown)},`,
       'and the default superuser cassandra is read at QUORUM.',
       'One node down can block its login. Other roles are not affected.',
       adviseOnNodeFailure(request, withNodeDown),
@@ -157,97 +159,109 @@ function checkSuperuserReads({ cluster, replication }: ReplicatedRequest): Probl
 }
 
 /** No statement in the files changes the replication, although someone may have run one on the cluster. */
-function checkDefault(cluster: Cluster, logins: Logins | undefined): Report | undefined {
+function checkDefault(cluster: Cluster, logins: Logins | undefined): Violation | undefined {
   if (cluster.nodes.length < 2 || cluster.nodes.some(hasReplicationProperty)) return undefined
-  const factor = logins?.defaultFactor ?? 1
-  const replication: PlacedReplication = { kind: 'simple', factor: { all: factor, transient: 0 } }
+  const rf = logins?.defaultRf ?? 1
+  const replication: RingReplication = { kind: 'simple', rf: { total: rf, transient: 0 } }
   const hasSeveralDatacenters = cluster.datacenters.length > 1
-  const toleratesNodeDown = logins && factor > 1 && isAvailable({ cluster, replication, level: logins.level })
+  const toleratesNodeDown = logins && rf > 1 && isAvailable({ cluster, replication, level: logins.level })
   if (toleratesNodeDown && !hasSeveralDatacenters) return undefined
-  const first = cluster.keyspaces.find(({ isSystem }) => !isSystem)
-  const altersOthers = cluster.keyspaces.some(({ name }) => replicatedSystemKeyspaces.includes(name))
-  if (!logins && (!first || altersOthers)) return undefined
+  const userKeyspace = cluster.keyspaces.find(({ isSystem }) => !isSystem)
+  const altersSystemKeyspace = cluster.keyspaces.some(({ name }) => replicatedSystemKeyspaces.includes(name))
+  if (!logins && (!userKeyspace || altersSystemKeyspace)) return undefined
   const [node] = cluster.nodes as [Node]
   const consequence = toleratesNodeDown ? 'logins depend on other datacenters' : 'one node down blocks some logins'
   return {
-    at: first?.nameSpan ?? placeOf(classSetting(node, 'authenticator')) ?? node.span,
+    span: userKeyspace?.nameSpan ?? findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span,
     // Operators often run this one statement by hand, so the default is only an assumption.
     effect: 'informs',
-    message: sentences(
-      say`Keyspace system_auth has SimpleStrategy with RF ${factor} by default, and no file here changes it.`,
+    message: joinSentences(
+      msg`Keyspace system_auth has SimpleStrategy with RF ${rf} by default, and no file here changes it.`,
       `${logins ? 'Unless it was changed by hand' : 'With authentication enabled'}, ${consequence}.`,
       'Use ALTER KEYSPACE to give it, system_distributed and system_traces replicas in every datacenter, then repair them.',
     ),
-    fixes: () => (first ? fixReplication(cluster, logins, map => appendAlterStatements(first, map)) : []),
+    fixes: () => (userKeyspace ? fixReplication(cluster, logins, map => appendAlterStatements(userKeyspace, map)) : []),
   }
 }
 
 /** The management API of the Kubernetes operators, and DSE, create system keyspaces from these properties. */
 function hasReplicationProperty(node: Node): boolean {
-  return [...jvmFacts(node).properties.keys()].some(name => name.includes('.system_distributed_replication'))
+  return [...getJvmFacts(node).properties.keys()].some(name => name.includes('.system_distributed_replication'))
 }
 
 interface Shortages {
   /** What a login lacks with every node up. */
-  readonly atRest: Shortage | undefined
-  readonly withNodeDown: readonly Shortage[]
+  readonly withAllUp: ReplicaShortage | undefined
+  readonly withNodeDown: readonly ReplicaShortage[]
 }
 
 function findShortages({ cluster, replication, level }: ReplicatedRequest): Shortages {
   const use = { level, kinds: ['read' as const], span: undefined }
-  const coordinators = isLocal(level) && cluster.datacenters.length > 0 ? cluster.datacenters : [undefined]
+  const coordinators = isLocalLevel(level) && cluster.datacenters.length > 0 ? cluster.datacenters : [undefined]
   const results = coordinators.map(datacenter => {
     const client = datacenter?.name
-    if (client === undefined && isLocal(level))
-      return findShortages({ cluster, replication, level: withoutLocal(level) })
-    const question = lossQuestion(cluster, replication, checksOfUse(cluster, replication, use, client), client)
+    if (client === undefined && isLocalLevel(level))
+      return findShortages({ cluster, replication, level: toNonLocalLevel(level) })
+    const query = buildFailureQuery(
+      cluster,
+      replication,
+      listUseRequirements(cluster, replication, use, client),
+      client,
+    )
     // When the only node of a datacenter is down, no coordinator is left there to log in to.
-    const losses = (datacenter ?? cluster).nodes.length > 1 ? fatalAlone(question, 'node') : []
-    return { atRest: shortAtRest(cluster, replication, use, client), withNodeDown: losses.map(({ short }) => short) }
+    const failures = (datacenter ?? cluster).nodes.length > 1 ? findSinglePointsOfFailure(query, 'node') : []
+    return {
+      withAllUp: findHealthyUseShortage(cluster, replication, use, client),
+      withNodeDown: failures.map(({ short }) => short),
+    }
   })
   return {
-    atRest: results.find(({ atRest }) => atRest)?.atRest,
+    withAllUp: results.find(({ withAllUp }) => withAllUp)?.withAllUp,
     withNodeDown: results.flatMap(({ withNodeDown }) => withNodeDown),
   }
 }
 
 /** Where no datacenter is known, all replicas are counted as local. */
-function withoutLocal(level: ConsistencyLevel): ConsistencyLevel {
+function toNonLocalLevel(level: ConsistencyLevel): ConsistencyLevel {
   return level === 'LOCAL_ONE' ? 'ONE' : 'QUORUM'
 }
 
 function isAvailable(request: ReplicatedRequest): boolean {
-  const { atRest, withNodeDown } = findShortages(request)
-  return !atRest && withNodeDown.length === 0
+  const { withAllUp, withNodeDown } = findShortages(request)
+  return !withAllUp && withNodeDown.length === 0
 }
 
 /** `RF 2 in dc1`, for the datacenters that lack replicas. */
-function formatFactors(replication: PlacedReplication, shortages: readonly Shortage[]): string {
-  if (replication.kind === 'simple') return `RF ${replication.factor.all}`
-  const factors = [...replication.factors].filter(([name]) =>
+function formatFactors(replication: RingReplication, shortages: readonly ReplicaShortage[]): string {
+  if (replication.kind === 'simple') return `RF ${replication.rf.total}`
+  const factors = [...replication.rfByDatacenter].filter(([name]) =>
     shortages.some(({ datacenter }) => datacenter === null || datacenter === name),
   )
-  return say`${factors.map(([name, { all }]) => `RF ${all} in ${name}`)}`
+  return msg`${factors.map(([name, { total }]) => `RF ${total} in ${name}`)}`
 }
 
 /** Offered only if logins then tolerate one node down. At a quorum, RF 2 on two nodes is worse than RF 1. */
-function fixReplication(cluster: Cluster, logins: Logins | undefined, edit: (map: string) => TextEdit): readonly Fix[] {
-  if (cluster.mayHaveNodesElsewhere || cluster.datacenters.length === 0) return []
-  const counts = cluster.datacenters.map(
-    ({ name, nodes }) => [name, Math.min(recommendedFactor, nodes.length)] as const,
-  )
-  const factors = new Map(counts.map(([name, all]) => [name as string, { all, transient: 0 }]))
-  const replication: PlacedReplication = { kind: 'networkTopology', factors }
+function fixReplication(
+  cluster: Cluster,
+  logins: Logins | undefined,
+  createEdit: (map: string) => TextEdit,
+): readonly Fix[] {
+  if (cluster.mayHaveExternalNodes || cluster.datacenters.length === 0) return []
+  const rfEntries = cluster.datacenters.map(({ name, nodes }) => [name, Math.min(recommendedRf, nodes.length)] as const)
+  const rfByDatacenter = new Map(rfEntries.map(([name, total]) => [name as string, { total, transient: 0 }]))
+  const replication: RingReplication = { kind: 'networkTopology', rfByDatacenter }
   if (logins && !isAvailable({ cluster, replication, level: logins.level })) return []
-  return [{ title: 'Replicate to every datacenter', safe: false, edits: [edit(networkTopologyMap(counts))] }]
+  return [
+    { title: 'Replicate to every datacenter', safe: false, edits: [createEdit(formatNetworkTopologyMap(rfEntries))] },
+  ]
 }
 
 function appendAlterStatements({ statement, cluster }: Keyspace, map: string): TextEdit {
   const unaltered = replicatedSystemKeyspaces.filter(
-    name => !cluster?.keyspaces.some(keyspace => keyspace.name === name && stands(keyspace)),
+    name => !cluster?.keyspaces.some(keyspace => keyspace.name === name && isReplicationApplied(keyspace)),
   )
   return {
-    at: spanOf(statement.file, statement.end, statement.end),
+    span: createSpan(statement.file, statement.end, statement.end),
     newText: unaltered.map(name => `\n\nALTER KEYSPACE ${name} WITH replication = ${map};`).join(''),
   }
 }

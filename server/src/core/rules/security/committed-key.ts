@@ -1,28 +1,29 @@
 /** Private and preshared keys in files that are shared. */
 
-import { say, sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import { deleteLines, insertBelow, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
+import { deleteLines, insertBelow, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/committed-key',
   scope: 'file',
   effects: ['exposes'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard secret key in the file',
-  why: 'A PrivateKey in a repository is known to everybody who ever gets a copy of it: they can join the mesh in the place of this host and read what is sent to it. It stays in the history when the line is deleted.',
+  rationale:
+    'A PrivateKey in a repository is known to everybody who ever gets a copy of it: they can join the mesh in the place of this host and read what is sent to it. It stays in the history when the line is deleted.',
   remedy:
     'Make a new key on the host and keep it there: `PostUp = wg set %i private-key FILE`; PresharedKey likewise with `wg set %i peer KEY preshared-key FILE`.',
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
     'wireguard-tools: src/man/wg.8, private-key and preshared-key take files',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -31,7 +32,7 @@ Address = 10.20.1.11/24
 ListenPort = 51820
 MTU = 1420
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- wg0.conf
 [Interface]
@@ -49,7 +50,7 @@ PresharedKey = foretellExampleKeyOfDb4///////////////////A=
 #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[security/committed-key]: 1 preshared key is
 `,
   ],
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 Address = 10.20.1.11/24
@@ -60,70 +61,74 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface
-    const shared = parsed.peers.flatMap(({ presharedKey }) =>
-      presharedKey.kind === 'known' && !presharedKey.value.zero ? [presharedKey.value.span] : [],
+    const presharedSpans = parsed.peers.flatMap(({ presharedKey }) =>
+      presharedKey.kind === 'known' && !presharedKey.value.isZero ? [presharedKey.value.span] : [],
     )
-    if (privateKey.kind === 'known' && !privateKey.value.zero) {
+    if (privateKey.kind === 'known' && !privateKey.value.isZero) {
       const { span } = privateKey.value
       yield {
-        at: span,
-        message: sentences(
+        span,
+        message: joinSentences(
           'A private key is in the repository, and whoever has a copy of that knows it.',
-          shared.length > 0 && say`So [is|are] ${shared.length} preshared [key|keys].`,
+          presharedSpans.length > 0 && msg`So [is|are] ${presharedSpans.length} preshared [key|keys].`,
           'Make a new one on the host and let a hook set it.',
         ),
-        see: related(shared),
-        about: [settingIn(parsed, 'PrivateKey')],
-        fixes: () => hooksInstead(parsed),
+        related: toRelatedLocations(presharedSpans),
+        entities: [settingEntity(parsed, 'PrivateKey')],
+        fixes: () => replaceKeysWithHooks(parsed),
       }
-    } else if (shared.length > 0) {
+    } else if (presharedSpans.length > 0) {
       yield {
-        at: shared[0]!,
-        message: sentences(
-          say`${shared.length} preshared [key is|keys are] in the repository, and known to whoever has a copy of that.`,
+        span: presharedSpans[0]!,
+        message: joinSentences(
+          msg`${presharedSpans.length} preshared [key is|keys are] in the repository, and known to whoever has a copy of that.`,
           'Make new ones and let hooks set them.',
         ),
-        see: related(shared.slice(1)),
-        about: [settingIn(parsed, 'PresharedKey')],
-        fixes: () => hooksInstead(parsed),
+        related: toRelatedLocations(presharedSpans.slice(1)),
+        entities: [settingEntity(parsed, 'PresharedKey')],
+        fixes: () => replaceKeysWithHooks(parsed),
       }
     }
-    const [commented, ...more] = parsed.commentedKeys
+    const [commented, ...otherCommented] = parsed.commentedKeys
     if (commented)
       yield {
-        at: commented,
+        span: commented,
         message:
           'A secret key stands in a comment of this file: treat it as known. Make a new one and delete the line.',
-        see: related(more),
+        related: toRelatedLocations(otherCommented),
       }
   },
 })
 
 /** Hooks that set every secret key of the file from files that stay on the host. */
-function hooksInstead({ interface: own, peers }: ParsedWireGuard): readonly Fix[] {
-  const shared = peers.flatMap((peer, i) => hookForPeer(peer, i + 1))
-  const secret = own.privateKey.kind === 'known' && !own.privateKey.value.zero
-  const privateKey = secret ? own.settings.findLast(({ key }) => key === 'PrivateKey') : undefined
+function replaceKeysWithHooks({ interface: iface, peers }: ParsedWireGuard): readonly Fix[] {
+  const peerHooks = peers.flatMap((peer, i) => buildPeerHook(peer, i + 1))
+  const hasPrivateKey = iface.privateKey.kind === 'known' && !iface.privateKey.value.isZero
+  const privateKey = hasPrivateKey ? iface.settings.findLast(({ key }) => key === 'PrivateKey') : undefined
   const hooks = [
     ...(privateKey ? ['PostUp = wg set %i private-key /etc/wireguard/%i.key'] : []),
-    ...shared.map(({ hook }) => hook),
+    ...peerHooks.map(({ hook }) => hook),
   ]
-  const header = own.headers[0]
+  const header = iface.headers[0]
   if (hooks.length === 0 || !header) return []
   const title = hooks.length === 1 ? 'Let a hook set the key from a file' : 'Let hooks set the keys from files'
-  const written = privateKey ? replace(privateKey.lineSpan, hooks.join('\n')) : insertBelow(header, ...hooks)
+  const hookEdit = privateKey ? replaceSpan(privateKey.lineSpan, hooks.join('\n')) : insertBelow(header, ...hooks)
   return [
-    { title: `${title} on the host`, safe: false, edits: [written, ...shared.map(({ line }) => deleteLines(line))] },
+    {
+      title: `${title} on the host`,
+      safe: false,
+      edits: [hookEdit, ...peerHooks.map(({ line }) => deleteLines(line))],
+    },
   ]
 }
 
-function hookForPeer({ publicKey, presharedKey, settings }: WireGuardPeer, number: number) {
+function buildPeerHook({ publicKey, presharedKey, settings }: WireGuardPeer, peerNumber: number) {
   const key = knownValue(publicKey)
   const line = settings.findLast(setting => setting.key === 'PresharedKey')?.lineSpan
-  if (key === undefined || !line || presharedKey.kind !== 'known' || presharedKey.value.zero) return []
-  return [{ line, hook: `PostUp = wg set %i peer ${key} preshared-key /etc/wireguard/%i-peer${number}.psk` }]
+  if (key === undefined || !line || presharedKey.kind !== 'known' || presharedKey.value.isZero) return []
+  return [{ line, hook: `PostUp = wg set %i peer ${key} preshared-key /etc/wireguard/%i-peer${peerNumber}.psk` }]
 }
 
-function related(spans: readonly Span[]) {
-  return spans.slice(0, 20).map(at => ({ at, message: 'another secret key' }))
+function toRelatedLocations(spans: readonly Span[]) {
+  return spans.slice(0, 20).map(span => ({ span, message: 'another secret key' }))
 }

@@ -1,22 +1,23 @@
 /** One node sends plain to another that takes TLS only. */
 
-import { say, sentences } from '../../format/say.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/internode-encryption-differs',
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes that cannot talk because only some encrypt',
-  why: 'A node with internode_encryption all accepts TLS only, unless optional is true. A node that sends plain is refused, and each marks the other as down.',
+  rationale:
+    'A node with internode_encryption all accepts TLS only, unless optional is true. A node that sends plain is refused, and each marks the other as down.',
   remedy:
     'Use one value on all nodes. To change a running cluster from 4.0 on, give all nodes their keystores first, with none; then the new value with optional: true; then take optional away.',
   sources: [
@@ -24,7 +25,7 @@ export default rule({
     'Cassandra: InboundConnectionInitiator',
     'NEWS 4.0: internode encryption',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 server_encryption_options:
@@ -41,7 +42,7 @@ server_encryption_options:
   internode_encryption: none
 #                       ^^^^ error[security/internode-encryption-differs]: db1
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
 server_encryption_options:
@@ -50,37 +51,47 @@ server_encryption_options:
   keystore_password: none
 `,
   *check(cluster) {
-    const takers = cluster.nodes.filter(takesTlsOnly)
-    const clashes = clashesOf(cluster.nodes, takers)
+    const tlsOnlyNodes = cluster.nodes.filter(acceptsOnlyTls)
+    const conflicts = findConflicts(cluster.nodes, tlsOnlyNodes)
     // The odd ones out: those who send plain, or the few who refuse it.
-    if (clashes.length <= takers.length)
-      for (const { node, other } of clashes)
+    if (conflicts.length <= tlsOnlyNodes.length)
+      for (const { node, receiver } of conflicts)
         yield {
-          at: placeOf(internodeEncryption(node)) ?? node.span,
-          message: sentences(
-            say`${node} sends plain to ${[other, ...takers.filter(one => one !== other)]},`,
-            say`which [accepts|accept] only TLS: each marks the other as down.`,
+          span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
+          message: joinSentences(
+            msg`${node} sends plain to ${[receiver, ...tlsOnlyNodes.filter(tlsNode => tlsNode !== receiver)]},`,
+            msg`which [accepts|accept] only TLS: each marks the other as down.`,
             remedy,
           ),
-          see: [{ at: placeOf(internodeEncryption(other)) ?? other.span, message: `${other.name} takes TLS only` }],
-          about: [settingOf(node, 'server_encryption_options')],
-          concerns: [node, cluster],
+          related: [
+            {
+              span: findFactSpan(getInternodeEncryption(receiver)) ?? receiver.span,
+              message: `${receiver.name} takes TLS only`,
+            },
+          ],
+          entities: [nodeSettingEntity(node, 'server_encryption_options')],
+          relatedEntities: [node, cluster],
         }
     else
-      for (const node of takers) {
-        const plain = clashes.flatMap(clash => (clash.node === node ? [] : clash.node))
-        const [first] = plain
+      for (const node of tlsOnlyNodes) {
+        const senders = conflicts.flatMap(conflict => (conflict.node === node ? [] : conflict.node))
+        const [first] = senders
         yield {
-          at: placeOf(internodeEncryption(node)) ?? node.span,
-          message: sentences(
-            say`${node} accepts only TLS, and ${plain} [sends|send] plain to it: each marks the other as down.`,
+          span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
+          message: joinSentences(
+            msg`${node} accepts only TLS, and ${senders} [sends|send] plain to it: each marks the other as down.`,
             remedy,
           ),
-          see: first
-            ? [{ at: placeOf(internodeEncryption(first)) ?? first.span, message: `${first.name} sends plain` }]
+          related: first
+            ? [
+                {
+                  span: findFactSpan(getInternodeEncryption(first)) ?? first.span,
+                  message: `${first.name} sends plain`,
+                },
+              ]
             : [],
-          about: [settingOf(node, 'server_encryption_options')],
-          concerns: [node, cluster],
+          entities: [nodeSettingEntity(node, 'server_encryption_options')],
+          relatedEntities: [node, cluster],
         }
       }
   },
@@ -88,53 +99,55 @@ server_encryption_options:
 
 const remedy = 'Use one value everywhere; while you change it, set optional: true.'
 
-interface Clash {
+interface EncryptionConflict {
   readonly node: Node
   /** Takes TLS only, and gets it plain from the node. */
-  readonly other: Node
+  readonly receiver: Node
 }
 
-function clashesOf(nodes: readonly Node[], takers: readonly Node[]): readonly Clash[] {
-  if (takers.length === 0) return []
-  const byDatacenter = firstTwo(takers, datacenterOf)
-  const byRack = firstTwo(takers, rackOf)
+function findConflicts(nodes: readonly Node[], tlsOnlyNodes: readonly Node[]): readonly EncryptionConflict[] {
+  if (tlsOnlyNodes.length === 0) return []
+  const byDatacenter = groupFirstTwo(tlsOnlyNodes, findDatacenterName)
+  const byRack = groupFirstTwo(tlsOnlyNodes, findRackKey)
   /** To whom a node sends plain, by what it says. */
-  const plainTo: { readonly [mode: string]: (node: Node) => readonly Node[] | undefined } = {
-    none: () => takers.slice(0, 2),
-    dc: node => byDatacenter.get(datacenterOf(node)),
-    rack: node => byRack.get(rackOf(node)),
+  const receiversByMode: { readonly [mode: string]: (node: Node) => readonly Node[] | undefined } = {
+    none: () => tlsOnlyNodes.slice(0, 2),
+    dc: node => byDatacenter.get(findDatacenterName(node)),
+    rack: node => byRack.get(findRackKey(node)),
   }
   return nodes.flatMap(node => {
-    const other = plainTo[knownValue(internodeEncryption(node)) ?? 'all']?.(node)?.find(taker => taker !== node)
-    return other ? [{ node, other }] : []
+    const receiver = receiversByMode[knownValue(getInternodeEncryption(node)) ?? 'all']?.(node)?.find(
+      tlsNode => tlsNode !== node,
+    )
+    return receiver ? [{ node, receiver }] : []
   })
 }
 
-const datacenterOf = (node: Node): string | undefined => knownValue(node.location.datacenter)
+const findDatacenterName = (node: Node): string | undefined => knownValue(node.location.datacenter)
 
 /** `all`, and not optional. Before 4.0 there is no optional. */
-function takesTlsOnly(node: Node): boolean {
-  if (knownValue(internodeEncryption(node)) !== 'all') return false
-  return knownValue(booleanSetting(node, 'server_encryption_options.optional', false)) === false
+function acceptsOnlyTls(node: Node): boolean {
+  if (knownValue(getInternodeEncryption(node)) !== 'all') return false
+  return knownValue(getBooleanSetting(node, 'server_encryption_options.optional', false)) === false
 }
 
-function rackOf(node: Node): string | undefined {
+function findRackKey(node: Node): string | undefined {
   const datacenter = knownValue(node.location.datacenter)
   const rack = knownValue(node.location.rack)
   return datacenter === undefined || rack === undefined ? undefined : `${datacenter}/${rack}`
 }
 
-function firstTwo<K>(
+function groupFirstTwo<K>(
   nodes: readonly Node[],
-  key: (node: Node) => K | undefined,
+  getKey: (node: Node) => K | undefined,
 ): ReadonlyMap<K | undefined, readonly Node[]> {
-  const found = new Map<K | undefined, Node[]>()
+  const groups = new Map<K | undefined, Node[]>()
   for (const node of nodes) {
-    const value = key(node)
-    if (value === undefined) continue
-    const there = found.get(value)
-    if (!there) found.set(value, [node])
-    else if (there.length < 2) there.push(node)
+    const key = getKey(node)
+    if (key === undefined) continue
+    const group = groups.get(key)
+    if (!group) groups.set(key, [node])
+    else if (group.length < 2) group.push(node)
   }
-  return found
+  return groups
 }

@@ -1,47 +1,48 @@
 /** Traffic between datacenters that nothing encrypts. */
 
-import { route } from '../../analysis/network/reachability.ts'
-import { say, sentences } from '../../format/say.ts'
-import { list } from '../../format/words.ts'
+import { routeKind } from '../../analysis/network/reachability.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatList } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
-import { topologyGroups } from '../../model/node/topology-agreement.ts'
-import { settingOf } from '../../model/thing.ts'
+import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { projectCluster } from '../../simulation/cluster-projection.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { unlessMisspelt } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { misspelledKeyRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/internode-plaintext',
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'traffic between datacenters that Cassandra does not encrypt',
-  why: 'Between datacenters data passes networks of others. Without TLS, or a tunnel around it, everybody on the way can read it, and whoever reaches the storage port can pose as a node.',
+  rationale:
+    'Between datacenters data passes networks of others. Without TLS, or a tunnel around it, everybody on the way can read it, and whoever reaches the storage port can pose as a node.',
   remedy:
     'Set internode_encryption: all. On a running cluster from 4.0 on in three rolling restarts: keystores first, with none; then all with optional: true; then without optional.',
   sources: [
     'cassandra.yaml: server_encryption_options',
     'Apache Cassandra documentation: TLS/SSL encryption, internode',
   ],
-  yieldsTo: [
+  supersededBy: [
     { rule: 'security/internode-encryption-differs', sharing: 'cluster' },
     { rule: 'mesh/duplicate-address', sharing: 'node' },
-    unlessMisspelt,
+    misspelledKeyRule,
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)
 server_encryption_options:
   internode_encryption: none
 #                       ^^^^ warning[security/internode-plaintext]: dc1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 2x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -55,7 +56,7 @@ server_encryption_options:
   internode_encryption: none
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)
 server_encryption_options:
@@ -64,52 +65,54 @@ server_encryption_options:
   *check(cluster) {
     // Where topology files differ it is not certain who is in which datacenter: drift/differs-in-cluster says so.
     if (areOnOneMachine(cluster.nodes)) return
-    if (cluster.datacenters.length < 2 || topologyGroups(cluster.nodes).length > 1) return
-    const plain = cluster.nodes.filter(node => knownValue(internodeEncryption(node)) === 'none')
-    const plainIn = new Set(plain.flatMap(node => knownValue(node.location.datacenter) ?? []))
-    if (plainIn.size < 2) return
-    const open = sendInTheOpen(cluster, plain)
-    const [first, ...rest] = placesOf(open, node => placeOf(internodeEncryption(node)))
+    if (cluster.datacenters.length < 2 || groupByTopologyFile(cluster.nodes).length > 1) return
+    const plaintextNodes = cluster.nodes.filter(node => knownValue(getInternodeEncryption(node)) === 'none')
+    const plaintextDatacenters = new Set(plaintextNodes.flatMap(node => knownValue(node.location.datacenter) ?? []))
+    if (plaintextDatacenters.size < 2) return
+    const exposedNodes = findExposedSenders(cluster, plaintextNodes)
+    const [first, ...rest] = listSpansByFile(exposedNodes, node => findFactSpan(getInternodeEncryption(node)))
     if (!first) return
-    const example = (name: string) => open.find(node => knownValue(node.location.datacenter) === name)
-    const examples = [...plainIn].flatMap(name => example(name) ?? []).slice(0, 2)
-    const isOverlay = open.every(hasOverlayAddress)
+    const findExample = (name: string) => exposedNodes.find(node => knownValue(node.location.datacenter) === name)
+    const examples = [...plaintextDatacenters].flatMap(name => findExample(name) ?? []).slice(0, 2)
+    const isOverlay = exposedNodes.every(hasOverlayAddress)
     yield {
-      at: first.at,
+      span: first.span,
       effect: isOverlay ? 'informs' : 'exposes',
-      message: sentences(
-        say`Cassandra does not encrypt the traffic between ${list([...plainIn], 4)}`,
+      message: joinSentences(
+        msg`Cassandra does not encrypt the traffic between ${formatList([...plaintextDatacenters], 4)}`,
         `(${examples.map(({ name }) => name).join('–')}).`,
         isOverlay
           ? 'Its addresses are those of an overlay network: make sure that this one encrypts.'
           : 'Set internode_encryption: all, or lead it through a tunnel.',
       ),
-      see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-      about: [cluster],
-      concerns: plain.slice(0, 100).flatMap(node => [node, settingOf(node, 'server_encryption_options')]),
+      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`and ${group.nodes}` })),
+      entities: [cluster],
+      relatedEntities: plaintextNodes
+        .slice(0, 100)
+        .flatMap(node => [node, nodeSettingEntity(node, 'server_encryption_options')]),
     }
   },
 })
 
 /** Nodes that send to another datacenter beside every tunnel. */
-function sendInTheOpen(cluster: Cluster, plain: readonly Node[]): readonly Node[] {
-  const { network, nodes, shape } = projectCluster(cluster)
-  if (!network) return plain
-  const asked = new Set(plain)
-  const { groupOf, groups, ways } = network.routes
-  const open = new Map<string, boolean>()
+function findExposedSenders(cluster: Cluster, plaintextNodes: readonly Node[]): readonly Node[] {
+  const { network, nodes, topology } = projectCluster(cluster)
+  if (!network) return plaintextNodes
+  const plaintextSet = new Set(plaintextNodes)
+  const { groupByNode, groups, matrix } = network.routes
+  const exposureCache = new Map<string, boolean>()
   return nodes.filter((node, from) => {
-    if (!asked.has(node)) return false
-    const [group, datacenter] = [groupOf[from]!, shape.datacenterOf[from]]
+    if (!plaintextSet.has(node)) return false
+    const [group, datacenter] = [groupByNode[from]!, topology.datacenterByNode[from]]
     const key = `${group} ${datacenter}`
-    const isOpen =
-      open.get(key) ??
+    const isExposed =
+      exposureCache.get(key) ??
       groups.some(
-        (others, to) =>
-          ways[group * groups.length + to] === route.underlay &&
-          others.some(other => shape.datacenterOf[other] !== datacenter && asked.has(nodes[other]!)),
+        (members, to) =>
+          matrix[group * groups.length + to] === routeKind.underlay &&
+          members.some(member => topology.datacenterByNode[member] !== datacenter && plaintextSet.has(nodes[member]!)),
       )
-    open.set(key, isOpen)
-    return isOpen
+    exposureCache.set(key, isExposed)
+    return isExposed
   })
 }

@@ -1,25 +1,26 @@
 /** TLS that asks nobody who he is. */
 
-import { sentences } from '../../format/say.ts'
-import { clientEncryption, internodeEncryption } from '../../model/node/encryption.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNode } from '../words.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/mutual-tls-off',
   scope: 'node',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
   title: 'TLS without client certificates',
-  why: 'Without require_client_auth only the side that is called shows a certificate. Whoever calls needs none, between nodes not even to pass for a node.',
+  rationale:
+    'Without require_client_auth only the side that is called shows a certificate. Whoever calls needs none, between nodes not even to pass for a node.',
   remedy: 'Set require_client_auth: true and give each side a certificate, with a truststore that holds the CA.',
   sources: ['Cassandra: EncryptionOptions.require_client_auth', 'Apache Cassandra documentation: TLS/SSL encryption'],
-  bad: `
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 server_encryption_options:
@@ -29,7 +30,7 @@ server_encryption_options:
   keystore: conf/node.keystore
   keystore_password: none
 `,
-  good: `
+  valid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 server_encryption_options:
@@ -39,29 +40,34 @@ server_encryption_options:
   keystore_password: none
 `,
   *check(node) {
-    const between = internodeEncryption(node)
-    const mutual = booleanSetting(node, 'server_encryption_options.require_client_auth', false)
-    if (between.kind === 'known' && between.value === 'all' && between.span && knownValue(mutual) === false)
+    const internode = getInternodeEncryption(node)
+    const requiresNodeCert = getBooleanSetting(node, 'server_encryption_options.require_client_auth', false)
+    if (
+      internode.kind === 'known' &&
+      internode.value === 'all' &&
+      internode.span &&
+      knownValue(requiresNodeCert) === false
+    )
       yield {
-        at: between.span,
-        message: sentences(
-          `${sayNode(node)} lets every host connect as a node that speaks TLS, without a certificate.`,
+        span: internode.span,
+        message: joinSentences(
+          `${describeNode(node)} lets every host connect as a node that speaks TLS, without a certificate.`,
           'Set require_client_auth: true.',
         ),
-        about: [settingOf(node, 'server_encryption_options')],
-        concerns: [node],
+        entities: [nodeSettingEntity(node, 'server_encryption_options')],
+        relatedEntities: [node],
       }
-    const clients = clientEncryption(node)
-    const asked = booleanSetting(node, 'client_encryption_options.require_client_auth', false)
-    if (clients.kind === 'known' && clients.value === 'on' && clients.span && knownValue(asked) === false)
+    const clients = getClientEncryption(node)
+    const requiresClientCert = getBooleanSetting(node, 'client_encryption_options.require_client_auth', false)
+    if (clients.kind === 'known' && clients.value === 'on' && clients.span && knownValue(requiresClientCert) === false)
       yield {
-        at: clients.span,
-        message: sentences(
-          `${sayNode(node)} asks clients for no certificate of their own.`,
+        span: clients.span,
+        message: joinSentences(
+          `${describeNode(node)} asks clients for no certificate of their own.`,
           'Set require_client_auth: true, if each client has one.',
         ),
-        about: [settingOf(node, 'client_encryption_options')],
-        concerns: [node],
+        entities: [nodeSettingEntity(node, 'client_encryption_options')],
+        relatedEntities: [node],
       }
   },
 })

@@ -1,36 +1,37 @@
 /** A cluster that asks nobody for a password. */
 
-import { memo } from '../../cache/memo.ts'
-import { say, sentences } from '../../format/say.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { clientExposure } from '../../model/node/exposure.ts'
+import { memoize } from '../../cache/memo.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { getClientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
-import { classSetting, numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getClassSetting, getNumberSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { unlessMisspelt } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { misspelledKeyRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/open-login',
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'cluster without login',
-  why: 'With AllowAllAuthenticator, the default, whoever reaches the port for clients can read, change and drop everything.',
+  rationale:
+    'With AllowAllAuthenticator, the default, whoever reaches the port for clients can read, change and drop everything.',
   remedy:
     'In this order, or clients are cut off: give all clients a name and a password; replicate system_auth to every datacenter and repair it; set authenticator: PasswordAuthenticator node by node; make the roles and their grants, and change the password of cassandra; set authorizer: CassandraAuthorizer last.',
   sources: ['cassandra.yaml: authenticator', 'Apache Cassandra documentation: Security, internal authentication'],
-  yieldsTo: [unlessMisspelt],
-  bad: `
+  supersededBy: [misspelledKeyRule],
+  invalid: `
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)
 rpc_address: 0.0.0.0
 #            ^^^^^^^ warning[security/open-login]: 9042
 broadcast_rpc_address: 10.20.1.11
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)
@@ -38,7 +39,7 @@ rpc_address: 10.20.1.11
 #            ^^^^^^^^^^ info[security/open-login]: no login
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x2
 #- dc1/*/cassandra.yaml (patch)
 authenticator: PasswordAuthenticator
@@ -46,31 +47,33 @@ authorizer: CassandraAuthorizer
 `,
   *check(cluster) {
     if (cluster.nodes.length < 2) return
-    const open = cluster.nodes.filter(asksNoLogin)
+    const nodesWithoutAuth = cluster.nodes.filter(isAuthDisabled)
     // The way from everywhere is the finding; that from inside goes with it.
-    const exposed = open.filter(node => clientExposure(node) === 'open')
-    const nodes = exposed.length > 0 ? exposed : open.filter(node => clientExposure(node) === 'inside')
-    const [first, ...rest] = placesOf(
+    const exposed = nodesWithoutAuth.filter(node => getClientExposure(node) === 'open')
+    const nodes = exposed.length > 0 ? exposed : nodesWithoutAuth.filter(node => getClientExposure(node) === 'inside')
+    const [first, ...rest] = listSpansByFile(
       nodes,
-      node => placeOf(classSetting(node, 'authenticator')) ?? placeOf(node.addresses.rpc),
+      node => findFactSpan(getClassSetting(node, 'authenticator')) ?? findFactSpan(node.addresses.rpc),
     )
     if (!first) return
     const [node] = first.nodes
-    const port = knownValue(numberSetting(node!, 'native_transport_port')) ?? 9042
+    const port = knownValue(getNumberSetting(node!, 'native_transport_port')) ?? 9042
     yield {
-      at: first.at,
+      span: first.span,
       effect: exposed.length > 0 ? 'exposes' : 'informs',
-      message: sentences(
-        say`Whoever reaches ${knownValue(node!.addresses.rpc)} port ${port} can read and change everything:`,
-        say`${nodes} [asks|ask] for no login. Give clients their passwords first, then set PasswordAuthenticator.`,
+      message: joinSentences(
+        msg`Whoever reaches ${knownValue(node!.addresses.rpc)} port ${port} can read and change everything:`,
+        msg`${nodes} [asks|ask] for no login. Give clients their passwords first, then set PasswordAuthenticator.`,
       ),
-      see: rest.slice(0, 20).map(place => ({ at: place.at, message: say`and ${place.nodes}` })),
-      about: [cluster],
-      concerns: nodes.slice(0, 100).flatMap(one => [one, settingOf(one, 'authenticator')]),
+      related: rest.slice(0, 20).map(group => ({ span: group.span, message: msg`and ${group.nodes}` })),
+      entities: [cluster],
+      relatedEntities: nodes
+        .slice(0, 100)
+        .flatMap(affected => [affected, nodeSettingEntity(affected, 'authenticator')]),
     }
   },
 })
 
-const asksNoLogin: (node: Node) => boolean = memo(
-  node => knownValue(classSetting(node, 'authenticator')) === 'AllowAllAuthenticator',
+const isAuthDisabled: (node: Node) => boolean = memoize(
+  node => knownValue(getClassSetting(node, 'authenticator')) === 'AllowAllAuthenticator',
 )

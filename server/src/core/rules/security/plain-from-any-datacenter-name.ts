@@ -1,28 +1,29 @@
 /** With `dc` and `rack` a node takes the word of whoever connects for where he is. */
 
-import { say, sentences } from '../../format/say.ts'
-import { internodeEncryption } from '../../model/node/encryption.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { getInternodeEncryption } from '../../model/node/encryption.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNode } from '../words.ts'
 
-export default rule({
+export default defineRule({
   id: 'security/plain-from-any-datacenter-name',
   scope: 'node',
   effects: ['informs', 'exposes'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   appliesTo: 'production',
   title: 'node that takes plain connections from whoever claims to be near',
-  why: 'With internode_encryption dc or rack a node accepts connections without TLS from its own datacenter or rack. Where a connection comes from, it is told by the one who connects: a stranger names an address of the same datacenter and needs no certificate.',
+  rationale:
+    'With internode_encryption dc or rack a node accepts connections without TLS from its own datacenter or rack. Where a connection comes from, it is told by the one who connects: a stranger names an address of the same datacenter and needs no certificate.',
   remedy: 'Set internode_encryption: all on every node; while it is rolled out, with optional: true.',
   sources: [
     'Cassandra: InboundConnectionInitiator, EncryptionOptions',
     'Measured: nodes of 4.1.10 and 5.0.9 with dc accept a plain handshake that names an address of their datacenter',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 server_encryption_options:
@@ -31,7 +32,7 @@ server_encryption_options:
   keystore: conf/node.keystore
   keystore_password: none
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -43,7 +44,7 @@ server_encryption_options:
   keystore_password: none
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 server_encryption_options:
@@ -52,21 +53,21 @@ server_encryption_options:
   keystore_password: none
 `,
   *check(node) {
-    const mode = internodeEncryption(node)
+    const mode = getInternodeEncryption(node)
     if (mode.kind !== 'known' || !mode.span || (mode.value !== 'dc' && mode.value !== 'rack')) return
-    const asked = booleanSetting(node, 'server_encryption_options.require_client_auth', false)
-    const wantsCertificates = knownValue(asked) === true
-    const place = mode.value === 'dc' ? 'datacenter' : 'rack'
+    const clientAuth = getBooleanSetting(node, 'server_encryption_options.require_client_auth', false)
+    const requiresCertificates = knownValue(clientAuth) === true
+    const scope = mode.value === 'dc' ? 'datacenter' : 'rack'
     yield {
-      at: mode.span,
-      effect: wantsCertificates ? 'exposes' : 'informs',
-      message: sentences(
-        say`${sayNode(node)} takes plain connections from whoever says that he is in the same ${place}.`,
-        wantsCertificates && 'It asks him for no certificate, although require_client_auth is true.',
+      span: mode.span,
+      effect: requiresCertificates ? 'exposes' : 'informs',
+      message: joinSentences(
+        msg`${describeNode(node)} takes plain connections from whoever says that he is in the same ${scope}.`,
+        requiresCertificates && 'It asks him for no certificate, although require_client_auth is true.',
         'Set internode_encryption: all.',
       ),
-      about: [settingOf(node, 'server_encryption_options')],
-      concerns: [node],
+      entities: [nodeSettingEntity(node, 'server_encryption_options')],
+      relatedEntities: [node],
     }
   },
 })

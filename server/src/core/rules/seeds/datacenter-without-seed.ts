@@ -1,23 +1,28 @@
 /** A datacenter whose nodes ask only nodes of other datacenters. */
 
 import { isBefore, isCertainlySince } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
-import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { topologyEntry, topologyPlace } from '../../model/node/location.ts'
+import {
+  collectSeedNodes,
+  formatSeedAddress,
+  listSeedCandidates,
+  rewriteSeedLists,
+} from '../../model/cluster/seed-map.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { findTopologyEntry, parseTopologyLocation } from '../../model/node/location.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback, untilNamesAreRight } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules, loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/datacenter-without-seed',
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'datacenter without a seed of its own',
-  why: sentences(
+  rationale: joinSentences(
     'While the link to the other datacenters is down, a new node of this one finds nobody to ask and cannot join.',
     'Up to Cassandra 5.0 a restarted node, too, waits for a seed or a running node:',
     'after a power loss the datacenter does not start by itself.',
@@ -27,13 +32,13 @@ export default rule({
     'Apache Cassandra documentation, FAQ, What are seeds?: "pick two (or more) nodes per data center as seed nodes"',
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
   ],
-  yieldsTo: [
-    ...untilNamesAreRight,
-    unlessLoopback,
+  supersededBy: [
+    ...locationNameRules,
+    loopbackRule,
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- dc1/*/cassandra.yaml (patch)
 seed_provider:
@@ -47,50 +52,50 @@ seed_provider:
       - seeds: "10.20.1.11,10.20.1.12"
 #              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/datacenter-without-seed]: dc2
 `,
-  good: '#- cluster: 2x3',
+  valid: '#- cluster: 2x3',
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
-    if (cluster.datacenters.length < 2 || datacenter.declared?.state !== undefined) return
-    if (isCertainlySince(cluster.release, '6.0') || isInOneFileOnly(datacenter)) return
-    const seeds = seedsOfNodes(cluster, nodes)
+    if (cluster.datacenters.length < 2 || datacenter.config?.state !== undefined) return
+    if (isCertainlySince(cluster.version, '6.0') || hasDisputedLocation(datacenter)) return
+    const seeds = collectSeedNodes(cluster, nodes)
     if (!seeds || seeds.size === 0) return
-    const places = new Set<string>()
+    const seedDatacenters = new Set<string>()
     for (const seed of seeds) {
-      const where = knownValue(seed.location.datacenter)
-      if (where === undefined || where === name) return
-      places.add(where)
+      const seedDatacenter = knownValue(seed.location.datacenter)
+      if (seedDatacenter === undefined || seedDatacenter === name) return
+      seedDatacenters.add(seedDatacenter)
     }
     const first = nodes[0]!
     yield {
-      at: placeOf(first.seeds) ?? first.span,
-      message: sentences(
-        say`All seeds of ${name} are in ${[...places]}.`,
-        say`While the link there is down, no node can join ${name}.`,
-        isBefore(cluster.release.line, '6.0') && say`After a power loss ${name} does not start by itself.`,
-        say`Add two nodes of ${name} to every seed list.`,
+      span: findFactSpan(first.seeds) ?? first.span,
+      message: joinSentences(
+        msg`All seeds of ${name} are in ${[...seedDatacenters]}.`,
+        msg`While the link there is down, no node can join ${name}.`,
+        isBefore(cluster.version.series, '6.0') && msg`After a power loss ${name} does not start by itself.`,
+        msg`Add two nodes of ${name} to every seed list.`,
       ),
-      see: nodes
+      related: nodes
         .slice(1, 20)
         .flatMap(node =>
           node.yaml === first.yaml
             ? []
-            : [{ at: placeOf(node.seeds) ?? node.span, message: say`the seeds of ${node}` }],
+            : [{ span: findFactSpan(node.seeds) ?? node.span, message: msg`the seeds of ${node}` }],
         ),
-      about: [datacenter],
-      concerns: [cluster, ...nodes],
+      entities: [datacenter],
+      relatedEntities: [cluster, ...nodes],
       fixes: () => {
-        const all = seedsOfNodes(cluster, cluster.nodes) ?? seeds
+        const allSeeds = collectSeedNodes(cluster, cluster.nodes) ?? seeds
         // Not all nodes may be seeds.
-        const room = Math.min(2, cluster.nodes.length - all.size - 1)
-        const added = seedCandidates(datacenter, seeds)
-          .slice(0, Math.max(1, room))
-          .map(node => seedTextOf(node)!)
-        const edits = rewriteLists(cluster.nodes, written => [
-          ...written,
-          ...added.filter(seed => !written.includes(seed)),
+        const maxNewSeeds = Math.min(2, cluster.nodes.length - allSeeds.size - 1)
+        const added = listSeedCandidates(datacenter, seeds)
+          .slice(0, Math.max(1, maxNewSeeds))
+          .map(node => formatSeedAddress(node)!)
+        const edits = rewriteSeedLists(cluster.nodes, current => [
+          ...current,
+          ...added.filter(seed => !current.includes(seed)),
         ])
         return added.length > 0 && edits.length > 0
-          ? [{ title: say`Add ${added} to every list`, safe: false, edits }]
+          ? [{ title: msg`Add ${added} to every list`, safe: false, edits }]
           : []
       },
     }
@@ -98,11 +103,11 @@ seed_provider:
 })
 
 /** The topology files of other nodes place its node elsewhere: they differ, which another rule says. */
-function isInOneFileOnly({ cluster, name, nodes: [node, ...others] }: Datacenter): boolean {
+function hasDisputedLocation({ cluster, name, nodes: [node, ...others] }: Datacenter): boolean {
   const address = node && knownValue(node.addresses.effectiveBroadcast)
-  if (address === undefined || others.length > 0 || node?.location.from !== 'topology') return false
+  if (address === undefined || others.length > 0 || node?.location.source !== 'topology') return false
   return cluster.nodes.some(({ topology }) => {
-    const entry = topology && topologyEntry(topology, address)
-    return entry !== undefined && entry !== 'unknown' && topologyPlace(entry).datacenter !== name
+    const entry = topology && findTopologyEntry(topology, address)
+    return entry !== undefined && entry !== 'unknown' && parseTopologyLocation(entry).datacenter !== name
   })
 }

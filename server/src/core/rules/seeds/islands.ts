@@ -1,26 +1,26 @@
 /** Seed lists that never lead from one part of the cluster to the other. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { commonSeeds } from '../../model/cluster/common-seeds.ts'
-import { type ResolvedSeed, rewriteLists, seedMap, seedNodes } from '../../model/cluster/seed-map.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { seedsScalar } from '../../model/node/identity-settings.ts'
-import { announcesLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
+import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
+import { getSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { findSeedsScalar } from '../../model/node/identity-settings.ts'
+import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { entryOf, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { findYamlEntry, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/islands',
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'seed lists that split a cluster in two',
-  why: sentences(
+  rationale: joinSentences(
     'A node that starts for the first time finds the cluster through its seeds only.',
     'Where no list of one group names a node of the other, the two groups become two clusters with one name.',
     'Nodes that have joined remember each other; the next new node does not.',
@@ -28,8 +28,8 @@ export default rule({
   ),
   remedy: 'Put one common list on all nodes, with two nodes of each datacenter.',
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
-  yieldsTo: [unlessLoopback],
-  bad: `
+  supersededBy: [loopbackRule],
+  invalid: `
 #- cluster: 2x3
 #- dc1/*/cassandra.yaml (patch)
 seed_provider:
@@ -43,7 +43,7 @@ seed_provider:
       - seeds: "10.20.2.11,10.20.2.12"
 #              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/islands]: db4, db5 and db6
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
@@ -68,54 +68,62 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^ warning[seeds/islands]: its own address
 `,
   ],
-  good: '#- cluster: 2x3',
+  valid: '#- cluster: 2x3',
   *check(cluster) {
-    const map = seedMap(cluster)
+    const seedMap = getSeedMap(cluster)
     const stranded = findNodesWithDefaultSeed(cluster)
     if (stranded.length > 0) {
       yield reportDefaultSeed(cluster, stranded)
       return
     }
     // A template may be the node that asks both.
-    if (!map.complete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
-    const groups = components(cluster.nodes, node => map.listOf.get(node) ?? [])
-    if (groups.length < 2 || groups.some(group => group.every(node => seedNodes(map.listOf.get(node)!).size === 0)))
+    if (!seedMap.isComplete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
+    const groups = findConnectedComponents(cluster.nodes, node => seedMap.editableLists.get(node) ?? [])
+    if (
+      groups.length < 2 ||
+      groups.some(group => group.every(node => getSeedNodes(seedMap.editableLists.get(node)!).size === 0))
+    )
       return
     const [largest, ...others] = groups.sort((a, b) => b.length - a.length)
-    const there = largest![0]!
+    const reference = largest![0]!
     for (const group of others)
       yield {
-        at: placeOf(group[0]!.seeds) ?? group[0]!.span,
-        message: sentences(
-          say`${group} [has|have] no seed in common with the other nodes.`,
+        span: findFactSpan(group[0]!.seeds) ?? group[0]!.span,
+        message: joinSentences(
+          msg`${group} [has|have] no seed in common with the other nodes.`,
           'At a first start that makes a second cluster with the same name.',
           'Use one seed list on all nodes.',
         ),
-        see: [{ at: placeOf(there.seeds) ?? there.span, message: say`the seeds of ${there}` }],
+        related: [{ span: findFactSpan(reference.seeds) ?? reference.span, message: msg`the seeds of ${reference}` }],
         effect: 'never-works',
-        about: [cluster],
-        concerns: group,
-        fixes: () => useCommonSeeds(cluster, cluster.nodes),
+        entities: [cluster],
+        relatedEntities: group,
+        fixes: () => buildCommonSeedsFix(cluster, cluster.nodes),
       }
   },
   *checkTemplate(template) {
     // A template of one node alone is right so; it has no snitch for several places.
     if (!template.yaml || knownValue(template.snitch) === 'SimpleSnitch') return
-    const seeds = seedsScalar(template.yaml)
-    const own = ['broadcast_address', 'listen_address']
-      .map(key => entryOf(template.yaml!.root, key)?.value)
+    const seeds = findSeedsScalar(template.yaml)
+    const ownAddress = ['broadcast_address', 'listen_address']
+      .map(key => findYamlEntry(template.yaml!.root, key)?.value)
       .find(Boolean)
-    if (!seeds?.placeholder || own?.kind !== 'scalar' || plainText(own) !== plainText(seeds)) return
+    if (
+      !seeds?.placeholder ||
+      ownAddress?.kind !== 'scalar' ||
+      normalizeScalarText(ownAddress) !== normalizeScalarText(seeds)
+    )
+      return
     yield {
-      at: seeds.span,
+      span: seeds.span,
       effect: 'breaks-later',
-      message: sentences(
-        say`Every node made from this template has its own address as its only seed.`,
+      message: joinSentences(
+        msg`Every node made from this template has its own address as its only seed.`,
         'At their first start each makes a cluster of its own with the same name.',
         'Fill in the same list of two nodes of each datacenter everywhere.',
       ),
-      see: [{ at: own.span, message: 'the same placeholder is the address' }],
-      about: [template],
+      related: [{ span: ownAddress.span, message: 'the same placeholder is the address' }],
+      entities: [template],
     }
   },
 })
@@ -123,60 +131,60 @@ seed_provider:
 /** Nodes on the network whose seeds are all loopback addresses. They are not seeds themselves and reach none. */
 function findNodesWithDefaultSeed(cluster: Cluster): readonly Node[] {
   // Where a node does listen on a loopback address, the seed may be right and the address wrong.
-  if (cluster.nodes.length < 2 || cluster.nodes.some(announcesLoopback)) return []
-  const { listOf } = seedMap(cluster)
-  return cluster.nodes.filter(node => listOf.has(node) && hasOnlyLoopbackSeeds(node))
+  if (cluster.nodes.length < 2 || cluster.nodes.some(broadcastsLoopback)) return []
+  const { editableLists } = getSeedMap(cluster)
+  return cluster.nodes.filter(node => editableLists.has(node) && hasOnlyLoopbackSeeds(node))
 }
 
-function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Report {
-  const [first, ...others] = nodes.map(node => placeOf(node.seeds) ?? node.span)
+function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation {
+  const [first, ...others] = nodes.map(node => findFactSpan(node.seeds) ?? node.span)
   const seed = knownValue(nodes[0]!.seeds)!.find(({ value }) => value.text !== '')!.value.text
   return {
-    at: first!,
-    message: sentences(
-      say`[Node|Nodes] ${nodes} will not start ("Unable to gossip with any peers").`,
-      say`${nodes.length > 1 ? 'They listen' : 'It listens'} on the network, so no node answers at the seed ${seed}.`,
+    span: first!,
+    message: joinSentences(
+      msg`[Node|Nodes] ${nodes} will not start ("Unable to gossip with any peers").`,
+      msg`${nodes.length > 1 ? 'They listen' : 'It listens'} on the network, so no node answers at the seed ${seed}.`,
       'Set the seeds to the addresses of real nodes.',
     ),
-    see: others.slice(0, 20).map(at => ({ at, message: 'this seed list has the same problem' })),
+    related: others.slice(0, 20).map(span => ({ span, message: 'this seed list has the same problem' })),
     effect: 'never-works',
-    about: [cluster],
-    concerns: nodes,
-    fixes: () => useCommonSeeds(cluster, nodes),
+    entities: [cluster],
+    relatedEntities: nodes,
+    fixes: () => buildCommonSeedsFix(cluster, nodes),
   }
 }
 
-function useCommonSeeds(cluster: Cluster, nodes: readonly Node[]): readonly Fix[] {
-  const seeds = commonSeeds(cluster)
-  const edits = seeds.length === 0 ? [] : rewriteLists(nodes, () => seeds)
+function buildCommonSeedsFix(cluster: Cluster, nodes: readonly Node[]): readonly Fix[] {
+  const seeds = chooseCommonSeeds(cluster)
+  const edits = seeds.length === 0 ? [] : rewriteSeedLists(nodes, () => seeds)
   const target = nodes.length === cluster.nodes.length ? 'all nodes' : nodes
-  return edits.length > 0 ? [{ title: say`Use ${seeds} as seeds on ${target}`, safe: false, edits }] : []
+  return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on ${target}`, safe: false, edits }] : []
 }
 
 /** Without the quotes that a placeholder keeps. */
-function plainText({ text }: YamlScalar): string {
+function normalizeScalarText({ text }: YamlScalar): string {
   return text.replace(/^["']|["']$/g, '').replace(/\s+/g, '')
 }
 
 /** Connected parts of the graph node – its seeds, in path order. */
-function components(nodes: readonly Node[], seeds: (node: Node) => readonly ResolvedSeed[]): Node[][] {
-  const neighbours = new Map<Node, Node[]>(nodes.map(node => [node, []]))
+function findConnectedComponents(nodes: readonly Node[], getSeeds: (node: Node) => readonly ResolvedSeed[]): Node[][] {
+  const neighbors = new Map<Node, Node[]>(nodes.map(node => [node, []]))
   for (const node of nodes)
-    for (const { target } of seeds(node))
+    for (const { target } of getSeeds(node))
       if (typeof target !== 'string') {
-        neighbours.get(node)!.push(target)
-        neighbours.get(target)?.push(node)
+        neighbors.get(node)!.push(target)
+        neighbors.get(target)?.push(node)
       }
-  const met = new Set<Node>()
+  const visited = new Set<Node>()
   const groups: Node[][] = []
   for (const start of nodes) {
-    if (met.has(start)) continue
-    met.add(start)
+    if (visited.has(start)) continue
+    visited.add(start)
     const group = [start]
     for (const node of group)
-      for (const next of neighbours.get(node)!)
-        if (!met.has(next)) {
-          met.add(next)
+      for (const next of neighbors.get(node)!)
+        if (!visited.has(next)) {
+          visited.add(next)
           group.push(next)
         }
     if (group.length === nodes.length) return [[...nodes]]

@@ -1,24 +1,24 @@
 /** All nodes of a cluster should ask the same seeds. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { commonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
-import { rewriteLists, seedMap, seedNodes, seedSpelling } from '../../model/cluster/seed-map.ts'
-import { groupByValue, placeOf, type ValueGroup } from '../../model/node/agreement.ts'
+import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
+import { getSeedMap, getSeedNodes, normalizeSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { findFactSpan, groupByValue, type ValueGroup } from '../../model/node/agreement.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { type Fact, known, knownValue, unknown } from '../../source/fact.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/lists-differ',
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one cluster with different seed lists',
-  why: sentences(
+  rationale: joinSentences(
     'A new node learns of the cluster from its seeds, and every node gossips with its seeds more often than with others.',
     'With one list everywhere both work the same on all nodes. Nodes that have joined remember the others.',
     'A node that stands in its own list copies no data when it joins.',
@@ -29,8 +29,8 @@ export default rule({
     'Apache Cassandra documentation, FAQ, What are seeds?: "Seeds do not auto bootstrap"',
     'Cassandra: StorageService.shouldBootstrap',
   ],
-  yieldsTo: [
-    unlessLoopback,
+  supersededBy: [
+    loopbackRule,
     { rule: 'seeds/port-mismatch', sharing: 'node' },
     { rule: 'seeds/empty-entry', sharing: 'node' },
     { rule: 'seeds/seed-is-no-node', sharing: 'node' },
@@ -41,7 +41,7 @@ export default rule({
     { rule: 'identity/partitioner-differs', sharing: 'node' },
     { rule: 'identity/duplicate-address', sharing: 'node' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 seed_provider:
@@ -50,7 +50,7 @@ seed_provider:
       - seeds: "10.20.1.11"
 #              ^^^^^^^^^^^^ 💡 info[seeds/lists-differ]: 10.20.1.12 is missing
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -61,80 +61,82 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/lists-differ]: lists itself
 `,
   ],
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const settled = cluster.nodes.filter(node => node.declared.state !== 'joining' && node.declared.state !== 'new')
-    const alone = settled.filter(node => isSeedForItselfOnly(cluster, node))
-    if (alone.length > 0 && settled.length > 1) yield ownSeeds(cluster, alone)
-    const [most, ...others] = groupByValue(settled, node => spelling(cluster, node))
-    for (const other of others) yield otherList(cluster, other, most!)
+    const joinedNodes = cluster.nodes.filter(node => node.config.state !== 'joining' && node.config.state !== 'new')
+    const selfSeeded = joinedNodes.filter(node => isSeedForItselfOnly(cluster, node))
+    if (selfSeeded.length > 0 && joinedNodes.length > 1) yield reportSelfSeeded(cluster, selfSeeded)
+    const [majority, ...minorities] = groupByValue(joinedNodes, node => normalizeSeedList(cluster, node))
+    for (const minority of minorities) yield reportDifferentList(cluster, minority, majority!)
   },
 })
 
 /** A list in one spelling; what a node adds for itself alone is another matter. */
-function spelling(cluster: Cluster, node: Node): Fact<string> {
-  const list = seedMap(cluster).listOf.get(node)
+function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
+  const list = getSeedMap(cluster).editableLists.get(node)
   if (node.seeds.kind !== 'known') return node.seeds
   if (!list) return unknown('a program keeps the list')
-  const alone = isSeedForItselfOnly(cluster, node)
-  const kept = list.filter(({ entry, target }) => entry.value.text !== '' && !(alone && target === node))
-  return known([...new Set(kept.map(({ entry }) => seedSpelling(entry)))].sort().join(','), node.seeds.span)
+  const isSelfSeeded = isSeedForItselfOnly(cluster, node)
+  const kept = list.filter(({ entry, target }) => entry.value.text !== '' && !(isSelfSeeded && target === node))
+  return known([...new Set(kept.map(({ entry }) => normalizeSeed(entry)))].sort().join(','), node.seeds.span)
 }
 
-function ownSeeds(cluster: Cluster, nodes: readonly Node[]): Report {
+function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
   const [first, ...rest] = nodes
   return {
-    at: placeOf(first!.seeds) ?? first!.span,
+    span: findFactSpan(first!.seeds) ?? first!.span,
     effect: 'breaks-later',
     certainty: 'proven',
-    message: sentences(
-      say`${nodes} [lists itself|list themselves] as a seed, and no other list does.`,
+    message: joinSentences(
+      msg`${nodes} [lists itself|list themselves] as a seed, and no other list does.`,
       'A node that is its own seed copies no data when it joins: it answers reads with nothing until it is repaired.',
       'Use one seed list on all nodes.',
     ),
-    see: rest.slice(0, 20).map(node => ({ at: placeOf(node.seeds) ?? node.span, message: say`${node} lists itself` })),
-    about: [cluster],
-    concerns: nodes.flatMap(node => [node, settingOf(node, 'seed_provider')]),
+    related: rest
+      .slice(0, 20)
+      .map(node => ({ span: findFactSpan(node.seeds) ?? node.span, message: msg`${node} lists itself` })),
+    entities: [cluster],
+    relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'seed_provider')]),
     fixes: () => {
-      const seeds = commonSeeds(cluster)
-      const edits = seeds.length === 0 ? [] : rewriteLists(cluster.nodes, () => seeds)
-      return edits.length > 0 ? [{ title: say`Use ${seeds} as seeds on all nodes`, safe: false, edits }] : []
+      const seeds = chooseCommonSeeds(cluster)
+      const edits = seeds.length === 0 ? [] : rewriteSeedLists(cluster.nodes, () => seeds)
+      return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on all nodes`, safe: false, edits }] : []
     },
   }
 }
 
-function otherList(cluster: Cluster, other: ValueGroup<string>, most: ValueGroup<string>): Report {
-  const [odd, pattern] = [other.nodes[0]!, most.nodes[0]!]
-  const [own, usual] = [other.value.split(','), most.value.split(',')]
-  const added = own.filter(seed => !usual.includes(seed))
-  const missing = usual.filter(seed => !own.includes(seed))
-  const nodes = other.nodes.map(({ node }) => node)
+function reportDifferentList(cluster: Cluster, minority: ValueGroup<string>, majority: ValueGroup<string>): Violation {
+  const [outlier, reference] = [minority.nodes[0]!, majority.nodes[0]!]
+  const [actual, expected] = [minority.value.split(','), majority.value.split(',')]
+  const added = actual.filter(seed => !expected.includes(seed))
+  const missing = expected.filter(seed => !actual.includes(seed))
+  const nodes = minority.nodes.map(({ node }) => node)
   return {
-    at: odd.span ?? odd.node.span,
-    message: sentences(
-      say`${nodes} [has|have] another seed list than ${pattern.node}.`,
-      missing.length > 0 && say`${missing} [is|are] missing.`,
-      added.length > 0 && say`${added} [is|are] added.`,
+    span: outlier.span ?? outlier.node.span,
+    message: joinSentences(
+      msg`${nodes} [has|have] another seed list than ${reference.node}.`,
+      missing.length > 0 && msg`${missing} [is|are] missing.`,
+      added.length > 0 && msg`${added} [is|are] added.`,
       'Use one list on all nodes.',
     ),
-    see: pattern.span ? [{ at: pattern.span, message: say`the list of ${pattern.node}` }] : [],
-    about: [settingOf(odd.node, 'seed_provider')],
-    concerns: [cluster, ...nodes],
-    fixes: () => agreeing(cluster, nodes, pattern.node),
+    related: reference.span ? [{ span: reference.span, message: msg`the list of ${reference.node}` }] : [],
+    entities: [nodeSettingEntity(outlier.node, 'seed_provider')],
+    relatedEntities: [cluster, ...nodes],
+    fixes: () => buildAlignmentFix(cluster, nodes, reference.node),
   }
 }
 
 /** The usual list for the odd nodes, if it is a good one; else a better one for all. */
-function agreeing(cluster: Cluster, odd: readonly Node[], pattern: Node): readonly Fix[] {
-  const seeds = seedMap(cluster).listOf.get(pattern) ?? []
-  const usual = seedNodes(seeds)
-  const texts = knownValue(pattern.seeds)?.map(({ value }) => value.text) ?? []
-  const isGood =
-    usual.size > 1 &&
+function buildAlignmentFix(cluster: Cluster, outliers: readonly Node[], reference: Node): readonly Fix[] {
+  const seeds = getSeedMap(cluster).editableLists.get(reference) ?? []
+  const referenceSeeds = getSeedNodes(seeds)
+  const texts = knownValue(reference.seeds)?.map(({ value }) => value.text) ?? []
+  const isSound =
+    referenceSeeds.size > 1 &&
     seeds.every(({ target }) => target !== 'stranger') &&
-    cluster.datacenters.every(({ nodes }) => nodes.some(node => usual.has(node)))
-  const wanted = isGood ? texts.filter(text => text !== '') : commonSeeds(cluster)
-  const edits = wanted.length === 0 ? [] : rewriteLists(isGood ? odd : cluster.nodes, () => wanted)
+    cluster.datacenters.every(({ nodes }) => nodes.some(node => referenceSeeds.has(node)))
+  const newSeeds = isSound ? texts.filter(text => text !== '') : chooseCommonSeeds(cluster)
+  const edits = newSeeds.length === 0 ? [] : rewriteSeedLists(isSound ? outliers : cluster.nodes, () => newSeeds)
   if (edits.length === 0) return []
-  return [{ title: isGood ? say`Use the list of ${pattern}` : 'Use one list on all nodes', safe: false, edits }]
+  return [{ title: isSound ? msg`Use the list of ${reference}` : 'Use one list on all nodes', safe: false, edits }]
 }

@@ -1,29 +1,29 @@
 /** A seed is known by its broadcast address; its listen address is another thing. */
 
-import { say, sentences } from '../../format/say.ts'
-import { seedMap } from '../../model/cluster/seed-map.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { getSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/not-the-broadcast-address',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'seed list that names the listen address of a node with a broadcast address',
-  why: sentences(
+  rationale: joinSentences(
     'A node knows that it is a seed when its broadcast address is on the list.',
     'Under its listen address it does not find itself: when all nodes start at once, it waits for another seed.',
   ),
   remedy: 'List the broadcast address.',
   sources: ['Cassandra: StorageService.isSeed', 'Cassandra: FBUtilities.getBroadcastAddressAndPort'],
-  yieldsTo: [unlessLoopback],
-  bad: `
+  supersededBy: [loopbackRule],
+  invalid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 listen_address: 10.20.1.11
@@ -34,10 +34,10 @@ seed_provider:
       - seeds: "10.20.1.11,10.20.1.12"
 #               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const found = new Map<string, { readonly target: Node; readonly places: Span[] }>()
-    for (const seeds of seedMap(cluster).listOf.values())
+    const seedsByAddress = new Map<string, { readonly target: Node; readonly spans: Span[] }>()
+    for (const seeds of getSeedMap(cluster).editableLists.values())
       for (const { entry, target } of seeds) {
         if (typeof target === 'string') continue
         const { listen, broadcast } = target.addresses
@@ -49,29 +49,29 @@ seed_provider:
           address !== knownValue(listen)
         )
           continue
-        const there = found.get(address)
-        if (!there) found.set(address, { target, places: [entry.span] })
-        else if (!there.places.some(span => span.file === entry.span.file)) there.places.push(entry.span)
+        const existing = seedsByAddress.get(address)
+        if (!existing) seedsByAddress.set(address, { target, spans: [entry.span] })
+        else if (!existing.spans.some(span => span.file === entry.span.file)) existing.spans.push(entry.span)
       }
-    for (const [address, { target, places }] of found) {
-      const right = knownValue(target.addresses.broadcast)!
+    for (const [address, { target, spans }] of seedsByAddress) {
+      const replacement = knownValue(target.addresses.broadcast)!
       yield {
-        at: places[0]!,
-        message: sentences(
-          say`${address} is the listen address of ${target}, which announces ${right}.`,
-          say`So ${target} does not know that it is a seed: when all nodes start at once, it waits for another one.`,
-          say`Write ${right}.`,
+        span: spans[0]!,
+        message: joinSentences(
+          msg`${address} is the listen address of ${target}, which announces ${replacement}.`,
+          msg`So ${target} does not know that it is a seed: when all nodes start at once, it waits for another one.`,
+          msg`Write ${replacement}.`,
         ),
-        see: places.slice(1, 20).map(at => ({ at, message: 'and here' })),
-        about: [target],
-        concerns: [settingOf(target, 'seed_provider')],
+        related: spans.slice(1, 20).map(span => ({ span, message: 'and here' })),
+        entities: [target],
+        relatedEntities: [nodeSettingEntity(target, 'seed_provider')],
         fixes: () => [
           {
-            title: `Write ${right}`,
+            title: `Write ${replacement}`,
             safe: true,
-            edits: places.map(at => ({
-              at,
-              newText: right.includes(':') && /:\d+$/.test(address) ? `[${right}]` : right,
+            edits: spans.map(span => ({
+              at: span,
+              newText: replacement.includes(':') && /:\d+$/.test(address) ? `[${replacement}]` : replacement,
             })),
           },
         ],

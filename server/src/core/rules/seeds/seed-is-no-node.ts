@@ -1,33 +1,34 @@
 /** A seed address that nobody carries, in a list whose other entries are known. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { seedMap } from '../../model/cluster/seed-map.ts'
+import { getSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { nearestName } from '../../strings/nearest-name.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { unlessLoopback } from '../yields.ts'
+import { findClosestName } from '../../strings/nearest-name.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/seed-is-no-node',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'seed address that belongs to no node',
-  why: 'A new node asks its seeds first. While the other seeds are down, a list with a wrong address leads nowhere.',
-  remedy: sentences(
+  rationale:
+    'A new node asks its seeds first. While the other seeds are down, a list with a wrong address leads nowhere.',
+  remedy: joinSentences(
     'Write the address of an existing node, or remove the entry.',
     'If the node lives in another repository, declare it in foretell.yaml.',
   ),
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.sendGossip'],
   // The address is often that which one of the two should have.
-  yieldsTo: [unlessLoopback, { rule: 'identity/duplicate-address', sharing: 'node' }],
-  bad: `
+  supersededBy: [loopbackRule, { rule: 'identity/duplicate-address', sharing: 'node' }],
+  invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
 seed_provider:
@@ -36,60 +37,67 @@ seed_provider:
       - seeds: "10.20.1.11,10.20.1.22"
 #                          ^^^^^^^^^^ 💡 warning[seeds/seed-is-no-node]: 10.20.1.22
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
     // Of a lone node nobody knows where the others are.
     if (cluster.nodes.length < 2 || cluster.templates.length > 0) return
     if (cluster.nodes.some(node => node.addresses.effectiveBroadcast.kind !== 'known')) return
-    const strangers = strangersIn(cluster)
-    const addresses = [...strangers.keys()]
-    const places = [...strangers.values()].flat()
-    if (!places[0]) return
+    const unknownSeeds = findUnknownSeeds(cluster)
+    const addresses = [...unknownSeeds.keys()]
+    const locations = [...unknownSeeds.values()].flat()
+    if (!locations[0]) return
     yield {
-      at: places[0].at,
-      message: sentences(
-        say`No node here has the seed [address|addresses] ${addresses}.`,
+      span: locations[0].span,
+      message: joinSentences(
+        msg`No node here has the seed [address|addresses] ${addresses}.`,
         'New nodes ask there in vain. Write the address of a node, or remove it from the lists.',
       ),
-      see: places.slice(1, 20).map(place => ({ at: place.at, message: 'and here' })),
-      about: [cluster],
-      concerns: [...new Set(places.map(place => place.node))],
-      fixes: () => fixesOf(cluster, addresses, places),
+      related: locations.slice(1, 20).map(location => ({ span: location.span, message: 'and here' })),
+      entities: [cluster],
+      relatedEntities: [...new Set(locations.map(location => location.node))],
+      fixes: () => buildFixes(cluster, addresses, locations),
     }
   },
 })
 
-interface Place {
-  readonly at: Span
+interface SeedLocation {
+  readonly span: Span
   readonly node: Node
 }
 
 /** By address, each file once. Lists without any known node are for a cluster that lives elsewhere. */
-function strangersIn(cluster: Cluster): ReadonlyMap<string, readonly Place[]> {
-  const declared = new Set([...cluster.declared.nodes.values()].flatMap(node => node.address?.value ?? []))
-  const strangers = new Map<string, Place[]>()
-  for (const [node, seeds] of seedMap(cluster).listOf) {
+function findUnknownSeeds(cluster: Cluster): ReadonlyMap<string, readonly SeedLocation[]> {
+  const configuredAddresses = new Set([...cluster.config.nodes.values()].flatMap(node => node.address?.value ?? []))
+  const unknownSeeds = new Map<string, SeedLocation[]>()
+  for (const [node, seeds] of getSeedMap(cluster).editableLists) {
     if (!seeds.some(seed => typeof seed.target !== 'string' && !isLoopback(seed.entry.value.address ?? '127.0.0.1')))
       continue
     for (const { entry, target } of seeds) {
-      if (target !== 'stranger' || declared.has(entry.value.address!)) continue
-      const places = strangers.get(entry.value.address!) ?? []
-      if (!places.some(place => place.at.file === entry.span.file)) places.push({ at: entry.span, node })
-      strangers.set(entry.value.address!, places)
+      if (target !== 'stranger' || configuredAddresses.has(entry.value.address!)) continue
+      const locations = unknownSeeds.get(entry.value.address!) ?? []
+      if (!locations.some(location => location.span.file === entry.span.file))
+        locations.push({ span: entry.span, node })
+      unknownSeeds.set(entry.value.address!, locations)
     }
   }
-  return strangers
+  return unknownSeeds
 }
 
 /** The most similar address of a node that the lists do not name yet. */
-function fixesOf(cluster: Cluster, addresses: readonly string[], places: readonly Place[]): readonly Fix[] {
+function buildFixes(
+  cluster: Cluster,
+  addresses: readonly string[],
+  locations: readonly SeedLocation[],
+): readonly Fix[] {
   const listed = new Set(
-    [...seedMap(cluster).listOf.values()].flatMap(seeds => seeds.map(({ entry }) => entry.value.address)),
+    [...getSeedMap(cluster).editableLists.values()].flatMap(seeds => seeds.map(({ entry }) => entry.value.address)),
   )
-  const free = cluster.nodes
+  const unlisted = cluster.nodes
     .flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? [])
     .filter(address => !listed.has(address))
-  const nearest = addresses.length === 1 ? nearestName(addresses[0]!, free) : undefined
-  if (nearest === undefined) return []
-  return [{ title: say`Write ${nearest}`, safe: false, edits: places.map(({ at }) => replace(at, nearest)) }]
+  const suggestion = addresses.length === 1 ? findClosestName(addresses[0]!, unlisted) : undefined
+  if (suggestion === undefined) return []
+  return [
+    { title: msg`Write ${suggestion}`, safe: false, edits: locations.map(({ span }) => replaceSpan(span, suggestion)) },
+  ]
 }

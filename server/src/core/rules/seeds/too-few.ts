@@ -1,19 +1,24 @@
 /** One seed is a single point of failure for every start. */
 
-import { say, sentences } from '../../format/say.ts'
-import { rewriteLists, seedCandidates, seedsOfNodes, seedTextOf } from '../../model/cluster/seed-map.ts'
-import { placeOf } from '../../model/node/agreement.ts'
-import { rule } from '../rule.ts'
-import { unlessLoopback, untilNamesAreRight } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import {
+  collectSeedNodes,
+  formatSeedAddress,
+  listSeedCandidates,
+  rewriteSeedLists,
+} from '../../model/cluster/seed-map.ts'
+import { findFactSpan } from '../../model/node/agreement.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules, loopbackRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'seeds/too-few',
   scope: 'datacenter',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'datacenter with a single seed',
-  why: sentences(
+  rationale: joinSentences(
     'A new node, or one whose data is gone, needs a live seed to join. While the only one is down,',
     'no node can join.',
   ),
@@ -23,15 +28,15 @@ export default rule({
     'Apache Cassandra documentation, FAQ, Does single seed mean single point of failure?',
     'Apache Cassandra documentation, FAQ, What are seeds?: "pick two (or more) nodes per data center as seed nodes"',
   ],
-  yieldsTo: [
-    ...untilNamesAreRight,
-    unlessLoopback,
+  supersededBy: [
+    ...locationNameRules,
+    loopbackRule,
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
     { rule: 'seeds/lists-differ', sharing: 'node' },
     { rule: 'seeds/datacenter-without-seed', sharing: 'datacenter' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
 seed_provider:
@@ -40,7 +45,7 @@ seed_provider:
       - seeds: "10.20.1.11"
 #              ^^^^^^^^^^^^ 💡 warning[seeds/too-few]: db1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 2x4
 #- dc1/db1/cassandra.yaml (patch)
@@ -54,30 +59,30 @@ dc=dc2
 rack=r2
 `,
   ],
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes } = datacenter
-    const seeds = seedsOfNodes(cluster, nodes)
+    const seeds = collectSeedNodes(cluster, nodes)
     if (!seeds) return
-    const own = [...seeds].filter(seed => nodes.includes(seed))
-    const seed = own[0]
-    if (!seed || own.length > 1) return
-    const isOnlyOne = cluster.nodes.length >= 3 && seedsOfNodes(cluster, cluster.nodes)?.size === 1
-    if (!isOnlyOne && nodes.length < 3) return
+    const localSeeds = [...seeds].filter(seed => nodes.includes(seed))
+    const seed = localSeeds[0]
+    if (!seed || localSeeds.length > 1) return
+    const isOnlyClusterSeed = cluster.nodes.length >= 3 && collectSeedNodes(cluster, cluster.nodes)?.size === 1
+    if (!isOnlyClusterSeed && nodes.length < 3) return
     const first = nodes[0]!
     yield {
-      at: placeOf(first.seeds) ?? first.span,
-      effect: isOnlyOne ? 'breaks-later' : 'costs',
-      message: isOnlyOne
-        ? say`${seed} is the only seed: while it is down, no node can join the cluster. Add a second one to every list.`
-        : say`${seed} is the only seed of ${name}: while it is down, new nodes there depend on other datacenters.`,
-      about: [datacenter],
-      concerns: [first],
+      span: findFactSpan(first.seeds) ?? first.span,
+      effect: isOnlyClusterSeed ? 'breaks-later' : 'costs',
+      message: isOnlyClusterSeed
+        ? msg`${seed} is the only seed: while it is down, no node can join the cluster. Add a second one to every list.`
+        : msg`${seed} is the only seed of ${name}: while it is down, new nodes there depend on other datacenters.`,
+      entities: [datacenter],
+      relatedEntities: [first],
       fixes: () => {
-        const added = seedCandidates(datacenter, seeds).map(node => seedTextOf(node)!)[0]
+        const added = listSeedCandidates(datacenter, seeds).map(node => formatSeedAddress(node)!)[0]
         if (added === undefined) return []
-        const edits = rewriteLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
-        return [{ title: say`Add ${added} to every list`, safe: false, edits }]
+        const edits = rewriteSeedLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
+        return [{ title: msg`Add ${added} to every list`, safe: false, edits }]
       },
     }
   },

@@ -1,35 +1,35 @@
 /** Seeds separated by spaces or semicolons. Cassandra splits the list only at commas. */
 
 import { isCertainlySince } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
-import { seedsScalar } from '../../model/node/identity-settings.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import type { Node, SeedEntry } from '../../model/node/node.ts'
-import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { writtenAt } from '../../source/rendered-file.ts'
-import { type Located, type Span, spanOf, textAt } from '../../source/span.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { createSpan, getSpanText, type Located, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 
 const fixTitle = 'Separate the seeds with commas'
 const seedsSetting = 'seed_provider.parameters.seeds'
 
-export default rule({
+export default defineRule({
   id: 'seeds/wrong-separator',
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'seeds separated by spaces or semicolons',
-  why: sentences(
+  rationale: joinSentences(
     'Cassandra splits the seed list only at commas. It looks up the text between two commas as one host name and skips',
     'it if the lookup fails. If no seed is left, the node will not start. The official, Bitnami and Google sample',
     'images copy CASSANDRA_SEEDS into cassandra.yaml without changing its separators.',
   ),
   remedy: 'Separate the seeds with commas.',
   sources: ['Cassandra: SimpleSeedProvider.getSeeds', 'Cassandra: DatabaseDescriptor.applySeedProvider'],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 seed_provider:
@@ -38,7 +38,7 @@ seed_provider:
       - seeds: "10.20.1.11 10.20.1.12"
 #              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[seeds/wrong-separator]: will not start
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -49,7 +49,7 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/wrong-separator]: only 10.20.1.11
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 seed_provider:
@@ -64,32 +64,32 @@ seed_provider:
     if (!problem) return
     yield {
       ...problem,
-      at: seeds.span,
-      about: [settingOf(node, 'seed_provider')],
-      concerns: [node, settingOf(node, seedsSetting)],
+      span: seeds.span,
+      entities: [nodeSettingEntity(node, 'seed_provider')],
+      relatedEntities: [node, nodeSettingEntity(node, seedsSetting)],
       // Seed names in the message must not be taken for the node that the finding is about.
       cause: problem.message,
     }
   },
 })
 
-type Problem = Pick<Report, 'effect' | 'message' | 'fixes'>
+type Problem = Pick<Violation, 'effect' | 'message' | 'fixes'>
 
 function checkList(node: Node, seeds: readonly Located<SeedEntry>[]): Problem | undefined {
   const entries = seeds.map(({ value }) => value)
   const malformed = new Set(entries.flatMap(({ malformedEntry }) => malformedEntry ?? []))
   if (malformed.size === 0) return undefined
   const quoted = [...malformed].map(text => `"${text.replace(/\s+/g, ' ')}"`)
-  const emptyEntryResolvesTo = isCertainlySince(node.release, '4.0') ? [] : ['127.0.0.1']
+  const emptyEntryResolvesTo = isCertainlySince(node.version, '4.0') ? [] : ['127.0.0.1']
   const usable = entries.filter(entry => !entry.malformedEntry).flatMap(({ text }) => text || emptyEntryResolvesTo)
-  const hasInvalidPort = startRefusalsOf(node).some(({ check }) => check === 'seed-port')
-  let outcome = say`The node will use only ${usable} as [a seed|seeds].`
+  const hasInvalidPort = getNodeStartupErrors(node).some(({ check }) => check === 'seed-port')
+  let outcome = msg`The node will use only ${usable} as [a seed|seeds].`
   if (hasInvalidPort) outcome = 'The node will not start because the list has an invalid port.'
   else if (usable.length === 0) outcome = 'The node will not start ("The seed provider lists no seeds").'
   return {
     effect: hasInvalidPort || usable.length === 0 ? 'refuses' : 'breaks-later',
-    message: sentences(
-      say`Cassandra splits the seed list only at commas, so it cannot resolve the [entry|entries] ${quoted}.`,
+    message: joinSentences(
+      msg`Cassandra splits the seed list only at commas, so it cannot resolve the [entry|entries] ${quoted}.`,
       outcome,
       'Separate the seeds with commas.',
     ),
@@ -98,45 +98,45 @@ function checkList(node: Node, seeds: readonly Located<SeedEntry>[]): Problem | 
 }
 
 /** Separators that are wrong whatever a template fills in: in a final `join`, or between two expressions. */
-const templateSeparator =
+const templateSeparatorPattern =
   /(?<=\| ?join\(["'])[ ;]{1,3}(?=["']\) ?\}\})|(?<=\}) ?; ?(?=\{\{|\$\{)|(?<=address(?:["']\])? ?\}\}) (?=\{\{)/g
 
 function checkTemplateText(list: Span): Problem | undefined {
-  const edits = Array.from(textAt(list).matchAll(templateSeparator), ({ 0: separator, index }) => ({
-    at: spanOf(list.file, list.start + index, list.start + index + separator.length),
+  const edits = Array.from(getSpanText(list).matchAll(templateSeparatorPattern), ({ 0: separator, index }) => ({
+    span: createSpan(list.file, list.start + index, list.start + index + separator.length),
     newText: ',',
   }))
   if (edits.length === 0) return undefined
-  const editsBySource = new Map(edits.map(edit => [sourceKey(edit.at), edit]))
+  const editsByOrigin = new Map(edits.map(edit => [getOriginKey(edit.span), edit]))
   return {
     effect: 'breaks-later',
-    message: sentences(
-      say`This template separates the seeds with "${textAt(edits[0]!.at)}",`,
+    message: joinSentences(
+      msg`This template separates the seeds with "${getSpanText(edits[0]!.span)}",`,
       'but Cassandra splits the list only at commas.',
       'It cannot resolve seeds that are joined this way, and a node without a usable seed will not start.',
       'Separate the seeds with commas.',
     ),
-    fixes: () => [{ title: fixTitle, safe: false, edits: [...editsBySource.values()] }],
+    fixes: () => [{ title: fixTitle, safe: false, edits: [...editsByOrigin.values()] }],
   }
 }
 
 /** Identifies the location in the workspace that a rendered span comes from. A loop renders one location many times. */
-function sourceKey(span: Span): string {
-  const { start, file } = writtenAt(span)
+function getOriginKey(span: Span): string {
+  const { start, file } = resolveOrigin(span)
   return `${start} ${file.path}`
 }
 
 function separateWithCommas(node: Node): readonly Fix[] {
-  const { span, style } = seedsScalar(node.yaml)!
+  const { span, style } = findSeedsScalar(node.yaml)!
   const seeds = knownValue(node.seeds)!.filter(({ value }) => value.text !== '')
-  const isQuoted = /^["']/.test(textAt(span))
-  const isLiteralText = (isQuoted || style === 'plain') && !textAt(span).includes('\\')
+  const isQuoted = /^["']/.test(getSpanText(span))
+  const isLiteralText = (isQuoted || style === 'plain') && !getSpanText(span).includes('\\')
   const edits = isLiteralText
-    ? replaceSeparators(isQuoted ? spanOf(span.file, span.start + 1, span.end - 1) : span)
+    ? replaceSeparators(isQuoted ? createSpan(span.file, span.start + 1, span.end - 1) : span)
     : [
         {
-          at: span,
-          newText: `"${seeds.map(({ value }) => value.text).join(',')}"${/\n$/.test(textAt(span)) ? '\n' : ''}`,
+          span,
+          newText: `"${seeds.map(({ value }) => value.text).join(',')}"${/\n$/.test(getSpanText(span)) ? '\n' : ''}`,
         },
       ]
   // Words between addresses may not be host names at all.
@@ -146,25 +146,27 @@ function separateWithCommas(node: Node): readonly Fix[] {
 
 /** Edits only the separators, so that the fix also applies where a template assembles the list from variables. */
 function replaceSeparators(list: Span): readonly TextEdit[] {
-  const editsBySource = new Map<string, TextEdit>()
-  for (const { 0: separator, index } of textAt(list).matchAll(/[\s;,]+/g)) {
-    const at = spanOf(list.file, list.start + index, list.start + index + separator.length)
-    const isAtEdge = at.start === list.start || at.end === list.end
+  const editsByOrigin = new Map<string, TextEdit>()
+  for (const { 0: separator, index } of getSpanText(list).matchAll(/[\s;,]+/g)) {
+    const span = createSpan(list.file, list.start + index, list.start + index + separator.length)
+    const isAtEdge = span.start === list.start || span.end === list.end
     const isHarmless = separator.trim() === (isAtEdge ? '' : ',')
     const replacement = isAtEdge ? '' : ','
     const newText = isHarmless ? separator : replacement
-    const key = sourceKey(at)
+    const key = getOriginKey(span)
     // A template loop that also emits its separator after the last seed needs more than a comma.
-    if ((editsBySource.get(key)?.newText ?? newText) !== newText || isUnquotedInFlowCollection(writtenAt(at))) return []
-    editsBySource.set(key, { at, newText })
+    if ((editsByOrigin.get(key)?.newText ?? newText) !== newText || isUnquotedInFlowCollection(resolveOrigin(span)))
+      return []
+    editsByOrigin.set(key, { span, newText })
   }
-  return [...editsBySource.values()].filter(({ at, newText }) => textAt(at) !== newText)
+  return [...editsByOrigin.values()].filter(({ span, newText }) => getSpanText(span) !== newText)
 }
 
 /** In `[CASSANDRA_SEEDS=a b]` or `{seeds: a b}`, a comma would end the YAML value. */
 function isUnquotedInFlowCollection({ file, start }: Span): boolean {
   const before = file.text.slice(file.text.lastIndexOf('\n', start - 1) + 1, start)
-  const last = (...characters: string[]) => Math.max(...characters.map(character => before.lastIndexOf(character)))
+  const findLastIndex = (...characters: string[]) =>
+    Math.max(...characters.map(character => before.lastIndexOf(character)))
   const isInQuotes = before.split(/["']/).length % 2 === 0
-  return last('[', '{') > last(']', '}') && !isInQuotes
+  return findLastIndex('[', '{') > findLastIndex(']', '}') && !isInQuotes
 }

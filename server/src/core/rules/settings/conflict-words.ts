@@ -1,17 +1,17 @@
 /** What each start-up conflict is, in words. `a` and `b` are the settings as the file calls them. */
 
-import { say } from '../../format/say.ts'
-import type { StartRefusal } from '../../validation/cassandra-yaml/start/start-refusal.ts'
-import { quoted } from './setting-words.ts'
+import { msg } from '../../format/say.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/start/start-refusal.ts'
+import { quoteSettingValue } from './setting-words.ts'
 
-type Words = (a: string, b: string, refusal: StartRefusal) => string
+type ConflictFormatter = (a: string, b: string, error: StartupError) => string
 
 /** The block of a dotted option of its factory. */
-const blockOf = (path: string): string => path.split('.').slice(0, 2).join('.')
+const getFactoryPath = (path: string): string => path.split('.').slice(0, 2).join('.')
 
-const found = (refusal: StartRefusal): string => quoted(refusal.settings[0] ?? '', refusal.found ?? '')
+const formatActual = (error: StartupError): string => quoteSettingValue(error.settings[0] ?? '', error.actual ?? '')
 
-const words: { readonly [check: string]: Words } = {
+const formattersByCheck: { readonly [check: string]: ConflictFormatter } = {
   'periodic-without-period': a => `\`commitlog_sync: periodic\` needs a \`${a}\` above 0.`,
   'periodic-with-batch-window': a =>
     `\`${a}\` belongs to batch mode and cannot stand beside \`commitlog_sync: periodic\`.`,
@@ -20,18 +20,19 @@ const words: { readonly [check: string]: Words } = {
   'group-without-window': a => `\`commitlog_sync: group\` needs a \`${a}\` above 0.`,
   'group-with-period': a => `\`${a}\` belongs to periodic mode and cannot stand beside \`commitlog_sync: group\`.`,
   'mutation-larger-than-half-segment': (a, b) => `\`${a}\` may be at most half of \`${b}\`.`,
-  'commitlog-access-with-compression': (a, _b, r) =>
-    `\`${a}: ${r.found}\` does not go with a compressed or encrypted commit log; write auto.`,
-  'commitlog-access-standard': (a, _b, r) =>
-    `\`${a}: ${r.found}\` works only with a compressed or encrypted commit log; write auto.`,
+  'commitlog-access-with-compression': (a, _b, error) =>
+    `\`${a}: ${error.actual}\` does not go with a compressed or encrypted commit log; write auto.`,
+  'commitlog-access-standard': (a, _b, error) =>
+    `\`${a}: ${error.actual}\` works only with a compressed or encrypted commit log; write auto.`,
   'direct-write-buffer': (a, b) => `\`${a}\` must be more than 0 while \`${b}\` is direct.`,
-  'same-directory': (a, b, r) => `\`${a}\` and \`${b}\` are the same folder, ${found(r)}.`,
-  'tokens-without-count': (a, b, r) => `\`${a}\` lists ${r.found} tokens, but \`${b}\` is not set.`,
-  'token-count-differs': (a, b, r) =>
-    say`\`${a}\` lists ${Number(r.found)} [token|tokens], \`${b}\` says ${r.against}: they must be equal.`,
+  'same-directory': (a, b, error) => `\`${a}\` and \`${b}\` are the same folder, ${formatActual(error)}.`,
+  'tokens-without-count': (a, b, error) => `\`${a}\` lists ${error.actual} tokens, but \`${b}\` is not set.`,
+  'token-count-differs': (a, b, error) =>
+    msg`\`${a}\` lists ${Number(error.actual)} [token|tokens], \`${b}\` says ${error.conflictingValue}: they must be equal.`,
   'address-and-interface': (a, b) => `Only one of \`${b}\` and \`${a}\` may be set.`,
-  'wildcard-address': (a, _b, r) => `\`${a}\` cannot be ${found(r)}: other nodes and clients must be able to dial it.`,
-  'wildcard-rpc-address': (a, b, r) => `\`${a}: ${r.found}\` needs a \`${b}\` that clients can dial.`,
+  'wildcard-address': (a, _b, error) =>
+    `\`${a}\` cannot be ${formatActual(error)}: other nodes and clients must be able to dial it.`,
+  'wildcard-rpc-address': (a, b, error) => `\`${a}: ${error.actual}\` needs a \`${b}\` that clients can dial.`,
   'tls-port-without-tls': a => `\`${a}\` needs TLS for clients, and \`client_encryption_options\` switches it off.`,
   'legacy-tls-port-without-tls': () =>
     'The legacy TLS storage port needs TLS between nodes, and `internode_encryption` is none.',
@@ -39,13 +40,15 @@ const words: { readonly [check: string]: Words } = {
     `\`${b}\` switches TLS on, which needs a \`${a.split('.').at(-1)}\`. Before 4.1 it was cassandra where none was written.`,
   'shared-keystore-without-password': (a, b) =>
     `\`${a.split('.')[0]}\` opens the keystore of \`${b.split('.')[0]}\` too, and has no password for it. Write \`optional: false\` there.`,
-  'factory-repeats-option': (a, _b, r) =>
-    `${found(r)} is an option of the block itself and cannot stand among \`${blockOf(a)}.parameters\`.`,
-  'authorizer-without-login': (a, b, r) => `\`${a}: ${r.found}\` needs a login, and \`${b}\` lets everybody in.`,
+  'factory-repeats-option': (a, _b, error) =>
+    `${formatActual(error)} is an option of the block itself and cannot stand among \`${getFactoryPath(a)}.parameters\`.`,
+  'authorizer-without-login': (a, b, error) =>
+    `\`${a}: ${error.actual}\` needs a login, and \`${b}\` lets everybody in.`,
   'password-without-role-manager': (a, b) => `\`${b}: PasswordAuthenticator\` needs CassandraRoleManager as \`${a}\`.`,
   'mutual-tls-without-tls': a =>
     `\`${a}\` checks certificates of clients: \`client_encryption_options\` must have enabled and require_client_auth true.`,
-  'validations-above-compactors': (a, b, r) => `\`${a}\` is ${r.found}, but \`${b}\` only ${r.against}.`,
+  'validations-above-compactors': (a, b, error) =>
+    `\`${a}\` is ${error.actual}, but \`${b}\` only ${error.conflictingValue}.`,
   'hsha-without-limit': (_a, b) => `\`rpc_server_type: hsha\` needs a limit in \`${b}\`.`,
   'function-timeouts': (a, b) => `\`${a}\` must not be shorter than \`${b}\`.`,
   'function-threads-off': (a, b) =>
@@ -60,15 +63,17 @@ const words: { readonly [check: string]: Words } = {
   'gc-thresholds': (a, b) => `\`${a}\` must be more than \`${b}\`.`,
   'jmx-twice': a => `\`${a}\` and the JMX flags of cassandra-env.sh cannot both be set.`,
   'snitch-and-locator': (a, b) => `\`${a}\` and \`${b}\` with node_proximity say the same thing twice; keep one way.`,
-  'guardrail-order': (a, b, r) => `\`${a}\` (${r.found}) must not be below \`${b}\` (${r.against}).`,
-  'guardrail-minimum-order': (a, b, r) => `\`${a}\` (${r.found}) must not be above \`${b}\` (${r.against}).`,
+  'guardrail-order': (a, b, error) =>
+    `\`${a}\` (${error.actual}) must not be below \`${b}\` (${error.conflictingValue}).`,
+  'guardrail-minimum-order': (a, b, error) =>
+    `\`${a}\` (${error.actual}) must not be above \`${b}\` (${error.conflictingValue}).`,
   'rf-below-minimum': (a, b) => `\`${a}\` must not be above \`${b}\`.`,
   'rf-above-maximum': (a, b) => `\`${a}\` must not be below \`${b}\`.`,
   'write-threshold-below-tracked': (a, b) => `\`${a}\` must not be below \`${b}\`.`,
 }
 
-export function conflictWords(refusal: StartRefusal): string {
-  const [a = '', b = ''] = refusal.settings
-  const sayConflict = Object.hasOwn(words, refusal.check) ? words[refusal.check] : undefined
-  return sayConflict ? sayConflict(a, b, refusal) : `\`${refusal.settings.join('`, `')}\` cannot stand together.`
+export function describeStartupConflict(error: StartupError): string {
+  const [a = '', b = ''] = error.settings
+  const format = Object.hasOwn(formattersByCheck, error.check) ? formattersByCheck[error.check] : undefined
+  return format ? format(a, b, error) : `\`${error.settings.join('`, `')}\` cannot stand together.`
 }

@@ -1,26 +1,27 @@
 /** A setting that the release marks for removal. */
 
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
-import { sentences } from '../../format/say.ts'
-import { judgementOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
+import { joinSentences } from '../../format/say.ts'
+import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
-import { deleteEntry } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { deleteYamlEntry } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/deprecated-key',
   scope: 'node',
   effects: ['tidies'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'setting that is marked for removal',
-  why: 'The release marks the setting as deprecated: it does nothing any more, or a later release will refuse it.',
+  rationale:
+    'The release marks the setting as deprecated: it does nothing any more, or a later release will refuse it.',
   remedy: 'Take the line out.',
   sources: ['Cassandra: Config (@Deprecated)'],
-  bad: `
+  invalid: `
 #- cassandra: 5.0
 #- cassandra.yaml
 cluster_name: prod
@@ -35,28 +36,28 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const { yaml, release } = node
-    if (!yaml?.root || !judgementOf(node)) return
-    for (const entry of markedEntries(yaml.root, release.line)) {
-      if (!release.candidates.every(line => isMarked(entry, line))) continue
+    const { yaml, version } = node
+    if (!yaml?.root || !validateNodeSettings(node)) return
+    for (const entry of findDeprecatedEntries(yaml.root, version.series)) {
+      if (!version.candidates.every(series => isDeprecated(entry, series))) continue
       yield {
-        at: entry.key.span,
-        message: sentences(
+        span: entry.key.span,
+        message: joinSentences(
           `\`${entry.key.text}\` is marked for removal:`,
-          `Cassandra ${release.line} ignores it or a later release will refuse it.`,
+          `Cassandra ${version.series} ignores it or a later release will refuse it.`,
         ),
-        about: [settingOf(node, entry.key.text)],
-        fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteEntry(entry)] }],
+        entities: [nodeSettingEntity(node, entry.key.text)],
+        fixes: () => [{ title: `Remove ${entry.key.text}`, safe: false, edits: [deleteYamlEntry(entry)] }],
       }
     }
   },
 })
 
-function isMarked({ key }: YamlEntry, line: ReleaseLine): boolean {
-  const found = key.placeholder ? undefined : findProperty(line, topClass, key.text)
-  return found !== undefined && found.renamed === undefined && found.property.deprecated !== undefined
+function isDeprecated({ key }: YamlEntry, series: VersionSeries): boolean {
+  const resolved = key.placeholder ? undefined : findConfigProperty(series, rootConfigClass, key.text)
+  return resolved !== undefined && resolved.renamed === undefined && resolved.property.deprecated !== undefined
 }
 
-const markedEntries = entrySearch(isMarked)
+const findDeprecatedEntries = createEntrySearch(isDeprecated)

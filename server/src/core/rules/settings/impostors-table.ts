@@ -3,7 +3,7 @@
  * questions, blogs and other products.
  */
 
-export interface Impostor {
+export interface MistakenKey {
   /** Ends the message: what to do instead. */
   readonly advice: string
   /** The setting that is meant, when one is; the value stays. */
@@ -12,7 +12,7 @@ export interface Impostor {
   readonly remove?: true
 }
 
-const table: { readonly [key: string]: Impostor } = {
+const mistakenKeys: { readonly [key: string]: MistakenKey } = {
   gossip_interval_ms: {
     advice: 'Nodes gossip every second and no setting changes that; remove the line.',
     remove: true,
@@ -102,7 +102,7 @@ const table: { readonly [key: string]: Impostor } = {
   },
 }
 
-export function impostorOf(key: string): Impostor | undefined {
+export function findMistakenKey(key: string): MistakenKey | undefined {
   const name = key.toLowerCase()
-  return Object.hasOwn(table, name) ? table[name] : undefined
+  return Object.hasOwn(mistakenKeys, name) ? mistakenKeys[name] : undefined
 }

@@ -2,38 +2,38 @@
  * What somebody meant who wrote a duration, size or rate that Cassandra does not read: the same amount as it does read
  * it. Bits are not bytes; where a unit may be either, nothing is guessed.
  */
-import { type QuantityProblem, type QuantityType, textOfAmount } from '../../catalog/quantity.ts'
-import { namesOf } from '../../catalog/settings-catalogue.ts'
-import { unitOfOldName } from '../../validation/cassandra-yaml/load/convert-old-name.ts'
+import { formatQuantity, type QuantityError, type QuantityType } from '../../catalog/quantity.ts'
+import { listSettingAliases } from '../../catalog/settings-catalogue.ts'
+import { findLegacyUnit } from '../../validation/cassandra-yaml/load/convert-old-name.ts'
 
 /** Undefined where it cannot be told. `setting` says what a bare number counted under its old name. */
-export function meantAmount(
+export function suggestQuantity(
   text: string,
   type: QuantityType,
   setting: string,
-  problem: QuantityProblem,
+  error: QuantityError,
 ): string | undefined {
   const match = /^(\d{1,15})\s*([a-zA-Zµ]*)(\/s(?:ec)?)?$/.exec(text.trim())
   if (!match) return undefined
   const [, digits = '', unit = '', perSecond = ''] = match
   const number = Number(digits)
-  if (unit === '') return meantNumber(number, type, setting)
-  if (type.kind === 'duration') return perSecond === '' ? meantDuration(number, unit, type, problem) : undefined
-  if (problem !== 'grammar') return undefined
-  if (type.kind === 'rate') return meantRate(number, unit, type)
-  const storage = storageUnits[unit.toLowerCase()]
-  return storage === undefined || perSecond !== '' ? undefined : `${digits}${storage}`
+  if (unit === '') return suggestForBareNumber(number, type, setting)
+  if (type.kind === 'duration') return perSecond === '' ? suggestDuration(number, unit, type, error) : undefined
+  if (error !== 'grammar') return undefined
+  if (type.kind === 'rate') return suggestRate(number, unit, type)
+  const storageUnit = storageUnits[unit.toLowerCase()]
+  return storageUnit === undefined || perSecond !== '' ? undefined : `${digits}${storageUnit}`
 }
 
-function meantNumber(number: number, type: QuantityType, setting: string): string | undefined {
-  const old = namesOf(setting)
-    .map(name => unitOfOldName(name)?.amount)
+function suggestForBareNumber(number: number, type: QuantityType, setting: string): string | undefined {
+  const legacyUnitSize = listSettingAliases(setting)
+    .map(name => findLegacyUnit(name)?.amount)
     .find(size => size !== undefined)
-  return old === undefined ? undefined : textOfAmount(number * old, type)
+  return legacyUnitSize === undefined ? undefined : formatQuantity(number * legacyUnitSize, type)
 }
 
-const durationUnits: { [unit: string]: { readonly written: string; readonly millis: number } } = {}
-for (const [written, millis, ...spellings] of [
+const durationUnits: { [unit: string]: { readonly symbol: string; readonly millis: number } } = {}
+for (const [symbol, millis, ...spellings] of [
   ['ns', 1e-6],
   ['us', 1e-3, 'µs'],
   ['ms', 1, 'msec', 'millis'],
@@ -42,14 +42,14 @@ for (const [written, millis, ...spellings] of [
   ['h', 36e5, 'hour', 'hours'],
   ['d', 864e5, 'day', 'days'],
 ] as const)
-  for (const spelling of [written, ...spellings]) durationUnits[spelling] = { written, millis }
+  for (const spelling of [symbol, ...spellings]) durationUnits[spelling] = { symbol, millis }
 
-function meantDuration(number: number, unit: string, type: QuantityType, problem: QuantityProblem): string | undefined {
-  const found = unit === 'M' ? undefined : durationUnits[unit.toLowerCase()]
-  if (found === undefined || problem === 'too-large') return undefined
-  if (problem !== 'unit-too-small') return `${number}${found.written}`
-  const least = durationUnits[type.least]!.millis
-  return textOfAmount(Math.max(1, Math.round((number * found.millis) / least)) * least, type)
+function suggestDuration(number: number, unit: string, type: QuantityType, error: QuantityError): string | undefined {
+  const durationUnit = unit === 'M' ? undefined : durationUnits[unit.toLowerCase()]
+  if (durationUnit === undefined || error === 'too-large') return undefined
+  if (error !== 'unit-too-small') return `${number}${durationUnit.symbol}`
+  const minUnitMillis = durationUnits[type.minUnit]!.millis
+  return formatQuantity(Math.max(1, Math.round((number * durationUnit.millis) / minUnitMillis)) * minUnitMillis, type)
 }
 
 const storageUnits: { readonly [unit: string]: string } = {
@@ -67,12 +67,12 @@ const storageUnits: { readonly [unit: string]: string } = {
   gib: 'GiB',
 }
 
-const thousands: { readonly [prefix: string]: number } = { k: 1e3, m: 1e6, g: 1e9 }
+const siMultipliers: { readonly [prefix: string]: number } = { k: 1e3, m: 1e6, g: 1e9 }
 
 /** `Mb`, `mbps` and `Mbit` are bits, `MB` and `MiB` bytes; `mb` may be either. */
-function meantRate(number: number, unit: string, type: QuantityType): string | undefined {
+function suggestRate(number: number, unit: string, type: QuantityType): string | undefined {
   const bits = /^(?:([kKmMgG])(?:bits?|bps)|([KMG])b)$/.exec(unit)
-  if (bits) return textOfAmount((number * thousands[(bits[1] ?? bits[2])!.toLowerCase()]!) / 8, type)
+  if (bits) return formatQuantity((number * siMultipliers[(bits[1] ?? bits[2])!.toLowerCase()]!) / 8, type)
   if (/^(?:B|bytes?)$/.test(unit)) return `${number}B/s`
   const bytes = /^(?:([KMG])i?B(?:ps)?|([kmg])ib|([kKmMgG]))$/.exec(unit)
   if (!bytes) return undefined

@@ -1,131 +1,137 @@
 /** Which setting somebody meant who wrote a key that no release has. */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
-import { memo, once } from '../../cache/memo.ts'
-import { type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
+import { lazy, memoize } from '../../cache/memo.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/releases/release-lines.ts'
 import {
-  classShape,
-  findProperty,
-  linesAccepting,
-  newestName,
-  topClass,
-  topKeys,
+  findClassSchema,
+  findConfigProperty,
+  getLatestSettingName,
+  listSeriesWithSetting,
+  listTopLevelSettings,
+  rootConfigClass,
 } from '../../catalog/settings-catalogue.ts'
 import type { Node } from '../../model/node/node.ts'
-import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { editDistance } from '../../strings/nearest-name.ts'
-import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import { impostorOf } from './impostors-table.ts'
+import { getNodeLoadErrors } from '../../model/node/settings-verdict.ts'
+import { computeEditDistance } from '../../strings/nearest-name.ts'
+import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { findMistakenKey } from './impostors-table.ts'
 
-export interface MeantKeys {
+export interface KeySuggestions {
   readonly names: readonly string[]
   /** Only the spelling differs; else the written key is a part of the name. */
   readonly isCertain: boolean
 }
 
 /** The last key of a refused path, or the whole of a dotted one at the top. */
-export function refusedKey({ owner, path }: LoadRefusal): string {
-  return owner === topClass ? path : path.slice(path.lastIndexOf('.') + 1)
+export function getRejectedKey({ owner, path }: LoadError): string {
+  return owner === rootConfigClass ? path : path.slice(path.lastIndexOf('.') + 1)
 }
 
 /** Some release takes the key in this place: it is no misspelt one. */
-export function isKeyOfSomeRelease(refusal: LoadRefusal): boolean {
-  return linesWithKey(refusal).length > 0
+export function isKeyInAnyVersion(error: LoadError): boolean {
+  return listSeriesAcceptingKey(error).length > 0
 }
 
 /** The lines that take a refused key in its place. */
-export function linesWithKey(refusal: LoadRefusal): readonly ReleaseLine[] {
-  const key = refusedKey(refusal)
-  if (refusal.owner === topClass) return key.includes('.') ? [] : linesAccepting(key)
-  return releaseLines.filter(line => keysOf(line, refusal.owner, refusal.path).includes(key))
+export function listSeriesAcceptingKey(error: LoadError): readonly VersionSeries[] {
+  const key = getRejectedKey(error)
+  if (error.owner === rootConfigClass) return key.includes('.') ? [] : listSeriesWithSetting(key)
+  return allVersionSeries.filter(series => listValidKeys(series, error.owner, error.path).includes(key))
 }
 
-const keysAtTop = once(() => new Map(releaseLines.map(line => [line, topKeys(line)])))
+const getTopLevelKeysBySeries = lazy(
+  () => new Map(allVersionSeries.map(series => [series, listTopLevelSettings(series)])),
+)
 
 /** Keys of the block that a path ends in. Its class may have another name in another release. */
-function keysOf(line: ReleaseLine, owner: string, path: string): readonly string[] {
-  if (owner === topClass) return keysAtTop().get(line)!
-  const shape = classShape(line, classOfBlock(line, path) ?? owner)
-  return shape ? keysOfShape(shape) : noKeys
+function listValidKeys(series: VersionSeries, owner: string, path: string): readonly string[] {
+  if (owner === rootConfigClass) return getTopLevelKeysBySeries().get(series)!
+  const schema = findClassSchema(series, findBlockClass(series, path) ?? owner)
+  return schema ? getSchemaKeys(schema) : noKeys
 }
 
 const noKeys: readonly string[] = []
-const keysOfShape = memo(({ properties, replaced }: NonNullable<ReturnType<typeof classShape>>) => [
+const getSchemaKeys = memoize(({ properties, replaced }: NonNullable<ReturnType<typeof findClassSchema>>) => [
   ...Object.keys(properties),
   ...Object.keys(replaced ?? {}),
 ])
 
-function classOfBlock(line: ReleaseLine, path: string): string | undefined {
+function findBlockClass(series: VersionSeries, path: string): string | undefined {
   return path
     .split('.')
     .slice(0, -1)
-    .reduce<string | undefined>((owner, key) => owner && findProperty(line, owner, key)?.type, topClass)
+    .reduce<string | undefined>((owner, key) => owner && findConfigProperty(series, owner, key)?.type, rootConfigClass)
 }
 
-const nothing: MeantKeys = { names: [], isCertain: false }
+const noSuggestions: KeySuggestions = { names: [], isCertain: false }
 
 /** Keys that the release has and that a refused one is likely to stand for. */
-export function meantKeys(refusal: LoadRefusal, line: ReleaseLine): MeantKeys {
-  const key = refusedKey(refusal)
-  if (key.length > 100 || (refusal.owner === topClass && impostorOf(key))) return nothing
-  return meantAmong(keysOf(line, refusal.owner, refusal.path))(key)
+export function suggestSettingKeys(error: LoadError, series: VersionSeries): KeySuggestions {
+  const key = getRejectedKey(error)
+  if (key.length > 100 || (error.owner === rootConfigClass && findMistakenKey(key))) return noSuggestions
+  return getCachedSuggester(listValidKeys(series, error.owner, error.path))(key)
 }
 
 /** A slip in a template is on every host. */
-const meantAmong = memo((keys: readonly string[]) => memoizeByText(50_000, key => meantBy(key, keys)))
+const getCachedSuggester = memoize((keys: readonly string[]) =>
+  memoizeByText(50_000, key => computeSuggestions(key, keys)),
+)
 
-function meantBy(key: string, keys: readonly string[]): MeantKeys {
-  const near = lookAlike(key, keys)
+function computeSuggestions(key: string, keys: readonly string[]): KeySuggestions {
+  const similar = findSimilarKey(key, keys)
   // Signs of a template and control characters are no slip of the hand.
-  if (near !== undefined) return { names: [near], isCertain: !/[{}<>%$\0-\x1f]/.test(key) }
-  const longer = new Set(keys.filter(name => isPartOf(key, name)).map(name => presentName(name, keys)))
-  return longer.size === 0 || longer.size > 2 ? nothing : { names: [...longer], isCertain: false }
+  if (similar !== undefined) return { names: [similar], isCertain: !/[{}<>%$\0-\x1f]/.test(key) }
+  const longerNames = new Set(
+    keys.filter(name => isPrefixOrSuffix(key, name)).map(name => preferLatestName(name, keys)),
+  )
+  return longerNames.size === 0 || longerNames.size > 2 ? noSuggestions : { names: [...longerNames], isCertain: false }
 }
 
 /** `inter_dc_stream_throughput` begins `inter_dc_stream_throughput_outbound` as a whole word. */
-function isPartOf(key: string, name: string): boolean {
+function isPrefixOrSuffix(key: string, name: string): boolean {
   return key.length > 3 && name.includes(key) && (name.startsWith(`${key}_`) || name.endsWith(`_${key}`))
 }
 
-function presentName(name: string, keys: readonly string[]): string {
-  const newest = newestName(name)
-  return keys.includes(newest) ? newest : name
+function preferLatestName(name: string, keys: readonly string[]): string {
+  const latest = getLatestSettingName(name)
+  return keys.includes(latest) ? latest : name
 }
 
-const lettersOf = (name: string): string => name.toLowerCase().replaceAll(/[-_. ]/g, '')
-const lettersOfAll = memo((names: readonly string[]) => names.map(lettersOf))
+const normalizeKey = (name: string): string => name.toLowerCase().replaceAll(/[-_. ]/g, '')
+const normalizeKeys = memoize((names: readonly string[]) => names.map(normalizeKey))
 
 /** The same letters but for case, `-` and `_`; else at most two changes, and only one name so near. */
-function lookAlike(key: string, names: readonly string[]): string | undefined {
-  const wanted = lettersOf(key)
-  const letters = lettersOfAll(names)
-  const same = names.filter((_, i) => letters[i] === wanted)
-  if (same.length === 1) return same[0]
+function findSimilarKey(key: string, names: readonly string[]): string | undefined {
+  const normalizedKey = normalizeKey(key)
+  const normalizedNames = normalizeKeys(names)
+  const matches = names.filter((_, i) => normalizedNames[i] === normalizedKey)
+  if (matches.length === 1) return matches[0]
   const lower = key.toLowerCase()
   let best: string | undefined
-  let least = wanted.length < 5 ? 2 : 3
+  let minDistance = normalizedKey.length < 5 ? 2 : 3
   for (const name of names) {
-    const changes = editDistance(lower, name, least)
-    if (changes < least) {
+    const distance = computeEditDistance(lower, name, minDistance)
+    if (distance < minDistance) {
       best = name
-      least = changes
+      minDistance = distance
     }
   }
   return best
 }
 
 /** A file with more unknown keys is not misspelt, but none of Cassandra's. */
-const mostMisspelt = 500
+const maxMisspelledKeys = 500
 
 /** Settings of a node that stand under a misspelt key: they are not missing. */
-export const misspeltSettings: (node: Node) => ReadonlySet<string> = memo(
+export const getMisspelledSettings: (node: Node) => ReadonlySet<string> = memoize(
   node =>
     new Set(
-      loadRefusalsOf(node)
-        .slice(0, mostMisspelt)
-        .flatMap(refusal =>
-          refusal.kind === 'unknown-key' && !isKeyOfSomeRelease(refusal)
-            ? meantKeys(refusal, node.release.line).names
+      getNodeLoadErrors(node)
+        .slice(0, maxMisspelledKeys)
+        .flatMap(error =>
+          error.kind === 'unknown-key' && !isKeyInAnyVersion(error)
+            ? suggestSettingKeys(error, node.version.series).names
             : [],
         ),
     ),

@@ -1,30 +1,31 @@
 /** A key without a value where a value must be. */
 
-import { findPath } from '../../catalog/settings-catalogue.ts'
-import { sentences } from '../../format/say.ts'
-import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { findPropertyPath } from '../../catalog/settings-catalogue.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getNodeLoadErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import { defaultSetting } from '../../validation/cassandra-yaml/setting/as-started.ts'
-import { beginsItsLine, deleteEntry } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { entryAt } from './entry-words.ts'
-import { quoted } from './setting-words.ts'
+import { getDefaultSetting } from '../../validation/cassandra-yaml/setting/as-started.ts'
+import { deleteYamlEntry, isFirstOnLine } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { findEntryByPath } from './entry-words.ts'
+import { quoteSettingValue } from './setting-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/null-value',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'key without a value',
-  why: 'An empty value sets the setting to nothing. Where the release has a default, Cassandra takes that for a mistake and does not start.',
+  rationale:
+    'An empty value sets the setting to nothing. Where the release has a default, Cassandra takes that for a mistake and does not start.',
   remedy: 'Take the line out, so that the default counts, or write a value.',
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: `
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -39,33 +40,34 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'null-value') continue
-      if (isQuoted(refusal.keySpan) && !entryAt(node.yaml?.root, refusal.path, refusal.keySpan)?.entry.value) continue
-      const known = findPath(node.release.line, refusal.path)
-        ? defaultSetting(node.release.line, refusal.path)
+    for (const error of getNodeLoadErrors(node)) {
+      if (error.kind !== 'null-value') continue
+      if (isFollowedByQuote(error.keySpan) && !findEntryByPath(node.yaml?.root, error.path, error.keySpan)?.entry.value)
+        continue
+      const defaultValue = findPropertyPath(node.version.series, error.path)
+        ? getDefaultSetting(node.version.series, error.path)
         : undefined
-      const text =
-        known?.kind === 'known' && typeof known.value !== 'object' && !Number.isNaN(known.value)
-          ? ` (its default is ${quoted(refusal.path, String(known.value))})`
+      const defaultNote =
+        defaultValue?.kind === 'known' && typeof defaultValue.value !== 'object' && !Number.isNaN(defaultValue.value)
+          ? ` (its default is ${quoteSettingValue(error.path, String(defaultValue.value))})`
           : ''
       yield {
-        at: refusal.keySpan,
-        message: sentences(
-          `\`${refusal.path}:\` has no value; Cassandra refuses to start.`,
-          `Remove the line or write a value${text}.${refusal.suffix}`,
+        span: error.keySpan,
+        message: joinSentences(
+          `\`${error.path}:\` has no value; Cassandra refuses to start.`,
+          `Remove the line or write a value${defaultNote}.${error.suffix}`,
         ),
-        about: [settingOf(node, refusal.path)],
+        entities: [nodeSettingEntity(node, error.path)],
         fixes: () => {
-          const written = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
+          const match = findEntryByPath(node.yaml?.root, error.path, error.keySpan)
           // Behind a dash it may be all that the list holds, which would be left without a value.
-          if (!written || !beginsItsLine(written.entry.key.span)) return []
-          const { entry, siblings } = written
+          if (!match || !isFirstOnLine(match.entry.key.span)) return []
+          const { entry, siblings } = match
           // Without it an earlier line of the same key would count.
           const safe = siblings.indexOf(entry.key.text) === siblings.lastIndexOf(entry.key.text)
-          return [{ title: `Remove ${refusal.path}`, safe, edits: [deleteEntry(entry)] }]
+          return [{ title: `Remove ${error.path}`, safe, edits: [deleteYamlEntry(entry)] }]
         },
       }
     }
@@ -73,4 +75,4 @@ seed_provider:
 })
 
 /** A quote follows the key: a value whose end is not found is not missing. */
-const isQuoted = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))
+const isFollowedByQuote = ({ file, end }: Span) => /^:[ \t]*["']/.test(file.text.slice(end, end + 80))

@@ -1,29 +1,30 @@
 /** Both names of one setting. */
 
-import { parseQuantity, quantityType } from '../../catalog/quantity.ts'
-import { isBetween, linesSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
-import { sentences } from '../../format/say.ts'
+import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
+import { isBetween, listSeriesSince } from '../../catalog/release.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
+import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { judgementOf, loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { deleteEntry, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { entriesWithOldNames, entryAt } from './entry-words.ts'
-import { meantAmount } from './meant-amount-words.ts'
+import { getNodeLoadErrors, validateNodeSettings } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { findEntryByPath, findLegacyNameEntries } from './entry-words.ts'
+import { suggestQuantity } from './meant-amount-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/old-and-new-name',
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: linesSince('4.0'),
+  versions: listSeriesSince('4.0'),
   title: 'old and new name of one setting together',
-  why: 'From 4.1 on Cassandra does not start when one setting stands under both names. In 4.0 the later line counts.',
+  rationale:
+    'From 4.1 on Cassandra does not start when one setting stands under both names. In 4.0 the later line counts.',
   remedy: 'Keep the new name only.',
   sources: ['Cassandra: YamlConfigurationLoader.verifyReplacements'],
-  bad: `
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -39,7 +40,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cassandra: 4.0
 #- cassandra.yaml
@@ -57,58 +58,60 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   ],
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'old-and-new-name' || !refusal.other) continue
-      const { name, span } = refusal.other
+    for (const error of getNodeLoadErrors(node)) {
+      if (error.kind !== 'old-and-new-name' || !error.newKey) continue
+      const { name, span } = error.newKey
       yield {
-        at: refusal.at,
+        span: error.span,
         effect: 'refuses',
-        message: sentences(
-          `\`${refusal.path}\` and \`${name}\` are one setting; Cassandra refuses to start with both.`,
-          `Keep \`${name}\`.${refusal.suffix}`,
+        message: joinSentences(
+          `\`${error.path}\` and \`${name}\` are one setting; Cassandra refuses to start with both.`,
+          `Keep \`${name}\`.${error.suffix}`,
         ),
-        see: [{ at: span, message: `the new name: ${name}` }],
-        about: [settingOf(node, refusal.path), settingOf(node, name)],
-        fixes: () => withoutOldName(node, refusal.path, name),
+        related: [{ span, message: `the new name: ${name}` }],
+        entities: [nodeSettingEntity(node, error.path), nodeSettingEntity(node, name)],
+        fixes: () => buildRemoveLegacyFix(node, error.path, name),
       }
     }
-    if (!node.release.candidates.every(keepsBothNames) || !judgementOf(node)) return
-    for (const entry of entriesWithOldNames(node.yaml?.root, node.release.line)) {
-      const found = findProperty(node.release.line, topClass, entry.key.text)
-      const other = found?.renamed ? node.yaml?.root?.entries.find(one => one.key.text === found.name) : undefined
-      if (!found || !other) continue
+    if (!node.version.candidates.every(acceptsBothNames) || !validateNodeSettings(node)) return
+    for (const entry of findLegacyNameEntries(node.yaml?.root, node.version.series)) {
+      const resolved = findConfigProperty(node.version.series, rootConfigClass, entry.key.text)
+      const newEntry = resolved?.renamed
+        ? node.yaml?.root?.entries.find(sibling => sibling.key.text === resolved.name)
+        : undefined
+      if (!resolved || !newEntry) continue
       yield {
-        at: entry.key.span,
+        span: entry.key.span,
         effect: 'breaks-later',
-        message: sentences(
-          `\`${entry.key.text}\` and \`${found.name}\` are one setting: the later line counts,`,
+        message: joinSentences(
+          `\`${entry.key.text}\` and \`${resolved.name}\` are one setting: the later line counts,`,
           'and Cassandra 4.1 refuses both together.',
         ),
-        see: [{ at: other.key.span, message: `the new name: ${found.name}` }],
-        about: [settingOf(node, entry.key.text), settingOf(node, found.name)],
-        fixes: () => withoutOldName(node, entry.key.text, found.name),
+        related: [{ span: newEntry.key.span, message: `the new name: ${resolved.name}` }],
+        entities: [nodeSettingEntity(node, entry.key.text), nodeSettingEntity(node, resolved.name)],
+        fixes: () => buildRemoveLegacyFix(node, entry.key.text, resolved.name),
       }
     }
   },
 })
 
 /** Both names may stand together: the last one counts. From 4.1 on they are refused. */
-const keepsBothNames = (line: ReleaseLine): boolean => isBetween(line, '4.0', '4.1')
+const acceptsBothNames = (series: VersionSeries): boolean => isBetween(series, '4.0', '4.1')
 
 /** The old line goes. A value that the new name does not take either is written as it does. */
-function withoutOldName({ yaml, release }: Node, old: string, name: string): readonly Fix[] {
-  const entry = entryAt(yaml?.root, old)?.entry
-  const value = entryAt(yaml?.root, name)?.entry.value
+function buildRemoveLegacyFix({ yaml, version }: Node, legacyName: string, name: string): readonly Fix[] {
+  const entry = findEntryByPath(yaml?.root, legacyName)?.entry
+  const value = findEntryByPath(yaml?.root, name)?.entry.value
   if (!entry) return []
-  const type = quantityType(findProperty(release.line, topClass, name)?.type ?? '')
+  const type = findQuantityType(findConfigProperty(version.series, rootConfigClass, name)?.type ?? '')
   const parsed = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
-  const edits = [deleteEntry(entry)]
+  const edits = [deleteYamlEntry(entry)]
   if (type && value?.kind === 'scalar' && parsed?.ok === false) {
-    const amount = meantAmount(value.text, type, name, parsed.error)
+    const amount = suggestQuantity(value.text, type, name, parsed.error)
     if (amount === undefined) return []
-    edits.push(replace(value.span, amount))
+    edits.push(replaceSpan(value.span, amount))
   }
   return [{ title: `Keep ${name}`, safe: false, edits }]
 }

@@ -1,27 +1,27 @@
 /** A number beyond what the release takes. */
 
-import { say, sentences } from '../../format/say.ts'
-import { loadRefusalsOf, startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { quoted, wantedType } from './setting-words.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/start/start-words.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/out-of-range',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'number beyond the bounds of its setting',
-  why: 'Cassandra checks the bounds before it opens a port, and does not start with a value outside of them.',
+  rationale: 'Cassandra checks the bounds before it opens a port, and does not start with a value outside of them.',
   remedy: 'Write a value inside of the bounds that the message names.',
   sources: [
     'Cassandra: DatabaseDescriptor.applySimpleConfig, GuardrailsOptions',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: `
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -36,34 +36,34 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'too-large') continue
+    for (const error of getNodeLoadErrors(node)) {
+      if (error.kind !== 'too-large') continue
       yield {
-        at: refusal.at,
-        message: sentences(
-          say`\`${refusal.path}\` must be ${wantedType(node.release.line, refusal.type)} within its bounds,`,
-          say`found ${quoted(refusal.path, refusal.text ?? '')}. Cassandra refuses to start.${refusal.suffix}`,
+        span: error.span,
+        message: joinSentences(
+          msg`\`${error.path}\` must be ${describeExpectedType(node.version.series, error.type)} within its bounds,`,
+          msg`found ${quoteSettingValue(error.path, error.text ?? '')}. Cassandra refuses to start.${error.suffix}`,
         ),
-        about: [settingOf(node, refusal.path)],
+        entities: [nodeSettingEntity(node, error.path)],
       }
     }
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'out-of-range') continue
-      const name = refusal.settings[0]!
-      const found = refusal.found === undefined ? '' : `, found ${quoted(name, refusal.found)}`
-      const { nearest } = refusal
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'out-of-range') continue
+      const name = error.settings[0]!
+      const actualText = error.actual === undefined ? '' : `, found ${quoteSettingValue(name, error.actual)}`
+      const { nearest } = error
       yield {
-        at: refusal.at,
-        message: sentences(
-          say`\`${name}\` must be ${refusal.wanted && wantedWords(refusal.wanted)}${found}.`,
-          say`Cassandra refuses to start.${refusal.suffix}`,
+        span: error.span,
+        message: joinSentences(
+          msg`\`${name}\` must be ${error.expected && describeExpectedSetting(error.expected)}${actualText}.`,
+          msg`Cassandra refuses to start.${error.suffix}`,
         ),
-        about: [settingOf(node, name)],
+        entities: [nodeSettingEntity(node, name)],
         fixes: () =>
-          nearest !== undefined && refusal.found !== undefined
-            ? [{ title: `Write ${nearest}`, safe: false, edits: [replace(refusal.at, nearest)] }]
+          nearest !== undefined && error.actual !== undefined
+            ? [{ title: `Write ${nearest}`, safe: false, edits: [replaceSpan(error.span, nearest)] }]
             : [],
       }
     }

@@ -1,25 +1,26 @@
 /** An old name that the release still takes, with a warning at every start. */
 
-import { linesSince } from '../../catalog/release.ts'
-import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
-import { judgementOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { entriesWithOldNames } from './entry-words.ts'
-import { renameEdits } from './setting-words.ts'
+import { listSeriesSince } from '../../catalog/release.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
+import { validateNodeSettings } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
+import { findLegacyNameEntries } from './entry-words.ts'
+import { buildLegacyRenameEdits } from './setting-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/renamed-key',
   scope: 'node',
   effects: ['informs'],
   certainty: 'proven',
-  releases: linesSince('4.0'),
+  versions: listSeriesSince('4.0'),
   title: 'old name of a setting',
-  why: 'Cassandra 4.1 renamed most settings that had a unit in their name. The old names still work; each start warns about them, and old and new name together keep a node down.',
+  rationale:
+    'Cassandra 4.1 renamed most settings that had a unit in their name. The old names still work; each start warns about them, and old and new name together keep a node down.',
   remedy: 'Write the new name, with the unit in the value.',
   sources: ['Cassandra: Replaces annotations of Config, CASSANDRA-15234', 'Apache Cassandra NEWS 4.1'],
-  yieldsTo: [{ rule: 'settings/old-and-new-name', sharing: 'setting' }],
-  bad: `
+  supersededBy: [{ rule: 'settings/old-and-new-name', sharing: 'setting' }],
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -33,25 +34,30 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const { yaml, release } = node
-    if (!yaml?.root || !judgementOf(node)) return
-    for (const entry of entriesWithOldNames(yaml.root, release.line)) {
+    const { yaml, version } = node
+    if (!yaml?.root || !validateNodeSettings(node)) return
+    for (const entry of findLegacyNameEntries(yaml.root, version.series)) {
       if (entry.key.placeholder) continue
-      const old = entry.key.text
-      const found = findProperty(release.line, topClass, old)
-      if (!found?.renamed || found.renamed.by === old) continue
-      if (!release.candidates.every(line => findProperty(line, topClass, old)?.renamed?.by === found.name)) continue
+      const legacyName = entry.key.text
+      const resolved = findConfigProperty(version.series, rootConfigClass, legacyName)
+      if (!resolved?.renamed || resolved.renamed.by === legacyName) continue
+      if (
+        !version.candidates.every(
+          series => findConfigProperty(series, rootConfigClass, legacyName)?.renamed?.by === resolved.name,
+        )
+      )
+        continue
       yield {
-        at: entry.key.span,
-        message: `\`${old}\` is the old name of \`${found.name}\`; Cassandra warns about it at every start.`,
-        about: [settingOf(node, old), settingOf(node, found.name)],
+        span: entry.key.span,
+        message: `\`${legacyName}\` is the old name of \`${resolved.name}\`; Cassandra warns about it at every start.`,
+        entities: [nodeSettingEntity(node, legacyName), nodeSettingEntity(node, resolved.name)],
         fixes: () => {
-          if (yaml.root?.entries.some(other => other.key.text === found.name)) return []
-          const edits = renameEdits(entry, found)
-          const isSafe = !found.renamed?.converter?.includes('THRESHOLD_TO_GUARDRAIL')
-          return edits ? [{ title: `Write ${found.name}`, safe: isSafe, edits }] : []
+          if (yaml.root?.entries.some(sibling => sibling.key.text === resolved.name)) return []
+          const edits = buildLegacyRenameEdits(entry, resolved)
+          const isSafe = !resolved.renamed?.converter?.includes('THRESHOLD_TO_GUARDRAIL')
+          return edits ? [{ title: `Write ${resolved.name}`, safe: isSafe, edits }] : []
         },
       }
     }

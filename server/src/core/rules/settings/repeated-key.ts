@@ -1,32 +1,32 @@
 /** One key twice in one block: the last counts, silently. */
 
-import { say, sentences } from '../../format/say.ts'
-import { judgementOf, refusesRepeatedKeys } from '../../model/node/settings-verdict.ts'
-import { fileThing, settingOf } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { rejectsDuplicateKeys, validateNodeSettings } from '../../model/node/settings-verdict.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/thing.ts'
 import type { YamlEntry, YamlMapping } from '../../syntax/yaml/yaml-tree.ts'
-import { entrySearch, tableOf } from '../../syntax/yaml/yaml-tree.ts'
-import { deleteEntry } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { allMappings } from './entry-words.ts'
-import { quoted } from './setting-words.ts'
+import { createEntrySearch, getEntryTable } from '../../syntax/yaml/yaml-tree.ts'
+import { deleteYamlEntry } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { collectYamlMappings } from './entry-words.ts'
+import { quoteSettingValue } from './setting-words.ts'
 
 /** So many are no slips: a file was appended to itself or to another one. */
-const manyKeys = 10
+const bulkDuplicateThreshold = 10
 
-export default rule({
+export default defineRule({
   id: 'settings/repeated-key',
   scope: 'node',
   effects: ['breaks-later', 'refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'key that is set twice in one block',
-  why: 'Cassandra takes the last value and says nothing. Who edits the first one changes nothing.',
+  rationale: 'Cassandra takes the last value and says nothing. Who edits the first one changes nothing.',
   remedy: 'Delete the line that does not count.',
   sources: [
     'SnakeYAML: SafeConstructor.processDuplicateKeys',
     'Cassandra: CassandraRelevantProperties (cassandra.allow_duplicate_config_keys)',
   ],
-  bad: `
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -42,7 +42,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -53,65 +53,66 @@ concurrent_reads: 64
 -Dcassandra.allow_duplicate_config_keys=false
 `,
   ],
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
     const { yaml } = node
-    if (!yaml?.root || yaml.template || !judgementOf(node) || !repeatsKeys(yaml.root)) return
-    const isRefused = refusesRepeatedKeys(node)
-    const repeated = repeatedIn(yaml.root)
-    if (repeated.length >= manyKeys) {
-      const counts = isRefused ? 'With these options Cassandra refuses to start.' : 'The last of each counts.'
+    if (!yaml?.root || yaml.template || !validateNodeSettings(node) || !hasDuplicateKeys(yaml.root)) return
+    const isRejected = rejectsDuplicateKeys(node)
+    const duplicates = findDuplicates(yaml.root)
+    if (duplicates.length >= bulkDuplicateThreshold) {
+      const outcome = isRejected ? 'With these options Cassandra refuses to start.' : 'The last of each counts.'
       yield {
-        at: repeated[0]!.entry.key.span,
-        effect: isRefused ? 'refuses' : 'breaks-later',
-        message: sentences(say`${repeated.length} keys are set twice, as if the file stood here twice.`, counts),
-        see: [{ at: repeated.at(-1)!.entry.key.span, message: 'up to here' }],
-        about: [fileThing(yaml.file)],
+        span: duplicates[0]!.entry.key.span,
+        effect: isRejected ? 'refuses' : 'breaks-later',
+        message: joinSentences(msg`${duplicates.length} keys are set twice, as if the file stood here twice.`, outcome),
+        related: [{ span: duplicates.at(-1)!.entry.key.span, message: 'up to here' }],
+        entities: [fileEntity(yaml.file)],
       }
       return
     }
-    for (const { entry, counting } of allMappings(yaml.root).flatMap(repeatedIn)) {
+    for (const { entry, effective } of collectYamlMappings(yaml.root).flatMap(findDuplicates)) {
       const key = entry.key.text
       yield {
-        at: entry.key.span,
-        effect: isRefused ? 'refuses' : 'breaks-later',
-        message: isRefused
+        span: entry.key.span,
+        effect: isRejected ? 'refuses' : 'breaks-later',
+        message: isRejected
           ? `\`${key}\` is set twice, and with -Dcassandra.allow_duplicate_config_keys=false Cassandra refuses to start.`
-          : `\`${key}\` is set twice; the last one${shownValue(counting)} counts. Delete this one.`,
-        see: [{ at: counting.key.span, message: 'this one counts' }],
-        about: [settingOf(node, key)],
-        fixes: () => [{ title: 'Delete the line that does not count', safe: false, edits: [deleteEntry(entry)] }],
+          : `\`${key}\` is set twice; the last one${formatValueAside(effective)} counts. Delete this one.`,
+        related: [{ span: effective.key.span, message: 'this one counts' }],
+        entities: [nodeSettingEntity(node, key)],
+        fixes: () => [{ title: 'Delete the line that does not count', safe: false, edits: [deleteYamlEntry(entry)] }],
       }
     }
   },
 })
 
-const repeatingBlocks = entrySearch(
-  ({ value }) => value !== undefined && allMappings(value).some(one => repeatedIn(one).length > 0),
+const findBlocksWithDuplicates = createEntrySearch(
+  ({ value }) => value !== undefined && collectYamlMappings(value).some(mapping => findDuplicates(mapping).length > 0),
 )
 
-function repeatsKeys(root: YamlMapping): boolean {
-  const { texts, last } = tableOf(root).keys
-  return last.size < texts.length || repeatingBlocks(root).length > 0
+function hasDuplicateKeys(root: YamlMapping): boolean {
+  const { texts, lastIndexByKey } = getEntryTable(root).keys
+  return lastIndexByKey.size < texts.length || findBlocksWithDuplicates(root).length > 0
 }
 
-interface Repeated {
+interface DuplicateEntry {
   readonly entry: YamlEntry
   /** The last one of the key. */
-  readonly counting: YamlEntry
+  readonly effective: YamlEntry
 }
 
-function repeatedIn({ entries }: YamlMapping): readonly Repeated[] {
+function findDuplicates({ entries }: YamlMapping): readonly DuplicateEntry[] {
   if (new Set(entries.map(({ key }) => key.text)).size === entries.length) return []
-  const last = new Map(entries.map(entry => [entry.key.text, entry]))
+  const lastByKey = new Map(entries.map(entry => [entry.key.text, entry]))
   return entries.flatMap(entry => {
-    const counting = last.get(entry.key.text)!
+    const effective = lastByKey.get(entry.key.text)!
     // Keys of a merged block stand in one place for all who merge it.
-    const isOther = counting !== entry && !entry.key.placeholder && entry.key.span.start !== counting.key.span.start
-    return isOther ? [{ entry, counting }] : []
+    const isOverridden =
+      effective !== entry && !entry.key.placeholder && entry.key.span.start !== effective.key.span.start
+    return isOverridden ? [{ entry, effective }] : []
   })
 }
 
-function shownValue({ key, value }: YamlEntry): string {
-  return value?.kind === 'scalar' && !value.placeholder ? `, ${quoted(key.text, value.text)},` : ''
+function formatValueAside({ key, value }: YamlEntry): string {
+  return value?.kind === 'scalar' && !value.placeholder ? `, ${quoteSettingValue(key.text, value.text)},` : ''
 }

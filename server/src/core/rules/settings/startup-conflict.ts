@@ -1,28 +1,28 @@
 /** Settings that the start-up validation refuses together. */
 
-import { sentences } from '../../format/say.ts'
-import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { repairsOf } from './conflict-repairs-table.ts'
-import { conflictWords } from './conflict-words.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
+import { buildConflictFixes } from './conflict-repairs-table.ts'
+import { describeStartupConflict } from './conflict-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/startup-conflict',
   scope: 'node',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'settings that cannot stand together',
-  why: 'Each value is accepted by itself. At the start Cassandra compares them, and does not start.',
+  rationale: 'Each value is accepted by itself. At the start Cassandra compares them, and does not start.',
   remedy: 'Add what the message misses, or take one of the settings out.',
   sources: [
     'Cassandra: DatabaseDescriptor, AuthConfig, EncryptionOptions, GuardrailsOptions',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
   // The container stops before Cassandra does.
-  yieldsTo: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
-  bad: `
+  supersededBy: [{ rule: 'deploy/read-only-mount', sharing: 'node' }],
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -40,7 +40,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x1
 #- cassandra: 5.0
@@ -50,21 +50,21 @@ sstable:
 #                  ^^^ 💡 error[settings/startup-conflict]: does not come up
 `,
   ],
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'conflict') continue
-      const verdict = refusal.later ? 'The node does not come up.' : 'Cassandra refuses to start.'
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'conflict') continue
+      const outcome = error.isLateCheck ? 'The node does not come up.' : 'Cassandra refuses to start.'
       yield {
-        at: refusal.at,
-        effect: refusal.later ? 'never-works' : 'refuses',
-        message: sentences(conflictWords(refusal), verdict + refusal.suffix),
-        see: (refusal.others ?? [])
-          .filter(other => other.at.start !== refusal.at.start)
-          .map(other => ({ at: other.at, message: other.name })),
-        about: refusal.settings.map(name => settingOf(node, name)),
-        concerns: [node],
-        fixes: around => repairsOf(node, refusal, around),
+        span: error.span,
+        effect: error.isLateCheck ? 'never-works' : 'refuses',
+        message: joinSentences(describeStartupConflict(error), outcome + error.suffix),
+        related: (error.otherSettings ?? [])
+          .filter(other => other.at.start !== error.span.start)
+          .map(other => ({ span: other.at, message: other.name })),
+        entities: error.settings.map(name => nodeSettingEntity(node, name)),
+        relatedEntities: [node],
+        fixes: context => buildConflictFixes(node, error, context),
       }
     }
   },

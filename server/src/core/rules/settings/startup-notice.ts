@@ -2,34 +2,35 @@
 
 import { isBetween, isCertainlySince, isSince } from '../../catalog/release.ts'
 import type { Node } from '../../model/node/node.ts'
-import { startConfigOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { findStartupConfig } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import {
-  amountOf,
-  flagOf,
-  isSet,
-  loadedValueOf,
-  nameOf,
-  placeOf,
-  type StartConfig,
-  textOf,
+  getConfigAmount,
+  getConfigFlag,
+  getConfigKeyName,
+  getConfigSpan,
+  getConfigText,
+  getConfigValue,
+  isSetInFile,
+  type StartupConfig,
 } from '../../validation/cassandra-yaml/start/start-config.ts'
-import type { Effect, Report } from '../rule.ts'
-import { rule } from '../rule.ts'
+import type { Effect, Violation } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/startup-notice',
   scope: 'node',
   effects: ['informs', 'breaks-later', 'exposes'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'setting that Cassandra changes, ignores or warns about at its start',
-  why: 'The node starts, with a line in its log that nobody reads: a value was raised, an option has no effect, or a protection can be walked around.',
+  rationale:
+    'The node starts, with a line in its log that nobody reads: a value was raised, an option has no effect, or a protection can be walked around.',
   remedy: 'Write what will be used, or take the line out.',
   sources: ['Cassandra: DatabaseDescriptor, EncryptionOptions'],
-  yieldsTo: [{ rule: 'migration/refused-after-upgrade', sharing: 'setting', ifAtLeast: 'warning' }],
-  bad: `
+  supersededBy: [{ rule: 'migration/refused-after-upgrade', sharing: 'setting', minSeverity: 'warning' }],
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -44,7 +45,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -54,16 +55,16 @@ memtable_cleanup_threshold: 0.05
 #                           ^^^^ warning[settings/startup-notice]: flushed
 `,
   ],
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    const config = startConfigOf(node)
+    const config = findStartupConfig(node)
     if (!config) return
-    if (!isCertainlySince(node.release, '4.0') && isSince(node.release.line, '4.0')) return
-    yield* notices({ node, config })
+    if (!isCertainlySince(node.version, '4.0') && isSince(node.version.series, '4.0')) return
+    yield* checkNotices({ node, config })
   },
 })
 
-const timeouts = [
+const timeoutSettings = [
   'read_request_timeout',
   'range_request_timeout',
   'request_timeout',
@@ -74,96 +75,101 @@ const timeouts = [
 ]
 
 /** A node and the configuration that its shown release judges. */
-interface JudgedNode {
+interface NoticeContext {
   readonly node: Node
-  readonly config: StartConfig
+  readonly config: StartupConfig
 }
 
-function* notices(judged: JudgedNode): Iterable<Report> {
-  yield* raisedTimeouts(judged)
-  yield* encryptionNotices(judged)
-  yield* functionNotices(judged)
-  yield* compactionNotices(judged)
-  yield* replacedSettings(judged)
+function* checkNotices(context: NoticeContext): Iterable<Violation> {
+  yield* checkRaisedTimeouts(context)
+  yield* checkEncryption(context)
+  yield* checkUserFunctions(context)
+  yield* checkCompaction(context)
+  yield* checkRedundantSettings(context)
 }
 
-function report({ node, config }: JudgedNode, name: string, effect: Effect, message: string): Report {
-  return { at: placeOf(config, name), effect, message, about: [settingOf(node, nameOf(config, name))] }
-}
-
-function* raisedTimeouts(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  if (!isSince(config.line, '4.0')) return
-  for (const name of timeouts) {
-    const amount = knownValue(amountOf(config, name))
-    if (amount === undefined || amount >= 10 || !isSet(config, name)) continue
-    const message = `\`${nameOf(config, name)}\` is raised to 10 ms, the least that Cassandra waits.`
-    yield report(judged, name, 'informs', message)
+function createNotice({ node, config }: NoticeContext, name: string, effect: Effect, message: string): Violation {
+  return {
+    span: getConfigSpan(config, name),
+    effect,
+    message,
+    entities: [nodeSettingEntity(node, getConfigKeyName(config, name))],
   }
 }
 
-const server = 'server_encryption_options'
+function* checkRaisedTimeouts(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  if (!isSince(config.series, '4.0')) return
+  for (const name of timeoutSettings) {
+    const amount = knownValue(getConfigAmount(config, name))
+    if (amount === undefined || amount >= 10 || !isSetInFile(config, name)) continue
+    const message = `\`${getConfigKeyName(config, name)}\` is raised to 10 ms, the least that Cassandra waits.`
+    yield createNotice(context, name, 'informs', message)
+  }
+}
 
-function* encryptionNotices(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  const mode = knownValue(textOf(config, `${server}.internode_encryption`))
-  const enabled = `${server}.enabled`
+const serverOptionsKey = 'server_encryption_options'
+
+function* checkEncryption(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  const mode = knownValue(getConfigText(config, `${serverOptionsKey}.internode_encryption`))
+  const enabledKey = `${serverOptionsKey}.enabled`
   if (
-    isSince(config.line, '4.0') &&
-    isSet(config, enabled) &&
-    knownValue(flagOf(config, enabled)) === true &&
+    isSince(config.series, '4.0') &&
+    isSetInFile(config, enabledKey) &&
+    knownValue(getConfigFlag(config, enabledKey)) === true &&
     mode === 'none'
   )
-    yield report(
-      judged,
-      enabled,
+    yield createNotice(
+      context,
+      enabledKey,
       'breaks-later',
       '`enabled` has no effect here: TLS between nodes is off until `internode_encryption` says all, dc or rack.',
     )
 }
 
-function* functionNotices(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  if (knownValue(flagOf(config, 'allow_extra_insecure_udfs')) === true)
-    yield report(
-      judged,
+function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  if (knownValue(getConfigFlag(config, 'allow_extra_insecure_udfs')) === true)
+    yield createNotice(
+      context,
       'allow_extra_insecure_udfs',
       'exposes',
       'Functions may call java.lang.System: whoever may create a function may stop or spy on the node.',
     )
-  const scripted = 'scripted_user_defined_functions_enabled'
-  if (isBetween(config.line, '4.0', '5.0') && knownValue(flagOf(config, scripted)) === true)
-    yield report(
-      judged,
-      scripted,
+  const scriptedKey = 'scripted_user_defined_functions_enabled'
+  if (isBetween(config.series, '4.0', '5.0') && knownValue(getConfigFlag(config, scriptedKey)) === true)
+    yield createNotice(
+      context,
+      scriptedKey,
       'breaks-later',
       'Functions in JavaScript are deprecated, and Cassandra 5.0 refuses to start with them.',
     )
 }
 
-function* compactionNotices(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  const depth = knownValue(amountOf(config, 'repair_session_max_tree_depth'))
+function* checkCompaction(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  const depth = knownValue(getConfigAmount(config, 'repair_session_max_tree_depth'))
   if (depth !== undefined && depth > 20)
-    yield report(
-      judged,
+    yield createNotice(
+      context,
       'repair_session_max_tree_depth',
       'breaks-later',
       `A Merkle tree ${depth} levels deep can take the heap of a node during repair; 20 is the most that is advised.`,
     )
-  const cleanup = knownValue(amountOf(config, 'memtable_cleanup_threshold'))
-  if (cleanup !== undefined && cleanup >= 0.01 && cleanup < 0.1 && isSet(config, 'memtable_cleanup_threshold'))
-    yield report(
-      judged,
+  const cleanup = knownValue(getConfigAmount(config, 'memtable_cleanup_threshold'))
+  if (cleanup !== undefined && cleanup >= 0.01 && cleanup < 0.1 && isSetInFile(config, 'memtable_cleanup_threshold'))
+    yield createNotice(
+      context,
       'memtable_cleanup_threshold',
       'breaks-later',
       `At ${cleanup} memtables are flushed all the time in small pieces, which slows writes and compaction.`,
     )
-  const upgrades = knownValue(amountOf(config, 'max_concurrent_automatic_sstable_upgrades'))
-  const compactors = knownValue(amountOf(config, 'concurrent_compactors'))
+  const upgrades = knownValue(getConfigAmount(config, 'max_concurrent_automatic_sstable_upgrades'))
+  const compactors = knownValue(getConfigAmount(config, 'concurrent_compactors'))
   if (upgrades !== undefined && compactors !== undefined && upgrades > compactors)
-    yield report(
-      judged,
+    yield createNotice(
+      context,
       'max_concurrent_automatic_sstable_upgrades',
       'breaks-later',
       `More upgrades at once (${upgrades}) than compactors (${compactors}): compaction waits until they are done.`,
@@ -171,24 +177,24 @@ function* compactionNotices(judged: JudgedNode): Iterable<Report> {
 }
 
 /** Settings that something else makes needless. */
-function* replacedSettings(judged: JudgedNode): Iterable<Report> {
-  const { config } = judged
-  if (isBetween(config.line, '5.0', '6.0') && isSet(config, 'native_transport_port_ssl'))
-    yield report(
-      judged,
+function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
+  const { config } = context
+  if (isBetween(config.series, '5.0', '6.0') && isSetInFile(config, 'native_transport_port_ssl'))
+    yield createNotice(
+      context,
       'native_transport_port_ssl',
       'informs',
       'One port is enough: `native_transport_port` takes both, and 6.0 refuses this key.',
     )
-  if (isSince(config.line, '5.0') && knownValue(textOf(config, 'endpoint_snitch')) === 'CloudstackSnitch')
-    yield report(
-      judged,
+  if (isSince(config.series, '5.0') && knownValue(getConfigText(config, 'endpoint_snitch')) === 'CloudstackSnitch')
+    yield createNotice(
+      context,
       'endpoint_snitch',
       'informs',
       'CloudstackSnitch is deprecated; GossipingPropertyFileSnitch does the same with a file.',
     )
-  if (textOf(config, 'initial_token').kind !== 'known') return
+  if (getConfigText(config, 'initial_token').kind !== 'known') return
   for (const name of ['allocate_tokens_for_keyspace', 'allocate_tokens_for_local_replication_factor'])
-    if (isSet(config, name) && loadedValueOf(config, name).kind === 'known')
-      yield report(judged, name, 'informs', `\`initial_token\` decides the tokens; \`${name}\` has no effect.`)
+    if (isSetInFile(config, name) && getConfigValue(config, name).kind === 'known')
+      yield createNotice(context, name, 'informs', `\`initial_token\` decides the tokens; \`${name}\` has no effect.`)
 }

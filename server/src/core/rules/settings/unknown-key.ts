@@ -1,38 +1,39 @@
 /** A key that no release has: Cassandra refuses the whole file. */
 
-import { parseQuantity, quantityType } from '../../catalog/quantity.ts'
+import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { acceptsKey, findProperty, topClass } from '../../catalog/settings-catalogue.ts'
-import { sentences } from '../../format/say.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { acceptsSetting, findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
+import { joinSentences } from '../../format/say.ts'
 import type { Node } from '../../model/node/node.ts'
-import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getNodeLoadErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import { productOfKey } from '../../validation/cassandra-yaml/other-products.ts'
-import { deleteEntry, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { entryAt } from './entry-words.ts'
-import { type Impostor, impostorOf } from './impostors-table.ts'
-import { meantAmount } from './meant-amount-words.ts'
-import { isKeyOfSomeRelease, type MeantKeys, meantKeys, refusedKey } from './meant-key-words.ts'
+import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { findProductByKey } from '../../validation/cassandra-yaml/other-products.ts'
+import { deleteYamlEntry, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { findEntryByPath } from './entry-words.ts'
+import { findMistakenKey, type MistakenKey } from './impostors-table.ts'
+import { suggestQuantity } from './meant-amount-words.ts'
+import { getRejectedKey, isKeyInAnyVersion, type KeySuggestions, suggestSettingKeys } from './meant-key-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/unknown-key',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'key that no release of Cassandra knows',
-  why: 'Cassandra does not start when cassandra.yaml has a key that it does not know. One misspelt letter keeps a node down.',
+  rationale:
+    'Cassandra does not start when cassandra.yaml has a key that it does not know. One misspelt letter keeps a node down.',
   remedy: 'Write the key as the release has it, or take the line out.',
   sources: [
     'Cassandra: YamlConfigurationLoader.PropertiesChecker',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: `
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -56,59 +57,69 @@ server_encryption_options:
   internode_encription: none
 # ^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/unknown-key]: internode_encryption
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.isFragment) return
-    const { line } = node.release
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'unknown-key' || isKeyOfSomeRelease(refusal)) continue
-      const impostor = refusal.owner === topClass ? impostorOf(refusedKey(refusal)) : undefined
-      const meant = meantKeys(refusal, line)
+    const { series } = node.version
+    for (const error of getNodeLoadErrors(node)) {
+      if (error.kind !== 'unknown-key' || isKeyInAnyVersion(error)) continue
+      const mistakenKey = error.owner === rootConfigClass ? findMistakenKey(getRejectedKey(error)) : undefined
+      const suggestions = suggestSettingKeys(error, series)
       yield {
-        at: refusal.at,
-        message: sentences(
-          `Cassandra refuses to start: there is no setting \`${refusal.path}\`.`,
-          impostor?.advice ?? adviceOf(refusal, meant, line),
+        span: error.span,
+        message: joinSentences(
+          `Cassandra refuses to start: there is no setting \`${error.path}\`.`,
+          mistakenKey?.advice ?? formatAdvice(error, suggestions, series),
         ),
-        about: [settingOf(node, refusal.path)],
-        concerns: meant.names.map(name => settingOf(node, name)),
-        fixes: () => fixesOf(node, refusal, meant, impostor),
+        entities: [nodeSettingEntity(node, error.path)],
+        relatedEntities: suggestions.names.map(name => nodeSettingEntity(node, name)),
+        fixes: () => buildFixes(node, error, suggestions, mistakenKey),
       }
     }
   },
 })
 
-function adviceOf(refusal: LoadRefusal, { names }: MeantKeys, line: ReleaseLine): string {
+function formatAdvice(error: LoadError, { names }: KeySuggestions, series: VersionSeries): string {
   if (names.length > 0) return `Did you mean \`${names.join('` or `')}\`?`
-  const product = refusal.owner === topClass ? productOfKey(refusal.path) : undefined
+  const product = error.owner === rootConfigClass ? findProductByKey(error.path) : undefined
   if (product) return `It is a setting of ${product}. Remove it.`
-  const isDotted = refusal.owner === topClass && refusal.path.includes('.') && !isSince(line, '4.1')
+  const isDotted = error.owner === rootConfigClass && error.path.includes('.') && !isSince(series, '4.1')
   return isDotted ? 'Remove it, or write it as a block: dotted keys are read from 4.1 on.' : 'Remove it.'
 }
 
-function fixesOf(node: Node, refusal: LoadRefusal, meant: MeantKeys, impostor?: Impostor): readonly Fix[] {
-  const found = entryAt(node.yaml?.root, refusal.path, refusal.keySpan)
-  if (!found) return []
-  const { line } = node.release
-  const names = impostor?.setting === undefined ? meant.names : [impostor.setting]
-  const free = names.filter(name => !found.siblings.includes(name))
-  const fixes = free.flatMap((name): Fix[] => {
-    const edits = refusal.owner === topClass ? renamed(found.entry, name, line) : [replace(refusal.keySpan, name)]
-    return edits ? [{ title: `Write ${name}`, safe: meant.isCertain && edits.length === 1, edits }] : []
+function buildFixes(
+  node: Node,
+  error: LoadError,
+  suggestions: KeySuggestions,
+  mistakenKey?: MistakenKey,
+): readonly Fix[] {
+  const match = findEntryByPath(node.yaml?.root, error.path, error.keySpan)
+  if (!match) return []
+  const { series } = node.version
+  const names = mistakenKey?.setting === undefined ? suggestions.names : [mistakenKey.setting]
+  const unusedNames = names.filter(name => !match.siblings.includes(name))
+  const fixes = unusedNames.flatMap((name): Fix[] => {
+    const edits =
+      error.owner === rootConfigClass ? buildRenameEdits(match.entry, name, series) : [replaceSpan(error.keySpan, name)]
+    return edits ? [{ title: `Write ${name}`, safe: suggestions.isCertain && edits.length === 1, edits }] : []
   })
-  const isWanted = free.length > 0 || (impostor !== undefined && !impostor.remove)
-  if (!isWanted) fixes.push({ title: `Remove ${refusal.path}`, safe: false, edits: [deleteEntry(found.entry)] })
+  const shouldKeep = unusedNames.length > 0 || (mistakenKey !== undefined && !mistakenKey.remove)
+  if (!shouldKeep) fixes.push({ title: `Remove ${error.path}`, safe: false, edits: [deleteYamlEntry(match.entry)] })
   return fixes
 }
 
 /** The entry under another name, with a value that this one takes; undefined where there is none. */
-function renamed({ key, value }: YamlEntry, name: string, line: ReleaseLine): readonly TextEdit[] | undefined {
-  if (!acceptsKey(line, name)) return undefined
-  const edit = replace(key.span, name)
-  const type = quantityType(findProperty(line, topClass, name)?.type ?? '')
+function buildRenameEdits(
+  { key, value }: YamlEntry,
+  name: string,
+  series: VersionSeries,
+): readonly TextEdit[] | undefined {
+  if (!acceptsSetting(series, name)) return undefined
+  const edit = replaceSpan(key.span, name)
+  const type = findQuantityType(findConfigProperty(series, rootConfigClass, name)?.type ?? '')
   if (!type || value?.kind !== 'scalar' || value.placeholder) return [edit]
   const parsed = parseQuantity(value.text, type)
   if (parsed.ok) return [edit]
-  const amount = meantAmount(value.text, type, name, parsed.error)
-  return amount === undefined ? undefined : [edit, replace(value.span, amount)]
+  const amount = suggestQuantity(value.text, type, name, parsed.error)
+  return amount === undefined ? undefined : [edit, replaceSpan(value.span, amount)]
 }

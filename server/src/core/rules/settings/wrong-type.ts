@@ -1,33 +1,34 @@
 /** A value that is not of the setting's type. */
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { enumOf } from '../../catalog/settings-catalogue.ts'
-import { sentences } from '../../format/say.ts'
-import { loadRefusalsOf, startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { textAt } from '../../source/span.ts'
-import { editDistance } from '../../strings/nearest-name.ts'
-import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import type { StartRefusal } from '../../validation/cassandra-yaml/start/start-refusal.ts'
-import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { quoted, wantedType } from './setting-words.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { findEnumConstants } from '../../catalog/settings-catalogue.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getNodeLoadErrors, getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { getSpanText } from '../../source/span.ts'
+import { computeEditDistance } from '../../strings/nearest-name.ts'
+import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import type { StartupError } from '../../validation/cassandra-yaml/start/start-refusal.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/start/start-words.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/wrong-type',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'value that is not of the type of its setting',
-  why: 'Cassandra reads every value into a typed field: a word where a number must be, an unknown word of a fixed list or a class that it does not have keeps the node down.',
+  rationale:
+    'Cassandra reads every value into a typed field: a word where a number must be, an unknown word of a fixed list or a class that it does not have keeps the node down.',
   remedy: 'Write a value of the type that the message names.',
   sources: [
     'Cassandra: Config, YamlConfigurationLoader, FBUtilities',
     'asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  yieldsTo: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
-  bad: `
+  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -46,7 +47,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x1
 #- cassandra: 5.0
@@ -56,88 +57,92 @@ sstable:
 #                  ^^^^^ error[settings/wrong-type]: refuses to start
 `,
   ],
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      const message = sayLoadRefusal(refusal, node.release.line)
+    for (const error of getNodeLoadErrors(node)) {
+      const message = describeLoadError(error, node.version.series)
       if (message !== undefined)
         yield {
-          at: refusal.at,
-          message: message + refusal.suffix,
-          about: [settingOf(node, refusal.path)],
-          fixes: () => fixesOf(refusal, node.release.line),
+          span: error.span,
+          message: message + error.suffix,
+          entities: [nodeSettingEntity(node, error.path)],
+          fixes: () => buildFixes(error, node.version.series),
         }
     }
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'unknown-class' && refusal.kind !== 'bad-value') continue
-      const near = nearestTaken(refusal)
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'unknown-class' && error.kind !== 'bad-value') continue
+      const suggestion = suggestAcceptedValue(error)
       yield {
-        at: refusal.at,
-        message: sayStartRefusal(refusal) + refusal.suffix,
-        about: [settingOf(node, refusal.settings[0]!)],
+        span: error.span,
+        message: describeStartupError(error) + error.suffix,
+        entities: [nodeSettingEntity(node, error.settings[0]!)],
         fixes: () =>
-          near && textAt(refusal.at) === refusal.found
-            ? [{ title: `Write ${near}`, safe: false, edits: [replace(refusal.at, near)] }]
+          suggestion && getSpanText(error.span) === error.actual
+            ? [{ title: `Write ${suggestion}`, safe: false, edits: [replaceSpan(error.span, suggestion)] }]
             : [],
       }
     }
   },
 })
 
-function sayLoadRefusal(refusal: LoadRefusal, line: ReleaseLine): string | undefined {
-  const { kind, path, type, of } = refusal
+function describeLoadError(error: LoadError, series: VersionSeries): string | undefined {
+  const { kind, path, type, typeArguments } = error
   if (kind === 'never-converted')
-    return sentences(
-      `Cassandra ${line} fails on \`${path}\` whatever its value, since it cannot convert the old name.`,
+    return joinSentences(
+      `Cassandra ${series} fails on \`${path}\` whatever its value, since it cannot convert the old name.`,
       'Use the new guardrail instead.',
     )
   if (kind !== 'wrong-type' && kind !== 'wrong-word') return undefined
-  return `\`${path}\` must be ${wantedType(line, type, of)}, ${sayFound(refusal)}; Cassandra refuses to start.`
+  return `\`${path}\` must be ${describeExpectedType(series, type, typeArguments)}, ${describeActualValue(error)}; Cassandra refuses to start.`
 }
 
-function sayFound({ path, text, node }: LoadRefusal): string {
-  if (text !== undefined) return `found ${quoted(path, text)}`
+function describeActualValue({ path, text, node }: LoadError): string {
+  if (text !== undefined) return `found ${quoteSettingValue(path, text)}`
   if (node?.kind === 'sequence') return 'found a list'
   return node?.kind === 'mapping' ? 'found a block' : 'found nothing that it can read'
 }
 
-function sayStartRefusal({ kind, settings: [name = ''], found, wanted }: StartRefusal): string {
-  return sentences(
+function describeStartupError({ kind, settings: [name = ''], actual, expected }: StartupError): string {
+  return joinSentences(
     `\`${name}\` ${kind === 'unknown-class' ? 'must name a class that the release has' : 'cannot have this value'}` +
-      (wanted === undefined ? '' : `: ${wantedWords(wanted)}`) +
-      (found === undefined ? '.' : `, found ${quoted(name, found)}.`),
+      (expected === undefined ? '' : `: ${describeExpectedSetting(expected)}`) +
+      (actual === undefined ? '.' : `, found ${quoteSettingValue(name, actual)}.`),
     'Cassandra refuses to start.',
   )
 }
 
-function nearestTaken({ nearest, found = '', wanted }: StartRefusal): string | undefined {
-  return nearest ?? nearestOf(found, wanted?.kind === 'names' ? wanted.names : [])
+function suggestAcceptedValue({ nearest, actual = '', expected }: StartupError): string | undefined {
+  return nearest ?? findSimilarValue(actual, expected?.kind === 'names' ? expected.names : [])
 }
 
-function fixesOf(refusal: LoadRefusal, line: ReleaseLine): readonly Fix[] {
-  const { text, type, at, kind } = refusal
+function buildFixes(error: LoadError, series: VersionSeries): readonly Fix[] {
+  const { text, type, span, kind } = error
   if (kind === 'never-converted') return []
   if (text === undefined || type === undefined)
-    return type === 'String' && refusal.node?.kind === 'sequence' ? joined(refusal) : []
+    return type === 'String' && error.node?.kind === 'sequence' ? buildJoinFix(error) : []
   if (type === 'String[]' || type === 'List' || type === 'Set')
-    return [{ title: 'Write it as a list', safe: false, edits: [replace(at, `[${textAt(at)}]`)] }]
-  const words = enumOf(line, type) ?? []
-  const same = words.find(word => word.toLowerCase() === text.toLowerCase())
-  if (same) return [{ title: `Write ${same}`, safe: true, edits: [replace(at, same)] }]
-  const near = nearestOf(text, words)
-  return near ? [{ title: `Write ${near}`, safe: false, edits: [replace(at, near)] }] : []
+    return [{ title: 'Write it as a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
+  const constants = findEnumConstants(series, type) ?? []
+  const caseMatch = constants.find(constant => constant.toLowerCase() === text.toLowerCase())
+  if (caseMatch) return [{ title: `Write ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
+  const suggestion = findSimilarValue(text, constants)
+  return suggestion ? [{ title: `Write ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }] : []
 }
 
 /** A list of texts where one text is wanted: joined by commas, as seeds are. */
-function joined(refusal: LoadRefusal): readonly Fix[] {
-  if (refusal.node?.kind !== 'sequence') return []
-  const texts = refusal.node.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))
-  if (texts.length !== refusal.node.items.length || texts.length === 0 || !refusal.node.flow) return []
-  return [{ title: 'Write it as one text', safe: true, edits: [replace(refusal.at, JSON.stringify(texts.join(',')))] }]
+function buildJoinFix(error: LoadError): readonly Fix[] {
+  if (error.node?.kind !== 'sequence') return []
+  const texts = error.node.items.flatMap(item => (item?.kind === 'scalar' && !item.placeholder ? [item.text] : []))
+  if (texts.length !== error.node.items.length || texts.length === 0 || !error.node.flow) return []
+  return [
+    { title: 'Write it as one text', safe: true, edits: [replaceSpan(error.span, JSON.stringify(texts.join(',')))] },
+  ]
 }
 
-function nearestOf(text: string, words: readonly string[]): string | undefined {
+function findSimilarValue(text: string, candidates: readonly string[]): string | undefined {
   if (text.length > 100) return undefined
-  const simple = text.slice(text.lastIndexOf('.') + 1).toLowerCase()
-  return words.find(word => editDistance(simple, word.slice(word.lastIndexOf('.') + 1).toLowerCase(), 3) <= 2)
+  const simpleName = text.slice(text.lastIndexOf('.') + 1).toLowerCase()
+  return candidates.find(
+    candidate => computeEditDistance(simpleName, candidate.slice(candidate.lastIndexOf('.') + 1).toLowerCase(), 3) <= 2,
+  )
 }

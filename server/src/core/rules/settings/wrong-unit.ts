@@ -1,30 +1,31 @@
 /** A quantity without its unit, or with one that Cassandra does not read. */
 
-import { type QuantityProblem, quantityType } from '../../catalog/quantity.ts'
-import { linesSince } from '../../catalog/release.ts'
-import { sentences } from '../../format/say.ts'
-import { loadRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import type { LoadRefusal } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
-import { meantAmount } from './meant-amount-words.ts'
-import { quoted, wantedType } from './setting-words.ts'
+import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
+import { listSeriesSince } from '../../catalog/release.ts'
+import { joinSentences } from '../../format/say.ts'
+import { getNodeLoadErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import type { LoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
+import { suggestQuantity } from './meant-amount-words.ts'
+import { describeExpectedType, quoteSettingValue } from './setting-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'settings/wrong-unit',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: linesSince('4.1'),
+  versions: listSeriesSince('4.1'),
   title: 'duration, size or rate in a unit that Cassandra does not read',
-  why: 'From 4.1 on durations, sizes and rates carry their unit. Cassandra does not start with a bare number, a blank before the unit, KB for KiB, megabits, or a unit below the least one.',
+  rationale:
+    'From 4.1 on durations, sizes and rates carry their unit. Cassandra does not start with a bare number, a blank before the unit, KB for KiB, megabits, or a unit below the least one.',
   remedy: 'Write a whole number and one of the units, without a blank, in their exact case.',
   sources: [
     'Cassandra: DurationSpec, DataStorageSpec, DataRateSpec',
     'asked of the jars of 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  bad: `
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -44,34 +45,36 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of loadRefusalsOf(node)) {
-      if (refusal.kind !== 'wrong-unit') continue
-      const { text = '', path, at, suffix, quantityProblem: problem = 'grammar' } = refusal
-      const better = meantBy(refusal, problem)
+    for (const error of getNodeLoadErrors(node)) {
+      if (error.kind !== 'wrong-unit') continue
+      const { text = '', path, span, suffix, quantityProblem: problem = 'grammar' } = error
+      const suggestion = suggestValue(error, problem)
       yield {
-        at,
-        message: sentences(
-          `Cassandra refuses ${quoted(path, text)} for \`${path}\`: ${problemWords[problem]}.`,
-          `Write ${better ?? wantedType(node.release.line, refusal.type)}.${suffix}`,
+        span,
+        message: joinSentences(
+          `Cassandra refuses ${quoteSettingValue(path, text)} for \`${path}\`: ${quantityErrorMessages[problem]}.`,
+          `Write ${suggestion ?? describeExpectedType(node.version.series, error.type)}.${suffix}`,
         ),
-        about: [settingOf(node, path)],
+        entities: [nodeSettingEntity(node, path)],
         fixes: () =>
-          better === undefined ? [] : [{ title: `Write ${better}`, safe: false, edits: [replace(at, better)] }],
+          suggestion === undefined
+            ? []
+            : [{ title: `Write ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }],
       }
     }
   },
 })
 
-const problemWords: { readonly [P in QuantityProblem]: string } = {
+const quantityErrorMessages: { readonly [P in QuantityError]: string } = {
   grammar: 'it is not a whole number with a unit that Cassandra reads',
   'unit-too-small': 'its unit is too small',
   'too-large': 'it is too large',
   negative: 'it is negative',
 }
 
-function meantBy({ text, type, path }: LoadRefusal, problem: QuantityProblem): string | undefined {
-  const wanted = quantityType(type ?? '')
-  return wanted && meantAmount(text ?? '', wanted, path, problem)
+function suggestValue({ text, type, path }: LoadError, problem: QuantityError): string | undefined {
+  const expectedType = findQuantityType(type ?? '')
+  return expectedType && suggestQuantity(text ?? '', expectedType, path, problem)
 }

@@ -1,19 +1,19 @@
 /** One cluster, one snitch. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { groupByValue } from '../../model/node/agreement.ts'
-import { settingOf } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
-import { unlessEntryPointBypassed } from '../yields.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
+import { entrypointBypassedRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/differs',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'nodes of one cluster with different snitches',
-  why: sentences(
+  rationale: joinSentences(
     'The snitch tells a node in which datacenter and rack every other node is.',
     'Nodes with different snitches may place the same node differently, and then look for its data elsewhere.',
   ),
@@ -22,32 +22,32 @@ export default rule({
     'Cassandra: PropertyFileSnitch, GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
-  yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, unlessEntryPointBypassed],
-  bad: `
+  supersededBy: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }, entrypointBypassedRule],
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
 endpoint_snitch: RackInferringSnitch
 #                ^^^^^^^^^^^^^^^^^^^ warning[snitch/differs]: GossipingPropertyFileSnitch
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [most, ...others] = groupByValue(cluster.nodes, node => node.snitch)
-    const pattern = most?.nodes[0]
-    for (const other of others) {
-      const [odd, ...rest] = other.nodes
-      const nodes = other.nodes.map(({ node }) => node)
+    const [majority, ...minorities] = groupByValue(cluster.nodes, node => node.snitch)
+    const reference = majority?.nodes[0]
+    for (const minority of minorities) {
+      const [outlier, ...rest] = minority.nodes
+      const nodes = minority.nodes.map(({ node }) => node)
       yield {
-        at: odd!.span ?? odd!.node.span,
-        message: sentences(
-          say`${nodes} [uses|use] ${other.value}, the other nodes ${most!.value}.`,
+        span: outlier!.span ?? outlier!.node.span,
+        message: joinSentences(
+          msg`${nodes} [uses|use] ${minority.value}, the other nodes ${majority!.value}.`,
           'They may look for the same data in different places. Use one snitch on all nodes.',
         ),
-        see: [
-          ...(pattern?.span ? [{ at: pattern.span, message: say`${most!.value} here` }] : []),
-          ...rest.slice(0, 20).map(({ node, span }) => ({ at: span ?? node.span, message: say`${node} too` })),
+        related: [
+          ...(reference?.span ? [{ span: reference.span, message: msg`${majority!.value} here` }] : []),
+          ...rest.slice(0, 20).map(({ node, span }) => ({ span: span ?? node.span, message: msg`${node} too` })),
         ],
-        about: [settingOf(odd!.node, 'endpoint_snitch')],
-        concerns: [cluster, ...nodes],
+        entities: [nodeSettingEntity(outlier!.node, 'endpoint_snitch')],
+        relatedEntities: [cluster, ...nodes],
       }
     }
   },

@@ -1,17 +1,17 @@
 /** Several datacenters are easier to keep right with a file per node than with one file about all. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/not-gossiping',
   scope: 'cluster',
   effects: ['costs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'several datacenters under a snitch that does not gossip',
-  why: sentences(
+  rationale: joinSentences(
     'With PropertyFileSnitch every node needs a file that places all the others;',
     'with RackInferringSnitch the addresses must spell the places.',
     'A node that is added or moved has to be told to all.',
@@ -21,8 +21,8 @@ export default rule({
     'Cassandra: GossipingPropertyFileSnitch',
     'Apache Cassandra documentation, Snitch: "This should be your go-to snitch for production use."',
   ],
-  yieldsTo: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }],
-  bad: `
+  supersededBy: [{ rule: 'snitch/simple-in-multi-datacenter', sharing: 'cluster' }],
+  invalid: `
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)
 endpoint_snitch: PropertyFileSnitch
@@ -34,7 +34,7 @@ endpoint_snitch: PropertyFileSnitch
 10.20.1.11=dc1:r1
 10.20.2.11=dc2:r1
 `,
-  good: '#- cluster: 2x1',
+  valid: '#- cluster: 2x1',
   *check(cluster) {
     if (cluster.datacenters.length < 2) return
     const nodes = cluster.nodes.filter(node =>
@@ -43,18 +43,18 @@ endpoint_snitch: PropertyFileSnitch
     const first = nodes[0]
     if (!first) return
     yield {
-      at: (first.snitch.kind === 'known' ? first.snitch.span : undefined) ?? first.span,
+      span: (first.snitch.kind === 'known' ? first.snitch.span : undefined) ?? first.span,
       message:
         knownValue(first.snitch) === 'PropertyFileSnitch'
-          ? sentences(
-              say`With PropertyFileSnitch every node needs a file about all ${cluster.nodes.length} nodes.`,
+          ? joinSentences(
+              msg`With PropertyFileSnitch every node needs a file about all ${cluster.nodes.length} nodes.`,
               'With GossipingPropertyFileSnitch each node says its own. Keep the same names when you change.',
             )
-          : sentences(
+          : joinSentences(
               'RackInferringSnitch takes datacenter and rack from the second and third number of the address.',
               'With GossipingPropertyFileSnitch each node says its own. Keep the same names when you change.',
             ),
-      about: [cluster],
+      entities: [cluster],
     }
   },
 })

@@ -1,22 +1,22 @@
 /** prefer_local takes the nodes of a datacenter out of their tunnels. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { locationSources } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { entryFor } from '../../syntax/properties/properties.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { findPropertyEntry } from '../../syntax/properties/properties.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/prefer-local-leaves-mesh',
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'prefer_local on nodes that announce their address in the tunnel',
-  why: sentences(
+  rationale: joinSentences(
     'With prefer_local=true a node closes its connection to another node of its datacenter,',
     'and dials that node’s listen_address instead of its broadcast_address.',
     'Where only the broadcast address is in the WireGuard mesh, that traffic leaves the tunnel:',
@@ -24,7 +24,7 @@ export default rule({
   ),
   remedy: 'Write prefer_local=false, or turn on internode encryption where the way beside the tunnel is meant.',
   sources: ['Cassandra: ReconnectableSnitchHelper.reconnect', 'Cassandra: GossipingPropertyFileSnitch'],
-  bad: `
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/cassandra.yaml (patch)
@@ -41,7 +41,7 @@ rack=r1
 prefer_local=true
 #            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/cassandra.yaml (patch)
@@ -58,36 +58,38 @@ rack=r1
 prefer_local=false
 `,
   *check(datacenter) {
-    const besides = datacenter.nodes.filter(listensBesideTunnel)
-    const places = datacenter.nodes.flatMap(node => {
-      const entry = prefersLocal(node)
-      return entry && besides.some(other => other !== node) ? [{ node, at: entry.valueSpan }] : []
+    const nodesOutsideTunnel = datacenter.nodes.filter(listensOutsideTunnel)
+    const locations = datacenter.nodes.flatMap(node => {
+      const entry = findPreferLocalEntry(node)
+      return entry && nodesOutsideTunnel.some(other => other !== node) ? [{ node, span: entry.valueSpan }] : []
     })
-    const [first, ...rest] = places
+    const [first, ...rest] = locations
     if (!first) return
     yield {
-      at: first.at,
-      message: sentences(
-        say`With prefer_local=true ${places.map(({ node }) => node)} [dials|dial] the nodes of ${datacenter}`,
+      span: first.span,
+      message: joinSentences(
+        msg`With prefer_local=true ${locations.map(({ node }) => node)} [dials|dial] the nodes of ${datacenter}`,
         'at their listen_address, which is outside of the WireGuard tunnel. Write prefer_local=false.',
       ),
-      see: rest.slice(0, 20).map(({ node, at }) => ({ at, message: say`${node} too` })),
-      about: [datacenter],
-      concerns: places.map(({ node }) => node),
-      fixes: () => [{ title: 'Write false', safe: false, edits: places.map(({ at }) => replace(at, 'false')) }],
+      related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`${node} too` })),
+      entities: [datacenter],
+      relatedEntities: locations.map(({ node }) => node),
+      fixes: () => [
+        { title: 'Write false', safe: false, edits: locations.map(({ span }) => replaceSpan(span, 'false')) },
+      ],
     }
   },
 })
 
-function prefersLocal(node: Node) {
+function findPreferLocalEntry(node: Node) {
   const snitch = knownValue(node.snitch)
   if (snitch === undefined || locationSources[snitch] !== 'rackdc') return undefined
-  const entry = entryFor(node.rackdc, 'prefer_local')
+  const entry = findPropertyEntry(node.rackdc, 'prefer_local')
   return entry && !entry.placeholder && /^true$/i.test(entry.value) ? entry : undefined
 }
 
-function listensBesideTunnel(node: Node): boolean {
-  const [listen, announced] = [knownValue(node.addresses.listen), knownValue(node.addresses.effectiveBroadcast)]
-  if (listen === undefined || announced === undefined || listen === announced) return false
-  return isTunnelAddress(node, announced) && !isTunnelAddress(node, listen)
+function listensOutsideTunnel(node: Node): boolean {
+  const [listen, broadcast] = [knownValue(node.addresses.listen), knownValue(node.addresses.effectiveBroadcast)]
+  if (listen === undefined || broadcast === undefined || listen === broadcast) return false
+  return isTunnelAddress(node, broadcast) && !isTunnelAddress(node, listen)
 }

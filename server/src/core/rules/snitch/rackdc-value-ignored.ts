@@ -1,26 +1,26 @@
 /** Lines of cassandra-rackdc.properties that count for nothing. */
 
-import { say, sentences } from '../../format/say.ts'
+import { joinSentences, msg } from '../../format/say.ts'
 import { locationSources } from '../../model/node/location.ts'
-import { fileThing, settingIn } from '../../model/thing.ts'
+import { fileEntity, settingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/rackdc-value-ignored',
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'line of the rackdc file that has no effect',
-  why: sentences(
+  rationale: joinSentences(
     'prefer_local counts as true only when it is exactly the word true: yes, 1 or a trailing blank mean false.',
     'Keys that the snitch does not know are skipped without a word.',
   ),
   remedy: 'Write prefer_local=true or prefer_local=false without blanks, and remove keys of other snitches.',
   sources: ['Cassandra: SnitchProperties', 'Java: Boolean.parseBoolean'],
-  yieldsTo: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
-  bad: `
+  supersededBy: [{ rule: 'snitch/missing-dc-or-rack', sharing: 'file' }],
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra-rackdc.properties
 dc=dc1
@@ -28,7 +28,7 @@ rack=r3
 prefer_local=yes
 #            ^^^ 💡 warning[snitch/rackdc-value-ignored]: false
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db3/cassandra-rackdc.properties
@@ -38,7 +38,7 @@ zone=a
 #^^^ hint[snitch/rackdc-value-ignored]: does not read
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra-rackdc.properties
 dc=dc1
@@ -54,24 +54,26 @@ prefer_local=true
       if (entry.key !== 'prefer_local') {
         if (/^(?:dc|rack)$/i.test(entry.key.replace(/^ï»¿/, '').trim())) continue
         yield {
-          at: entry.keySpan,
+          span: entry.keySpan,
           effect: 'tidies',
-          message: say`${snitch} does not read \`${entry.key}\`. Delete the line.`,
-          about: [settingIn(rackdc, entry.key)],
-          concerns: [node, fileThing(rackdc.file)],
+          message: msg`${snitch} does not read \`${entry.key}\`. Delete the line.`,
+          entities: [settingEntity(rackdc, entry.key)],
+          relatedEntities: [node, fileEntity(rackdc.file)],
         }
       } else if (!/^(?:true|false)$/i.test(entry.value)) {
-        const meant = /^(?:true|yes|on|1)$/i.test(entry.value.trim()) ? 'true' : 'false'
+        const intended = /^(?:true|yes|on|1)$/i.test(entry.value.trim()) ? 'true' : 'false'
         yield {
-          at: entry.valueSpan,
+          span: entry.valueSpan,
           effect: 'breaks-later',
-          message: sentences(
-            say`\`prefer_local=${entry.value}\` counts as false: only the word true means true.`,
+          message: joinSentences(
+            msg`\`prefer_local=${entry.value}\` counts as false: only the word true means true.`,
             /\s$/.test(entry.value) && 'There is a blank behind it.',
           ),
-          about: [settingIn(rackdc, entry.key)],
-          concerns: [node, fileThing(rackdc.file)],
-          fixes: () => [{ title: `Write ${meant}`, safe: false, edits: [{ at: entry.valueSpan, newText: meant }] }],
+          entities: [settingEntity(rackdc, entry.key)],
+          relatedEntities: [node, fileEntity(rackdc.file)],
+          fixes: () => [
+            { title: `Write ${intended}`, safe: false, edits: [{ span: entry.valueSpan, newText: intended }] },
+          ],
         }
       }
     }

@@ -1,30 +1,30 @@
 /** PropertyFileSnitch finds every node, itself first, in cassandra-topology.properties. */
 
 import { isCertainlyBefore, isCertainlySince } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
-import { locationSources, topologyEntry, topologyPlace } from '../../model/node/location.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { findTopologyEntry, locationSources, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
-import { hostOfKey } from '../../model/node/topology-hosts.ts'
-import { fileThing, settingIn } from '../../model/thing.ts'
+import { parseTopologyKey } from '../../model/node/topology-hosts.ts'
+import { fileEntity, settingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { ParsedProperties, PropertyEntry } from '../../syntax/properties/properties.ts'
-import { type Report, rule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'snitch/topology-entry',
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'topology file without a usable entry',
-  why: sentences(
+  rationale: joinSentences(
     'PropertyFileSnitch (6.0:',
     'TopologyFileLocationProvider) does not start when the file has neither an entry for this node’s broadcast address nor a default.',
     'A value that is not DC:RACK silently becomes default:default.',
   ),
   remedy: 'Write one line per node, address=DC:RACK, the same file on all nodes.',
   sources: ['Cassandra: PropertyFileSnitch'],
-  bad: `
+  invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 endpoint_snitch: PropertyFileSnitch
@@ -34,7 +34,7 @@ endpoint_snitch: PropertyFileSnitch
 10.20.1.98=dc1
 #          ^^^ warning[snitch/topology-entry]: default:default
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
@@ -45,7 +45,7 @@ Default=dc1:r1
 #^^^^^^ 💡 error[snitch/topology-entry]: no host is called
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)
 endpoint_snitch: PropertyFileSnitch
@@ -56,78 +56,80 @@ endpoint_snitch: PropertyFileSnitch
     const { topology } = node
     const snitch = knownValue(node.snitch)
     if (!topology || snitch === undefined || locationSources[snitch] !== 'topology') return
-    const own = knownValue(node.addresses.effectiveBroadcast)
+    const ownAddress = knownValue(node.addresses.effectiveBroadcast)
     const { file } = topology
-    const unreadable = [...unreadableLines(node, topology)]
-    yield* unreadable
+    const invalidLines = [...checkInvalidLines(node, topology)]
+    yield* invalidLines
     if (
-      unreadable.length === 0 &&
-      own !== undefined &&
+      invalidLines.length === 0 &&
+      ownAddress !== undefined &&
       topology.problems.length === 0 &&
-      isMissing(node, topologyEntry(topology, own))
+      isMissing(node, findTopologyEntry(topology, ownAddress))
     )
       yield {
-        at: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
+        span: topology.entries[0]?.span ?? { file, start: 0, end: 0 },
         effect: 'refuses',
-        message: say`${node} refuses to start: the file has no line for ${own} and no default. Write ${own}=DC:RACK.`,
-        about: [fileThing(file)],
-        concerns: [node],
+        message: msg`${node} refuses to start: the file has no line for ${ownAddress} and no default. Write ${ownAddress}=DC:RACK.`,
+        entities: [fileEntity(file)],
+        relatedEntities: [node],
       }
     for (const entry of topology.entries) {
-      if (entry.placeholder || topologyPlace(entry).wholeParts) continue
+      if (entry.placeholder || parseTopologyLocation(entry).isWellFormed) continue
       yield {
-        at: entry.valueSpan,
+        span: entry.valueSpan,
         effect: 'breaks-later',
-        message: sentences(
-          say`\`${entry.value.trim()}\` is not DC:RACK: Cassandra puts ${entry.key} in default:default.`,
+        message: joinSentences(
+          msg`\`${entry.value.trim()}\` is not DC:RACK: Cassandra puts ${entry.key} in default:default.`,
           'Write both parts.',
         ),
-        about: [settingIn(topology, entry.key)],
+        entities: [settingEntity(topology, entry.key)],
       }
     }
   },
 })
 
 /** From 6.0 on an empty default is none. */
-function isMissing({ release }: Node, entry: PropertyEntry | 'unknown' | undefined): boolean {
+function isMissing({ version }: Node, entry: PropertyEntry | 'unknown' | undefined): boolean {
   if (entry === undefined) return true
-  return entry !== 'unknown' && entry.key === 'default' && entry.value === '' && isCertainlySince(release, '6.0')
+  return entry !== 'unknown' && entry.key === 'default' && entry.value === '' && isCertainlySince(version, '6.0')
 }
 
 /** Lines for which the whole file is refused. */
-function* unreadableLines(node: Node, topology: ParsedProperties): Generator<Report> {
-  const shared = { effect: 'refuses', about: [fileThing(topology.file)], concerns: [node] } as const
+function* checkInvalidLines(node: Node, topology: ParsedProperties): Generator<Violation> {
+  const common = { effect: 'refuses', entities: [fileEntity(topology.file)], relatedEntities: [node] } as const
   for (const problem of topology.problems)
     if (problem.kind === 'properties-escape')
       yield {
-        ...shared,
-        at: problem.span,
-        message: say`${node} refuses to start: Java reads no file with \`\\u\` but four hexadecimal digits behind it. Write \`\\\\u\`.`,
+        ...common,
+        span: problem.span,
+        message: msg`${node} refuses to start: Java reads no file with \`\\u\` but four hexadecimal digits behind it. Write \`\\\\u\`.`,
       }
   // A later release stops reading at the node's own line, wherever that comes.
-  if (!isCertainlyBefore(node.release, '6.0') && isFound(node, topology)) return
+  if (!isCertainlyBefore(node.version, '6.0') && mayHaveOwnEntry(node, topology)) return
   for (const entry of topology.entries) {
-    const host = hostOfKey(entry.key)
-    const isRefused =
-      host.kind === 'address' ? host.hasPort && isCertainlyBefore(node.release, '4.0') : host.kind === 'nobody'
-    if (entry.key === 'default' || entry.placeholder || !isRefused) continue
+    const host = parseTopologyKey(entry.key)
+    const isRejected =
+      host.kind === 'address' ? host.hasPort && isCertainlyBefore(node.version, '4.0') : host.kind === 'nobody'
+    if (entry.key === 'default' || entry.placeholder || !isRejected) continue
     const isDefault = entry.key.toLowerCase() === 'default'
     yield {
-      ...shared,
-      at: entry.keySpan,
-      message: sentences(
-        say`${node} refuses to start: no host is called \`${entry.key}\`.`,
+      ...common,
+      span: entry.keySpan,
+      message: joinSentences(
+        msg`${node} refuses to start: no host is called \`${entry.key}\`.`,
         isDefault ? 'Write `default` in small letters.' : 'Write the address alone, or delete the line.',
       ),
       ...(isDefault
-        ? { fixes: () => [{ title: 'Write default', safe: true, edits: [{ at: entry.keySpan, newText: 'default' }] }] }
+        ? {
+            fixes: () => [{ title: 'Write default', safe: true, edits: [{ span: entry.keySpan, newText: 'default' }] }],
+          }
         : {}),
     }
   }
 }
 
-function isFound({ addresses }: Node, topology: ParsedProperties): boolean {
-  const own = knownValue(addresses.effectiveBroadcast)
-  const entry = own === undefined ? 'unknown' : topologyEntry(topology, own)
+function mayHaveOwnEntry({ addresses }: Node, topology: ParsedProperties): boolean {
+  const ownAddress = knownValue(addresses.effectiveBroadcast)
+  const entry = ownAddress === undefined ? 'unknown' : findTopologyEntry(topology, ownAddress)
   return entry === 'unknown' || (entry !== undefined && entry.key !== 'default')
 }

@@ -1,29 +1,34 @@
 /** A rebuild or a replacement that cannot be through in the time that is given to it. */
 
 import { formatDuration } from '../../format/duration.ts'
-import { sentences } from '../../format/say.ts'
-import { sayTold } from '../../format/told-number.ts'
-import { count } from '../../format/words.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatEstimate } from '../../format/told-number.ts'
+import { pluralize } from '../../format/words.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
-import { rebuildTime, replacementTime, type StreamingForecast } from '../../simulation/time/streaming-forecast.ts'
+import {
+  forecastRebuild,
+  forecastReplacement,
+  type StreamingForecast,
+} from '../../simulation/time/streaming-forecast.ts'
 import type { Located } from '../../source/span.ts'
-import { type Report, rule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'streaming/outlives-its-window',
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'rebuild or replacement that does not fit into its window',
-  why: 'Each node sends streams with stream_throughput_outbound at the most, whatever the network carries, and only nodes that share data with the new one send. A replacement that lasts longer than hints are kept needs a repair, and a datacenter must not serve clients before its rebuild is over.',
+  rationale:
+    'Each node sends streams with stream_throughput_outbound at the most, whatever the network carries, and only nodes that share data with the new one send. A replacement that lasts longer than hints are kept needs a repair, and a datacenter must not serve clients before its rebuild is over.',
   remedy:
     'Raise the limits of streams while the work lasts (nodetool setstreamthroughput, setinterdcstreamthroughput), or plan a longer window.',
   sources: [
     'Cassandra: StreamManager.StreamRateLimiter',
     'cassandra.yaml: stream_throughput_outbound, inter_dc_stream_throughput_outbound',
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- foretell.yaml
 cassandra: "5.0"
@@ -31,7 +36,7 @@ datacenters:
   dc2: { load: 2TB, windows: { rebuild: 6h } }
 #                                       ^^ warning[streaming/outlives-its-window]: at least 11 h
 `,
-  good: `
+  valid: `
 #- cluster: 2x3
 #- foretell.yaml
 cassandra: "5.0"
@@ -39,46 +44,53 @@ datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }
 `,
   *check(cluster) {
     for (const datacenter of cluster.datacenters) {
-      const { rebuildMillis, replaceMillis } = datacenter.declared ?? {}
-      const rebuild = rebuildMillis && rebuildTime(cluster, datacenter)
-      const replacement = replaceMillis && replacementTime(cluster, datacenter)
+      const { rebuildMillis, replaceMillis } = datacenter.config ?? {}
+      const rebuild = rebuildMillis && forecastRebuild(cluster, datacenter)
+      const replacement = replaceMillis && forecastReplacement(cluster, datacenter)
       if (rebuild)
-        yield* tooLong(datacenter, { what: `Rebuilding ${datacenter.name}`, window: rebuildMillis, time: rebuild })
+        yield* checkWindow(datacenter, {
+          description: `Rebuilding ${datacenter.name}`,
+          window: rebuildMillis,
+          forecast: rebuild,
+        })
       if (replacement)
-        yield* tooLong(datacenter, {
-          what: `Replacing a node of ${datacenter.name}`,
+        yield* checkWindow(datacenter, {
+          description: `Replacing a node of ${datacenter.name}`,
           window: replaceMillis,
-          time: replacement,
+          forecast: replacement,
         })
     }
   },
 })
 
 interface PlannedStreaming {
-  readonly what: string
+  readonly description: string
   readonly window: Located<number>
-  readonly time: StreamingForecast
+  readonly forecast: StreamingForecast
 }
 
-const limits = {
+const bottleneckMessages = {
   throttle: 'the limits of streams allow no more',
   link: 'the link carries no more',
   interface: 'its network carries no more',
   'nothing known': '',
 }
 
-function* tooLong(datacenter: Datacenter, { what, window, time }: PlannedStreaming): Generator<Report> {
-  if (time.atLeastSeconds * 1000 <= window.value) return
-  const told = sayTold({ value: time.atLeastSeconds, unit: 's', relation: 'atLeast' })
-  const data = sayTold({ value: time.bytes, unit: 'B', relation: 'about' })
+function* checkWindow(
+  datacenter: Datacenter,
+  { description, window, forecast }: PlannedStreaming,
+): Generator<Violation> {
+  if (forecast.minSeconds * 1000 <= window.value) return
+  const duration = formatEstimate({ value: forecast.minSeconds, unit: 's', relation: 'atLeast' })
+  const size = formatEstimate({ value: forecast.bytes, unit: 'B', relation: 'about' })
   yield {
-    at: window.span,
-    message: sentences(
-      `${what} takes ${told}, longer than the ${formatDuration(window.value)} that are planned:`,
-      `${data} come from ${count(time.senders, 'node')} of ${time.from} at the most,`,
-      `and ${limits[time.limitedBy]}.`,
+    span: window.span,
+    message: joinSentences(
+      `${description} takes ${duration}, longer than the ${formatDuration(window.value)} that are planned:`,
+      `${size} come from ${pluralize(forecast.senders, 'node')} of ${forecast.from} at the most,`,
+      `and ${bottleneckMessages[forecast.limitedBy]}.`,
       'Raise the limits while it lasts, or plan for longer.',
     ),
-    about: [datacenter],
+    entities: [datacenter],
   }
 }

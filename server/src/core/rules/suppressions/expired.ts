@@ -3,19 +3,19 @@
  * the host gives.
  */
 import type { Span } from '../../source/span.ts'
-import { type Report, rule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'suppressions/expired',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'suppression whose date is past',
-  why: 'Somebody promised that the reason would be gone by then. What it hid shows again.',
+  rationale: 'Somebody promised that the reason would be gone by then. What it hid shows again.',
   remedy: 'Mend what it hid and delete the suppression, or agree on a new date.',
   sources: ['Foretell: suppressions'],
-  bad: `
+  invalid: `
 #- today: 2027-02-01
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
@@ -23,7 +23,7 @@ export default rule({
 dc=dc1 # the first
 rack=r1
 `,
-  good: `
+  valid: `
 #- today: 2027-01-31
 #- db1/cassandra-rackdc.properties
 # foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
@@ -34,8 +34,8 @@ rack=r1
 })
 
 /** `shown`: how many findings show again. */
-export function expiredReport(at: Span, until: string, shown: number): Report {
-  if (shown === 0) return { at, message: `Expired on ${until}; and nothing is left to suppress: delete it.` }
-  const again = shown === 1 ? '1 finding shows again' : `${shown} findings show again`
-  return { at, message: `Expired on ${until}; ${again}.` }
+export function reportExpiredSuppression(span: Span, until: string, findingCount: number): Violation {
+  if (findingCount === 0) return { span, message: `Expired on ${until}; and nothing is left to suppress: delete it.` }
+  const consequence = findingCount === 1 ? '1 finding shows again' : `${findingCount} findings show again`
+  return { span, message: `Expired on ${until}; ${consequence}.` }
 }

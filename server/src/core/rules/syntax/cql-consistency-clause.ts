@@ -1,27 +1,28 @@
 /** A consistency level written into a statement. */
 
-import { sentences } from '../../format/say.ts'
-import { spanOf } from '../../source/span.ts'
-import { consistencyClauses, mayHoldConsistencyClause } from '../../syntax/cql/consistency.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/say.ts'
+import { createSpan } from '../../source/span.ts'
+import { findConsistencyClauses, mayContainConsistencyClause } from '../../syntax/cql/consistency.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'syntax/cql-consistency-clause',
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'consistency clause in a CQL statement',
-  why: 'CQL 3 has no consistency clause: USING takes TIMESTAMP and TTL only, and the server refuses the whole statement. The level belongs to the request, not to its text.',
+  rationale:
+    'CQL 3 has no consistency clause: USING takes TIMESTAMP and TTL only, and the server refuses the whole statement. The level belongs to the request, not to its text.',
   remedy: 'Set the level in the driver, or with CONSISTENCY on a line of its own in cqlsh.',
   sources: ['asked of the jars of 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
-  bad: `
+  invalid: `
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 INSERT INTO shop.carts (id) VALUES (1) USING CONSISTENCY QUORUM;
 --                                     ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[syntax/cql-consistency-clause]: CONSISTENCY
 `,
-  good: `
+  valid: `
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CONSISTENCY QUORUM
@@ -38,21 +39,25 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
       const end = dataExtents[i + 2]!
       if (!endsWithValues(file.text, start, end)) extents.push([start, end])
     }
-    if (extents.length === 0 || !mayHoldClause(file.text, extents)) return
+    if (extents.length === 0 || !needsClauseSearch(file.text, extents)) return
     for (const [start, end] of extents.sort((a, b) => a[0] - b[0])) {
-      for (const clause of consistencyClauses(file.text, start, end)) {
+      for (const clause of findConsistencyClauses(file.text, start, end)) {
         const level = clause.level || 'the level'
         yield {
-          at: spanOf(file, clause.start, clause.end),
-          message: sentences(
+          span: createSpan(file, clause.start, clause.end),
+          message: joinSentences(
             'CQL has no consistency clause, and Cassandra refuses this statement.',
             `Set ${level} in the driver, or with \`CONSISTENCY ${clause.level || 'LOCAL_QUORUM'}\` in cqlsh.`,
           ),
           fixes: () => {
-            let from = clause.start
-            while (from > start && /\s/.test(file.text[from - 1]!)) from--
+            let deleteStart = clause.start
+            while (deleteStart > start && /\s/.test(file.text[deleteStart - 1]!)) deleteStart--
             return [
-              { title: 'Delete the clause', safe: false, edits: [{ at: spanOf(file, from, clause.end), newText: '' }] },
+              {
+                title: 'Delete the clause',
+                safe: false,
+                edits: [{ span: createSpan(file, deleteStart, clause.end), newText: '' }],
+              },
             ]
           },
         }
@@ -71,6 +76,6 @@ function endsWithValues(text: string, start: number, end: number): boolean {
 }
 
 /** Few statements are searched one by one, many all at once. */
-function mayHoldClause(text: string, extents: readonly (readonly [number, number])[]): boolean {
-  return extents.length < 1000 || mayHoldConsistencyClause(text)
+function needsClauseSearch(text: string, extents: readonly (readonly [number, number])[]): boolean {
+  return extents.length < 1000 || mayContainConsistencyClause(text)
 }

@@ -1,12 +1,12 @@
 /** Files that nobody can read as they stand: encrypted, or a pointer to what is kept elsewhere. */
 
-import { say, sentences } from '../../format/say.ts'
-import { fileThing } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { fileEntity } from '../../model/thing.ts'
 import type { Encryption } from '../../syntax/encrypted-file.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
 /** What keeps a file from being read, and how to read it. */
-const words: Readonly<Record<Encryption, readonly [is: string, toRead: string]>> = {
+const encryptionMessages: Readonly<Record<Encryption, readonly [description: string, instructions: string]>> = {
   'ansible-vault': ['encrypted with Ansible Vault', 'decrypt it with `ansible-vault decrypt`'],
   'git-crypt': ['encrypted with git-crypt', 'unlock the repository with `git-crypt unlock`'],
   'git-lfs': ['a pointer of Git LFS', 'fetch its content with `git lfs pull`'],
@@ -17,14 +17,15 @@ const words: Readonly<Record<Encryption, readonly [is: string, toRead: string]>>
   openssl: ['encrypted with OpenSSL', 'decrypt it'],
 }
 
-export default rule({
+export default defineRule({
   id: 'syntax/encrypted-file',
   scope: 'file',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'encrypted file, or a pointer in place of a file',
-  why: 'What the file will hold when it is used cannot be read here. Its node or host counts, and everything that the file may say is unknown.',
+  rationale:
+    'What the file will hold when it is used cannot be read here. Its node or host counts, and everything that the file may say is unknown.',
   remedy: 'Nothing. To have the file judged, run Foretell where it is decrypted.',
   sources: [
     'Foretell: encrypted files and pointers of public repositories (test/cases)',
@@ -32,26 +33,26 @@ export default rule({
     'Git LFS specification: The Pointer',
     'git-crypt, SOPS, age: descriptions of their file formats',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 $ANSIBLE_VAULT;1.1;AES256
 #^^^^^^^^^^^^^^^^^^^^^^^^ info[syntax/encrypted-file]: Ansible Vault
 66643463303232643961306635316265663536373035663536356532336137306534613132666538
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check({ parsed }) {
     if (!parsed.encryption) return
     const { file } = parsed
     const start = file.text.search(/[^\s\ufeff]/)
     const end = file.text.indexOf('\n', start)
-    const [is, toRead] = words[parsed.encryption]
+    const [description, instructions] = encryptionMessages[parsed.encryption]
     yield {
-      at: { file, start, end: Math.min(end < 0 ? file.text.length : end, start + 80) },
-      message: sentences(
-        say`This file is ${is}: it is not judged, and what it says counts as unknown.`,
-        say`To have it judged, ${toRead}.`,
+      span: { file, start, end: Math.min(end < 0 ? file.text.length : end, start + 80) },
+      message: joinSentences(
+        msg`This file is ${description}: it is not judged, and what it says counts as unknown.`,
+        msg`To have it judged, ${instructions}.`,
       ),
-      about: [fileThing(file)],
+      entities: [fileEntity(file)],
     }
   },
 })

@@ -1,31 +1,32 @@
 /** foretell.yaml holds what no schema of it accepts: a promise that is not read is not kept. */
 
-import { say, sentences } from '../../format/say.ts'
-import type { DeclaredProblem } from '../../model/project-config/declared.ts'
-import { declarationsOf } from '../../model/project-config/foretell-yaml.ts'
-import { settingIn } from '../../model/thing.ts'
-import { whyNotThere } from '../../source/source-file.ts'
-import { textAt } from '../../source/span.ts'
-import { rule } from '../rule.ts'
-import { sayYamlProblem } from './yaml-problem-words.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import type { ProjectConfigProblem } from '../../model/project-config/declared.ts'
+import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
+import { settingEntity } from '../../model/thing.ts'
+import { fileNotFoundError } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import { defineRule } from '../rule.ts'
+import { describeYamlProblem } from './yaml-problem-words.ts'
 
 /** What is meant instead of the text at the place, it seems. */
-function meantBy(problem: DeclaredProblem): string | undefined {
+function findSuggestion(problem: ProjectConfigProblem): string | undefined {
   if (problem.kind.startsWith('unknown-key:')) return problem.kind.slice('unknown-key:'.length)
-  return 'instead' in problem ? problem.instead : undefined
+  return 'replacement' in problem ? problem.replacement : undefined
 }
 
-export default rule({
+export default defineRule({
   id: 'syntax/foretell-unreadable',
   scope: 'file',
   effects: ['breaks-promise'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'foretell.yaml with something that is not understood',
-  why: 'What is not understood is left out: a promise that stands there is not checked, a suppression does not count.',
+  rationale:
+    'What is not understood is left out: a promise that stands there is not checked, a suppression does not count.',
   remedy: 'Write it as the message says; `foretell schema foretell.yaml` prints what is accepted.',
   sources: ['Foretell: JSON Schema of foretell.yaml'],
-  bad: `
+  invalid: `
 #- foretell.yaml
 cassandra: "5.0"
 longestOutage: soon
@@ -37,7 +38,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUMS }
 #                           ^^^^^^^^^^^^^ 💡 error[syntax/foretell-unreadable]: a consistency level
 `,
-  good: `
+  valid: `
 #- foretell.yaml
 cassandra: "5.0"
 longestOutage: 6h
@@ -49,33 +50,33 @@ network:
   underlayMtu: 1500
   links: [{ between: [dc1, dc2], roundTrip: 80ms, rate: 1Gbit/s, mtu: 1400 }]
 `,
-  *check({ parsed, unread = [] }) {
+  *check({ parsed, unreadableFiles = [] }) {
     if (parsed.kind !== 'foretell-yaml') return
-    for (const { use, why, span } of unread) {
+    for (const { purpose, reason, span } of unreadableFiles) {
       // It is written by the first `--update-baseline`.
-      if (use === 'baseline' && why === whyNotThere) continue
+      if (purpose === 'baseline' && reason === fileNotFoundError) continue
       yield {
-        at: span,
-        message: sentences(
-          say`${textAt(span)} is not read: ${why}.`,
+        span,
+        message: joinSentences(
+          msg`${getSpanText(span)} is not read: ${reason}.`,
           'Name a file below the folder of this foretell.yaml.',
         ),
-        about: [settingIn(parsed, use === 'tokens' ? 'nodes.tokens' : use)],
+        entities: [settingEntity(parsed, purpose === 'tokens' ? 'nodes.tokens' : purpose)],
       }
     }
-    for (const problem of declarationsOf(parsed).problems) {
+    for (const problem of getProjectConfig(parsed).problems) {
       if (problem.kind === 'merge-conflict') continue
-      const suggestion = meantBy(problem)
+      const suggestion = findSuggestion(problem)
       yield {
-        at: problem.span,
-        message: `${'detail' in problem ? problem.detail : sayYamlProblem(problem)}.`,
+        span: problem.span,
+        message: `${'detail' in problem ? problem.detail : describeYamlProblem(problem)}.`,
         ...('setting' in problem && problem.setting !== undefined
-          ? { about: [settingIn(parsed, problem.setting)] }
+          ? { entities: [settingEntity(parsed, problem.setting)] }
           : {}),
         ...(suggestion
           ? {
               fixes: () => [
-                { title: `Write ${suggestion}`, safe: false, edits: [{ at: problem.span, newText: suggestion }] },
+                { title: `Write ${suggestion}`, safe: false, edits: [{ span: problem.span, newText: suggestion }] },
               ],
             }
           : {}),

@@ -1,19 +1,20 @@
 /** Conflict marks of a version control system. */
 
-import { fileThing } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { fileEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'syntax/merge-conflict',
   scope: 'file',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'merge conflict that nobody resolved',
-  why: 'The file holds two versions of itself and the marks between them. Cassandra does not start with such a cassandra.yaml, and no program reads the other files as either version.',
+  rationale:
+    'The file holds two versions of itself and the marks between them. Cassandra does not start with such a cassandra.yaml, and no program reads the other files as either version.',
   remedy: 'Keep one side, take the marks out.',
   sources: ['SnakeYAML: ScannerImpl (while scanning a simple key)', 'git merge: how conflicts are presented'],
-  bad: `
+  invalid: `
 #- cassandra.yaml
 cluster_name: prod
 <<<<<<< HEAD
@@ -24,7 +25,7 @@ num_tokens: 256
 >>>>>>> feature
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cassandra-rackdc.properties
 <<<<<<< HEAD
@@ -36,16 +37,16 @@ dc=dc2
 rack=r1
 `,
   ],
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check({ parsed }) {
     for (const problem of parsed.problems)
       if (problem.kind === 'merge-conflict')
         yield {
-          at: problem.span,
+          span: problem.span,
           effect: parsed.kind === 'cassandra-yaml' ? 'refuses' : 'never-works',
           message:
             'Two versions of this file stand here in one, with the marks of a merge conflict between them. Keep one side; nothing else in the file is judged until then.',
-          about: [fileThing(parsed.file)],
+          entities: [fileEntity(parsed.file)],
         }
   },
 })

@@ -1,25 +1,26 @@
 /** Numbers that YAML 1.1 reads as others: a leading zero, `_`, `:`. */
 
-import { findProperty, topClass } from '../../catalog/settings-catalogue.ts'
-import { settingIn } from '../../model/thing.ts'
-import { readInteger } from '../../syntax/yaml/snake-yaml.ts'
-import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { findConfigProperty, rootConfigClass } from '../../catalog/settings-catalogue.ts'
+import { settingEntity } from '../../model/thing.ts'
+import { parseYamlInteger } from '../../syntax/yaml/snake-yaml.ts'
+import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-const whole = new Set(['int', 'Integer', 'long', 'Long'])
+const integerTypes = new Set(['int', 'Integer', 'long', 'Long'])
 
-export default rule({
+export default defineRule({
   id: 'syntax/number-reinterpreted',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'number that YAML reads as another one',
-  why: 'In YAML 1.1 a leading zero makes a number octal and a colon makes it base 60: 07000 is 3584, 1:30 is 90. Cassandra takes what YAML gives it.',
+  rationale:
+    'In YAML 1.1 a leading zero makes a number octal and a colon makes it base 60: 07000 is 3584, 1:30 is 90. Cassandra takes what YAML gives it.',
   remedy: 'Write the decimal number.',
   sources: ['YAML 1.1, integer language-independent type', 'SnakeYAML: SafeConstructor.ConstructYamlInt'],
-  bad: `
+  invalid: `
 #- cassandra.yaml
 cluster_name: prod
 endpoint_snitch: SimpleSnitch
@@ -33,25 +34,25 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
-  *check({ parsed, release }) {
+  valid: '#- cluster: 1x1',
+  *check({ parsed, version }) {
     if (parsed.kind !== 'cassandra-yaml' || !parsed.root) return
-    for (const { key, value } of oddNumbers(parsed.root)) {
+    for (const { key, value } of findAmbiguousNumbers(parsed.root)) {
       if (value?.kind !== 'scalar') continue
-      const found = findProperty(release.line, topClass, key.text)
-      const number = found && whole.has(found.type) ? readInteger(value.text) : undefined
+      const resolved = findConfigProperty(version.series, rootConfigClass, key.text)
+      const number = resolved && integerTypes.has(resolved.type) ? parseYamlInteger(value.text) : undefined
       if (number === undefined) continue
       yield {
-        at: value.span,
+        span: value.span,
         message: `\`${value.text}\` is read as ${number}; write the number that is meant.`,
-        about: [settingIn(parsed, key.text)],
-        fixes: () => [{ title: `Write ${number}`, safe: true, edits: [replace(value.span, String(number))] }],
+        entities: [settingEntity(parsed, key.text)],
+        fixes: () => [{ title: `Write ${number}`, safe: true, edits: [replaceSpan(value.span, String(number))] }],
       }
     }
   },
 })
 
-const oddNumbers = entrySearch(({ value }) => {
+const findAmbiguousNumbers = createEntrySearch(({ value }) => {
   if (value?.kind !== 'scalar' || value.style !== 'plain' || value.placeholder || value.tag !== undefined) return false
   return /^[-+]?(?:0[0-7_]+|[1-9][0-9]*(?:_[0-9_]*)|[1-9][0-9_]*(?::[0-5]?[0-9])+)$/.test(value.text)
 })

@@ -1,7 +1,7 @@
 /** What is wrong with a YAML text, in words that end a sentence. */
-import type { PlainYamlProblemKind, YamlFault } from '../../syntax/yaml/yaml-problem.ts'
+import type { SimpleYamlProblemKind, YamlErrorDetail } from '../../syntax/yaml/yaml-problem.ts'
 
-const plainWords: Readonly<Record<PlainYamlProblemKind, string>> = {
+const simpleMessages: Readonly<Record<SimpleYamlProblemKind, string>> = {
   'tab-as-blank': 'a tab where only blanks may stand',
   'byte-not-utf8': 'a byte that is not UTF-8, not even allowed in a comment; save the file as UTF-8',
   'unknown-directive': 'a directive that YAML 1.1 does not know',
@@ -37,28 +37,28 @@ const plainWords: Readonly<Record<PlainYamlProblemKind, string>> = {
 }
 
 /** What stands there, as the end of "Cassandra cannot read this file: …". */
-export function sayYamlProblem(fault: YamlFault): string {
-  switch (fault.kind) {
+export function describeYamlProblem(detail: YamlErrorDetail): string {
+  switch (detail.kind) {
     case 'cannot-start-value':
-      return `\`${fault.character}\` cannot start a value; quote it`
+      return `\`${detail.character}\` cannot start a value; quote it`
     case 'bracket-not-opened':
-      return `\`${fault.character}\` without its opening bracket`
+      return `\`${detail.character}\` without its opening bracket`
     case 'name-missing':
-      return `\`${fault.character}\` without a name; quote the value`
+      return `\`${detail.character}\` without a name; quote the value`
     case 'unknown-escape':
-      return `\`\\${fault.character}\` means nothing between double quotes; use single quotes`
+      return `\`\\${detail.character}\` means nothing between double quotes; use single quotes`
     case 'escape-without-digits':
-      return `\`\\${fault.letter}\` needs ${fault.digits} hexadecimal digits`
+      return `\`\\${detail.letter}\` needs ${detail.digits} hexadecimal digits`
     case 'control-character':
-      return `the character ${codePoint(fault.character)}, which YAML does not allow`
+      return `the character ${formatCodePoint(detail.character)}, which YAML does not allow`
     case 'too-many-aliases':
-      return `more than ${fault.most} aliases of lists and blocks`
+      return `more than ${detail.limit} aliases of lists and blocks`
     default:
-      return plainWords[fault.kind]
+      return simpleMessages[detail.kind]
   }
 }
 
 /** `U+0007`. */
-function codePoint(character: string): string {
+function formatCodePoint(character: string): string {
   return `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 }

@@ -1,23 +1,24 @@
 /** cross_node_timeout counts on clocks that agree. */
-import { linesBefore } from '../../catalog/release.ts'
-import { booleanSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { listSeriesBefore } from '../../catalog/release.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { sayNode } from '../words.ts'
+import { defineRule } from '../rule.ts'
+import { describeNode } from '../words.ts'
 
-export default rule({
+export default defineRule({
   id: 'timeouts/clock-dependent',
   scope: 'node',
   effects: ['informs'],
   certainty: 'proven',
-  releases: linesBefore('4.0'),
+  versions: listSeriesBefore('4.0'),
   appliesTo: 'production',
   title: 'requests dropped by the sender’s clock',
-  why: 'With cross_node_timeout a replica drops a request by the time at which the sender says it was sent. When the clocks differ by more than the timeout, every request is dropped, or none ever.',
+  rationale:
+    'With cross_node_timeout a replica drops a request by the time at which the sender says it was sent. When the clocks differ by more than the timeout, every request is dropped, or none ever.',
   remedy: 'Run NTP or chrony on every node, and watch the offset.',
   sources: ['cassandra.yaml: cross_node_timeout', 'Cassandra: MessageIn.readConstructionTime'],
-  bad: `
+  invalid: `
 #- cluster: 1x1
 #- cassandra: 3.11
 #- dc1/db1/cassandra.yaml (patch, without commitlog_sync_period)
@@ -25,18 +26,18 @@ commitlog_sync_period_in_ms: 10000
 cross_node_timeout: true
 #                   ^^^^ info[timeouts/clock-dependent]
 `,
-  good: `
+  valid: `
 #- cluster: 1x1
 #- cassandra: 3.11
 `,
   *check(node) {
-    const setting = booleanSetting(node, 'cross_node_timeout')
+    const setting = getBooleanSetting(node, 'cross_node_timeout')
     if (knownValue(setting) !== true || setting.kind !== 'known' || !setting.span) return
     yield {
-      at: setting.span,
-      message: `${sayNode(node)} drops requests by the sender's clock: run NTP or chrony on every node.`,
-      about: [settingOf(node, 'cross_node_timeout')],
-      concerns: [node],
+      span: setting.span,
+      message: `${describeNode(node)} drops requests by the sender's clock: run NTP or chrony on every node.`,
+      entities: [nodeSettingEntity(node, 'cross_node_timeout')],
+      relatedEntities: [node],
     }
   },
 })

@@ -1,49 +1,50 @@
 /** Timeouts that a round trip to another datacenter uses up. */
 
-import { clausesOf, quorumOf } from '../../analysis/requests/consistency-level.ts'
-import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
-import { factorIn } from '../../analysis/ring/cluster-shape.ts'
+import { computeQuorum, getLevelClauses } from '../../analysis/requests/consistency-level.ts'
+import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
+import { getDatacenterRf } from '../../analysis/ring/cluster-shape.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { sentences } from '../../format/say.ts'
-import { list } from '../../format/words.ts'
+import { joinSentences } from '../../format/say.ts'
+import { formatList } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { placedReplication, type UseKind, workloadsOf } from '../../model/keyspace/workload.ts'
+import { getRingReplication, getWorkloads, type WorkloadOperation } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { datacenterNamed, settingOf } from '../../model/thing.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/thing.ts'
 import type { Span } from '../../source/span.ts'
-import { type Report, rule } from '../rule.ts'
-import { roundTripBetween } from '../workload-words.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { findLinkWithRoundTrip } from '../workload-words.ts'
 
 /** Settings that a request runs into, by what it is; all of them wait for the connection. */
-const settingsOf: { readonly [K in UseKind]: readonly string[] } = {
+const timeoutsByOperation: { readonly [K in WorkloadOperation]: readonly string[] } = {
   read: ['read_request_timeout', 'range_request_timeout'],
   write: ['write_request_timeout', 'counter_write_request_timeout'],
   serial: ['cas_contention_timeout'],
 }
-const connecting = 'internode_tcp_connect_timeout'
+const connectTimeout = 'internode_tcp_connect_timeout'
 
-interface Wait {
+interface RemoteWait {
   readonly client: string
-  readonly to: string
+  readonly remote: string
   readonly millis: number
 }
 
-export default rule({
+export default defineRule({
   id: 'timeouts/shorter-than-round-trip',
   scope: 'cluster',
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'timeout that a round trip between datacenters uses up',
-  why: 'A level that waits for another datacenter spends the round trip before any work is done there. When that is half of a timeout or more, a pause of the link or of the node is enough to lose the request; when it is all of it, every request times out.',
+  rationale:
+    'A level that waits for another datacenter spends the round trip before any work is done there. When that is half of a timeout or more, a pause of the link or of the node is enough to lose the request; when it is all of it, every request times out.',
   remedy:
     'Raise the timeout to several round trips on the nodes that clients talk to, or use a level that stays in the datacenter.',
   sources: [
     'Cassandra: DatabaseDescriptor.getReadRpcTimeout',
     'cassandra.yaml: read_request_timeout, write_request_timeout',
   ],
-  bad: `
+  invalid: `
 #- cluster: 2x3
 #- dc1/db1/cassandra.yaml (patch)
 write_request_timeout: 300ms
@@ -55,7 +56,7 @@ network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 2x3
 #- dc1/db1/cassandra.yaml (patch)
@@ -69,7 +70,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 2x3
 #- dc1/db1/cassandra.yaml (patch)
 write_request_timeout: 300ms
@@ -81,40 +82,40 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
 `,
   *check(cluster) {
-    if (!cluster.declared.links.some(link => link.roundTripMillis !== undefined)) return
-    const found = new Map<string, Report>()
-    const judged = new Set<string>()
-    for (const wait of waitsOf(cluster))
+    if (!cluster.config.links.some(link => link.roundTripMillis !== undefined)) return
+    const violations = new Map<string, Violation>()
+    const checked = new Set<string>()
+    for (const wait of listWorkloadWaits(cluster))
       for (const setting of wait.settings) {
-        const key = `${setting} ${wait.client} ${wait.to}`
-        const exact = `${key} ${wait.millis}`
-        if (found.has(key) || judged.has(exact)) continue
-        judged.add(exact)
-        const report = judge(cluster, setting, wait)
-        if (report) found.set(key, report)
+        const key = `${setting} ${wait.client} ${wait.remote}`
+        const exactKey = `${key} ${wait.millis}`
+        if (violations.has(key) || checked.has(exactKey)) continue
+        checked.add(exactKey)
+        const violation = checkTimeout(cluster, setting, wait)
+        if (violation) violations.set(key, violation)
       }
-    yield* found.values()
+    yield* violations.values()
   },
 })
 
 /** A request of a workload, and what it waits for. */
-interface WaitOfUse extends Wait {
+interface WorkloadWait extends RemoteWait {
   /** `EACH_QUORUM on shop`. */
-  readonly what: string
-  readonly level: Span | undefined
+  readonly description: string
+  readonly levelSpan: Span | undefined
   readonly settings: readonly string[]
 }
 
-function* waitsOf(cluster: Cluster): Generator<WaitOfUse> {
+function* listWorkloadWaits(cluster: Cluster): Generator<WorkloadWait> {
   for (const keyspace of cluster.keyspaces) {
-    const replication = placedReplication(keyspace)
-    const workloads = replication ? workloadsOf(keyspace).filter(({ declared }) => declared) : []
+    const replication = getRingReplication(keyspace)
+    const workloads = replication ? getWorkloads(keyspace).filter(({ config }) => config) : []
     for (const { uses, clients } of workloads)
       for (const { level, span, kinds } of uses)
         for (const client of clients) {
-          const wait = waitOf(cluster, replication!, client, clausesOf(level, replication!, client))
-          const settings = [...kinds.flatMap(kind => settingsOf[kind]), connecting]
-          if (wait) yield { ...wait, what: `${level} on ${keyspace.name}`, level: span, settings }
+          const wait = findRemoteWait(cluster, replication!, client, getLevelClauses(level, replication!, client))
+          const settings = [...kinds.flatMap(kind => timeoutsByOperation[kind]), connectTimeout]
+          if (wait) yield { ...wait, description: `${level} on ${keyspace.name}`, levelSpan: span, settings }
         }
   }
 }
@@ -123,70 +124,73 @@ function* waitsOf(cluster: Cluster): Generator<WaitOfUse> {
  * The datacenter that a level has to wait for, and the smallest round trip within which enough copies lie. Undeclared
  * round trips count as none.
  */
-function waitOf(
+function findRemoteWait(
   cluster: Cluster,
-  replication: PlacedReplication,
+  replication: RingReplication,
   client: string,
-  clauses: ReturnType<typeof clausesOf>,
-): Wait | undefined {
+  clauses: ReturnType<typeof getLevelClauses>,
+): RemoteWait | undefined {
   if (replication.kind === 'simple') return undefined
-  const distance = (name: string) =>
-    name === client ? 0 : (roundTripBetween(cluster, client, name)?.roundTripMillis ?? 0)
-  const holders = [...replication.factors.keys()]
-    .filter(name => factorIn(replication, name) > 0)
-    .map(name => ({ name, millis: distance(name) }))
+  const getRoundTrip = (name: string) =>
+    name === client ? 0 : (findLinkWithRoundTrip(cluster, client, name)?.roundTripMillis ?? 0)
+  const datacenters = [...replication.rfByDatacenter.keys()]
+    .filter(name => getDatacenterRf(replication, name) > 0)
+    .map(name => ({ name, millis: getRoundTrip(name) }))
     .sort((a, b) => a.millis - b.millis)
-  let worst: Wait | undefined
-  const consider = (to: string, millis: number) => {
-    if (millis > 0 && millis > (worst?.millis ?? 0)) worst = { client, to, millis }
+  let worst: RemoteWait | undefined
+  const consider = (remote: string, millis: number) => {
+    if (millis > 0 && millis > (worst?.millis ?? 0)) worst = { client, remote, millis }
   }
   for (const clause of clauses) {
     if (clause.datacenter !== null) {
-      if (factorIn(replication, clause.datacenter) > 0) consider(clause.datacenter, distance(clause.datacenter))
+      if (getDatacenterRf(replication, clause.datacenter) > 0)
+        consider(clause.datacenter, getRoundTrip(clause.datacenter))
       continue
     }
-    const total = holders.reduce((sum, { name }) => sum + factorIn(replication, name), 0)
-    const needed = clause.needed === 'majority of placed' ? quorumOf(total) : clause.needed
-    let near = 0
-    for (const { name, millis } of holders) {
-      if (near >= needed) break
-      near += factorIn(replication, name)
-      if (near >= needed) consider(name, millis)
+    const total = datacenters.reduce((sum, { name }) => sum + getDatacenterRf(replication, name), 0)
+    const needed = clause.needed === 'majority of placed' ? computeQuorum(total) : clause.needed
+    let replicasReached = 0
+    for (const { name, millis } of datacenters) {
+      if (replicasReached >= needed) break
+      replicasReached += getDatacenterRf(replication, name)
+      if (replicasReached >= needed) consider(name, millis)
     }
   }
   return worst
 }
 
-function judge(cluster: Cluster, setting: string, wait: WaitOfUse): Report | undefined {
-  const { what, level } = wait
+function checkTimeout(cluster: Cluster, setting: string, wait: WorkloadWait): Violation | undefined {
+  const { description, levelSpan } = wait
   const nodes = cluster.datacenters.find(({ name }) => name === wait.client)?.nodes ?? []
-  const short: { readonly node: Node; readonly millis: number; readonly span: Span | undefined }[] = []
+  const tooShort: { readonly node: Node; readonly millis: number; readonly span: Span | undefined }[] = []
   for (const node of nodes) {
-    const value = numberSetting(node, setting)
-    if (value.kind === 'known' && value.value > 0 && wait.millis >= value.value / 2)
-      short.push({ node, millis: value.value, span: value.span })
+    const fact = getNumberSetting(node, setting)
+    if (fact.kind === 'known' && fact.value > 0 && wait.millis >= fact.value / 2)
+      tooShort.push({ node, millis: fact.value, span: fact.span })
   }
-  const [first] = [...short].sort((a, b) => a.millis - b.millis)
+  const [first] = [...tooShort].sort((a, b) => a.millis - b.millis)
   if (!first) return undefined
-  const link = roundTripBetween(cluster, wait.client, wait.to)!
-  const never = wait.millis >= first.millis
-  const where =
-    short.length === nodes.length ? `every node of ${wait.client}` : list(short.map(({ node }) => node.name))
-  const timeout = setting === connecting ? 'connections there give up after' : 'requests time out after'
+  const link = findLinkWithRoundTrip(cluster, wait.client, wait.remote)!
+  const alwaysTimesOut = wait.millis >= first.millis
+  const nodesText =
+    tooShort.length === nodes.length
+      ? `every node of ${wait.client}`
+      : formatList(tooShort.map(({ node }) => node.name))
+  const timeoutText = setting === connectTimeout ? 'connections there give up after' : 'requests time out after'
   return {
-    at: first.span ?? link.span,
-    effect: never ? 'never-works' : 'breaks-later',
-    message: sentences(
-      `${what} waits for ${wait.to}, a round trip of ${formatDuration(wait.millis)} from ${wait.client}.`,
-      `On ${where} ${timeout} ${formatDuration(first.millis)} (${setting}):`,
-      never ? 'that is always too early.' : 'that leaves less than another round trip.',
+    span: first.span ?? link.span,
+    effect: alwaysTimesOut ? 'never-works' : 'breaks-later',
+    message: joinSentences(
+      `${description} waits for ${wait.remote}, a round trip of ${formatDuration(wait.millis)} from ${wait.client}.`,
+      `On ${nodesText} ${timeoutText} ${formatDuration(first.millis)} (${setting}):`,
+      alwaysTimesOut ? 'that is always too early.' : 'that leaves less than another round trip.',
       'Raise it to several round trips.',
     ),
-    see: [
-      ...(first.span ? [{ at: link.span, message: `round trip of ${formatDuration(wait.millis)}` }] : []),
-      ...(level ? [{ at: level, message: `${what} waits for it` }] : []),
+    related: [
+      ...(first.span ? [{ span: link.span, message: `round trip of ${formatDuration(wait.millis)}` }] : []),
+      ...(levelSpan ? [{ span: levelSpan, message: `${description} waits for it` }] : []),
     ],
-    about: [settingOf(first.node, setting)],
-    concerns: [first.node, datacenterNamed(cluster, wait.client), datacenterNamed(cluster, wait.to)],
+    entities: [nodeSettingEntity(first.node, setting)],
+    relatedEntities: [first.node, datacenterEntity(cluster, wait.client), datacenterEntity(cluster, wait.remote)],
   }
 }

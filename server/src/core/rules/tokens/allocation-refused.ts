@@ -1,30 +1,31 @@
 /** Token allocation needs as many racks as the factor it is told, or one. */
 
-import { linesSince } from '../../catalog/release.ts'
-import { say, sentences } from '../../format/say.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { placeOf, placesOf } from '../../model/node/agreement.ts'
-import { allocationFactorKey, allocationFactorOf } from '../../model/node/allocation-factor.ts'
+import { listSeriesSince } from '../../catalog/release.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { findFactSpan, listSpansByFile } from '../../model/node/agreement.ts'
+import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/allocation-factor.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting } from '../../model/node/setting.ts'
-import { settingOf } from '../../model/thing.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange, untilNamesAreRight } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules, outOfRangeRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/allocation-refused',
   scope: 'datacenter',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: linesSince('4.0'),
+  versions: listSeriesSince('4.0'),
   title: 'token allocation for more replicas than there are racks',
-  why: 'With allocate_tokens_for_local_replication_factor Cassandra spreads tokens rack by rack. With two racks and a factor of three it gives up: the next node that joins is refused.',
+  rationale:
+    'With allocate_tokens_for_local_replication_factor Cassandra spreads tokens rack by rack. With two racks and a factor of three it gives up: the next node that joins is refused.',
   remedy: 'Set the factor to the number of racks where the keyspaces allow it, or add a rack.',
   sources: ['Cassandra: TokenAllocation (the number of racks … is lower than its replication factor)'],
-  yieldsTo: [...untilNamesAreRight, unlessOutOfRange],
-  bad: `
+  supersededBy: [...locationNameRules, outOfRangeRule],
+  invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
 allocate_tokens_for_local_replication_factor: 3
@@ -39,7 +40,7 @@ rack=r2
 dc=dc1
 rack=r2
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)
@@ -52,49 +53,53 @@ rack=r2
 nodes: { db3: { state: new } }
 `,
   ],
-  good: `
+  valid: `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 allocate_tokens_for_local_replication_factor: 3
 `,
   *check(datacenter) {
     const { racks, racksUnknown, cluster, name, nodes } = datacenter
-    if (racksUnknown || racks.length < 2 || !isComplete(cluster)) return
+    if (racksUnknown || racks.length < 2 || !isClusterComplete(cluster)) return
     const allocating = nodes.filter(node => {
-      const factor = allocationFactorOf(node)
-      return factor !== undefined && racks.length < factor
+      const rf = findTokenAllocationRf(node)
+      return rf !== undefined && racks.length < rf
     })
-    const first = allocating.find(node => node.declared.state === 'new') ?? allocating[0]
+    const first = allocating.find(node => node.config.state === 'new') ?? allocating[0]
     if (!first) return
-    const written = numberSetting(first, allocationFactorKey)
-    const factor = knownValue(written)!
-    const refused = refusedNow(
+    const rfSetting = getNumberSetting(first, tokenAllocationRfSetting)
+    const rf = knownValue(rfSetting)!
+    const rejected = findRejectedNodes(
       nodes,
       racks.map(rack => rack.nodes),
     )
     yield {
-      at: (written.kind === 'known' && written.span) || first.span,
-      effect: refused ? 'never-works' : 'breaks-later',
-      message: sentences(
-        say`${name} has ${racks.length} racks, fewer than ${factor}: no tokens are found for`,
-        say`${refused ?? 'the next node in one of them'}, and it does not join.`,
-        say`Set ${allocationFactorKey} to ${racks.length}, if no keyspace has more copies there, or add a rack.`,
+      span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
+      effect: rejected ? 'never-works' : 'breaks-later',
+      message: joinSentences(
+        msg`${name} has ${racks.length} racks, fewer than ${rf}: no tokens are found for`,
+        msg`${rejected ?? 'the next node in one of them'}, and it does not join.`,
+        msg`Set ${tokenAllocationRfSetting} to ${racks.length}, if no keyspace has more copies there, or add a rack.`,
       ),
-      see: racks.slice(0, 5).flatMap(rack => {
-        const place = rack.nodes[0]!.location.rack
-        return place.kind === 'known' && place.span ? [{ at: place.span, message: `rack ${rack.name}` }] : []
+      related: racks.slice(0, 5).flatMap(rack => {
+        const rackFact = rack.nodes[0]!.location.rack
+        return rackFact.kind === 'known' && rackFact.span ? [{ span: rackFact.span, message: `rack ${rack.name}` }] : []
       }),
-      about: [datacenter],
-      concerns: allocating.slice(0, 50).flatMap(node => [node, settingOf(node, allocationFactorKey)]),
+      entities: [datacenter],
+      relatedEntities: allocating
+        .slice(0, 50)
+        .flatMap(node => [node, nodeSettingEntity(node, tokenAllocationRfSetting)]),
       fixes: () => {
-        const copies = cluster.keyspaces.map(keyspace => factorsOf(keyspace)?.get(name)?.total ?? 0)
-        if (copies.some(count => count > racks.length)) return []
-        const places = placesOf(allocating, node => placeOf(numberSetting(node, allocationFactorKey)))
+        const keyspaceRfs = cluster.keyspaces.map(keyspace => getReplicationFactors(keyspace)?.get(name)?.total ?? 0)
+        if (keyspaceRfs.some(replicas => replicas > racks.length)) return []
+        const groups = listSpansByFile(allocating, node =>
+          findFactSpan(getNumberSetting(node, tokenAllocationRfSetting)),
+        )
         return [
           {
             title: `Write ${racks.length}`,
             safe: false,
-            edits: places.map(place => ({ at: place.at, newText: String(racks.length) })),
+            edits: groups.map(group => ({ at: group.span, newText: String(racks.length) })),
           },
         ]
       },
@@ -103,12 +108,12 @@ allocate_tokens_for_local_replication_factor: 3
 })
 
 /** Nodes that are refused in any order of joining; undefined when only a later one will be. */
-function refusedNow(nodes: readonly Node[], racks: readonly (readonly Node[])[]): readonly Node[] | undefined {
-  const fresh = nodes.filter(node => node.declared.state === 'new')
-  if (fresh.length === 0) return undefined
-  if (fresh.length === nodes.length) return racks.filter(rack => rack.length >= 2).length >= 2 ? fresh : undefined
-  const late = fresh.filter(node =>
-    racks.some(rack => rack.includes(node) && rack.some(other => other.declared.state !== 'new')),
+function findRejectedNodes(nodes: readonly Node[], racks: readonly (readonly Node[])[]): readonly Node[] | undefined {
+  const newNodes = nodes.filter(node => node.config.state === 'new')
+  if (newNodes.length === 0) return undefined
+  if (newNodes.length === nodes.length) return racks.filter(rack => rack.length >= 2).length >= 2 ? newNodes : undefined
+  const inExistingRacks = newNodes.filter(node =>
+    racks.some(rack => rack.includes(node) && rack.some(other => other.config.state !== 'new')),
   )
-  return late.length > 0 ? late : undefined
+  return inExistingRacks.length > 0 ? inExistingRacks : undefined
 }

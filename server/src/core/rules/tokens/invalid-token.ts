@@ -1,24 +1,25 @@
 /** A token that the partitioner cannot have. */
 
-import { say, sentences } from '../../format/say.ts'
-import { startRefusalsOf } from '../../model/node/settings-verdict.ts'
-import { settingOf } from '../../model/thing.ts'
-import { wantedWords } from '../../validation/cassandra-yaml/start/start-words.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-verdict.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
+import { describeExpectedSetting } from '../../validation/cassandra-yaml/start/start-words.ts'
+import { defineRule } from '../rule.ts'
+import { outOfRangeRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/invalid-token',
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'initial token that its partitioner does not have',
-  why: 'A token of Murmur3Partitioner is a whole number of 64 bits; one of RandomPartitioner lies between 0 and 2 to the power of 127. With anything else Cassandra does not start.',
+  rationale:
+    'A token of Murmur3Partitioner is a whole number of 64 bits; one of RandomPartitioner lies between 0 and 2 to the power of 127. With anything else Cassandra does not start.',
   remedy: 'Write a token of the partitioner, or take initial_token out and let the node choose.',
   sources: ['Cassandra: Murmur3Partitioner.validate, RandomPartitioner.validate'],
-  yieldsTo: [unlessOutOfRange],
-  bad: `
+  supersededBy: [outOfRangeRule],
+  invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
 cluster_name: prod
@@ -34,17 +35,17 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  good: '#- cluster: 1x1',
+  valid: '#- cluster: 1x1',
   *check(node) {
-    for (const refusal of startRefusalsOf(node)) {
-      if (refusal.kind !== 'bad-token') continue
+    for (const error of getNodeStartupErrors(node)) {
+      if (error.kind !== 'bad-token') continue
       yield {
-        at: refusal.at,
-        message: sentences(
-          say`\`${refusal.found}\` is no token of ${refusal.wanted && wantedWords(refusal.wanted)}.`,
-          say`Cassandra refuses to start.${refusal.suffix}`,
+        span: error.span,
+        message: joinSentences(
+          msg`\`${error.actual}\` is no token of ${error.expected && describeExpectedSetting(error.expected)}.`,
+          msg`Cassandra refuses to start.${error.suffix}`,
         ),
-        about: [settingOf(node, 'initial_token')],
+        entities: [nodeSettingEntity(node, 'initial_token')],
       }
     }
   },

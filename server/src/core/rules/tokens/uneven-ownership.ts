@@ -1,30 +1,31 @@
 /** Tokens that are all written down, and share the ring unevenly. */
 
-import { say, sentences } from '../../format/say.ts'
-import { trimNumber } from '../../format/words.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatDecimal } from '../../format/words.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { settingOf } from '../../model/thing.ts'
+import { nodeSettingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
-import { unlessOutOfRange, unlessTokensStay, whileNodesJoin } from '../yields.ts'
+import { defineRule } from '../rule.ts'
+import { ignoredEditRule, nodeJoiningRule, outOfRangeRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'tokens/uneven-ownership',
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'tokens that give one node much more than its share',
-  why: 'A node owns the range up to each of its tokens. With uneven distances one node holds and serves more than the others and is the first to fill.',
+  rationale:
+    'A node owns the range up to each of its tokens. With uneven distances one node holds and serves more than the others and is the first to fill.',
   remedy:
     'Space the tokens evenly over the ring before the nodes join: foretell tokens plans them. Nodes that have joined move with nodetool move (one token only).',
   sources: [
     'Apache Cassandra documentation: Dynamo, consistent hashing',
     'Cassandra: Murmur3Partitioner.describeOwnership',
   ],
-  yieldsTo: [unlessOutOfRange, whileNodesJoin, unlessTokensStay, { rule: 'tokens/repeated-token', sharing: 'node' }],
-  bad: `
+  supersededBy: [outOfRangeRule, nodeJoiningRule, ignoredEditRule, { rule: 'tokens/repeated-token', sharing: 'node' }],
+  invalid: `
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)
 num_tokens: 1
@@ -34,7 +35,7 @@ initial_token: 0
 num_tokens: 1
 initial_token: 1
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- dc1/db1/cassandra.yaml (patch)
 num_tokens: 1
@@ -45,7 +46,7 @@ initial_token: -9223372036854775808
 `,
   *check(datacenter) {
     const { nodes } = datacenter
-    if (nodes.length < 2 || !isComplete(datacenter.cluster)) return
+    if (nodes.length < 2 || !isClusterComplete(datacenter.cluster)) return
     const ring: { readonly token: bigint; readonly node: Node }[] = []
     for (const node of nodes) {
       const tokens = knownValue(node.tokens)
@@ -53,26 +54,26 @@ initial_token: -9223372036854775808
       for (const token of tokens) ring.push({ token, node })
     }
     ring.sort((a, b) => Number(a.token > b.token) - Number(a.token < b.token))
-    const whole = 1n << 64n
+    const ringSize = 1n << 64n
     const owned = new Map<Node, bigint>(nodes.map(node => [node, 0n]))
     ring.forEach(({ token, node }, index) => {
-      const before = ring[(index + ring.length - 1) % ring.length]!.token
-      const width = ring.length === 1 ? whole : (((token - before) % whole) + whole) % whole
+      const previousToken = ring[(index + ring.length - 1) % ring.length]!.token
+      const width = ring.length === 1 ? ringSize : (((token - previousToken) % ringSize) + ringSize) % ringSize
       owned.set(node, owned.get(node)! + width)
     })
     let largest = nodes[0]!
     for (const node of nodes) if (owned.get(node)! > owned.get(largest)!) largest = node
-    const share = Number((owned.get(largest)! * 1_000_000n) / whole) / 10_000
+    const share = Number((owned.get(largest)! * 1_000_000n) / ringSize) / 10_000
     const mean = 100 / nodes.length
     if (share <= mean * 1.2) return
     yield {
-      at: (largest.tokens.kind === 'known' && largest.tokens.span) || largest.span,
-      message: sentences(
-        say`${largest.name} owns ${trimNumber(share)} % of ${datacenter.name}, the mean is ${trimNumber(mean)} %.`,
+      span: (largest.tokens.kind === 'known' && largest.tokens.span) || largest.span,
+      message: joinSentences(
+        msg`${largest.name} owns ${formatDecimal(share)} % of ${datacenter.name}, the mean is ${formatDecimal(mean)} %.`,
         'If the nodes are new, space the tokens evenly.',
       ),
-      about: [datacenter],
-      concerns: [largest, settingOf(largest, 'initial_token')],
+      entities: [datacenter],
+      relatedEntities: [largest, nodeSettingEntity(largest, 'initial_token')],
     }
   },
 })

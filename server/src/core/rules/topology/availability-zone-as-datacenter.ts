@@ -1,23 +1,23 @@
 /** Zones of one region are racks of one datacenter. */
 
-import { addTo } from '../../collections/groups.ts'
-import { say, sentences } from '../../format/say.ts'
-import { rule } from '../rule.ts'
+import { addToGroup } from '../../collections/groups.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/availability-zone-as-datacenter',
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'availability zones used as datacenters',
-  why: sentences(
+  rationale: joinSentences(
     'As datacenters each zone needs a quorum of its own, and LOCAL_QUORUM stops with the zone.',
     'As racks of one datacenter three zones hold one copy each, and LOCAL_QUORUM survives the loss of one.',
   ),
   remedy: 'Name the region as datacenter and the zone as rack, for a cluster that is still empty.',
   sources: ['Cassandra: Ec2Snitch', 'Apache Cassandra documentation: Snitch classes'],
-  bad: `
+  invalid: `
 #- cluster: 2x1
 #- dc1/db1/cassandra-rackdc.properties
 dc=us-east-1a
@@ -27,24 +27,24 @@ rack=r1
 dc=us-east-1b
 rack=r1
 `,
-  good: '#- cluster: 2x1',
+  valid: '#- cluster: 2x1',
   *check(cluster) {
     const regions = new Map<string, (typeof cluster.datacenters)[number][]>()
     for (const datacenter of cluster.datacenters) {
       const region = /^(.*\d)[a-z]$/i.exec(datacenter.name)?.[1]
-      if (region !== undefined) addTo(regions, region, datacenter)
+      if (region !== undefined) addToGroup(regions, region, datacenter)
     }
     for (const zones of regions.values()) {
       if (zones.length < 2) continue
       yield {
-        at: zones[0]!.span,
-        message: sentences(
-          say`${zones} are zones of one region, named as datacenters.`,
+        span: zones[0]!.span,
+        message: joinSentences(
+          msg`${zones} are zones of one region, named as datacenters.`,
           'With the region as datacenter and the zones as racks, LOCAL_QUORUM survives the loss of a zone.',
           'Change that for new clusters only.',
         ),
-        see: zones.slice(1, 10).map(zone => ({ at: zone.span, message: `zone ${zone.name}` })),
-        about: zones,
+        related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `zone ${zone.name}` })),
+        entities: zones,
       }
     }
   },

@@ -1,32 +1,32 @@
 /** With fewer racks than copies, some rack holds several copies. */
 
-import { say, sentences } from '../../format/say.ts'
-import { count } from '../../format/words.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { pluralize } from '../../format/words.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/racks-fewer-than-factor',
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'fewer racks than replicas in a datacenter',
-  why: sentences(
+  rationale: joinSentences(
     'NetworkTopologyStrategy gives every rack a copy before any gets a second one.',
     'With two racks and three copies one rack holds two of them: losing that rack loses the quorum of that data.',
   ),
   remedy:
     'Use as many racks as copies, each with the same number of nodes; or one rack only, where racks mean nothing.',
   sources: ['Cassandra: NetworkTopologyStrategy'],
-  yieldsTo: [
-    ...untilNamesAreRight,
+  supersededBy: [
+    ...locationNameRules,
     { rule: 'replication/unknown-datacenter', sharing: 'datacenter' },
-    { rule: 'failure/lost-with-one-rack', sharing: ['keyspace', 'datacenter'], ifAtLeast: 'warning' },
+    { rule: 'failure/lost-with-one-rack', sharing: ['keyspace', 'datacenter'], minSeverity: 'warning' },
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra-rackdc.properties
 dc=dc1
@@ -36,7 +36,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --                                              ^ warning[topology/racks-fewer-than-factor]: 2 racks
 `,
-  good: `
+  valid: `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
@@ -44,35 +44,35 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check(keyspace) {
     const { cluster, replication } = keyspace
-    const factors = factorsOf(keyspace)
+    const factors = getReplicationFactors(keyspace)
     // The racks are said once, with the keyspaces that people made.
     if (keyspace.isSystem) return
-    if (!cluster || !factors || !isComplete(cluster) || replication.kind !== 'network-topology') return
+    if (!cluster || !factors || !isClusterComplete(cluster) || replication.kind !== 'network-topology') return
     for (const datacenter of cluster.datacenters) {
-      const factor = factors.get(datacenter.name)?.total ?? 0
-      const racks = datacenter.racks.length
-      if (datacenter.racksUnknown || racks <= 1 || racks >= factor) continue
-      const written = replication.factors.find(one => one.datacenter.value === datacenter.name)
-      const span = written && (written.factor.kind === 'known' ? written.factor.span : undefined)
+      const rf = factors.get(datacenter.name)?.total ?? 0
+      const rackCount = datacenter.racks.length
+      if (datacenter.racksUnknown || rackCount <= 1 || rackCount >= rf) continue
+      const entry = replication.factors.find(candidate => candidate.datacenter.value === datacenter.name)
+      const span = entry && (entry.rf.kind === 'known' ? entry.rf.span : undefined)
       yield {
-        at: span ?? keyspace.statement,
-        message: sentences(
-          say`${keyspace} keeps ${String(factor)} copies in the ${String(racks)} racks of ${datacenter}:`,
-          say`one rack has at least ${String(Math.ceil(factor / racks))} of them, and they fail together.`,
-          say`Use ${String(factor)} racks.`,
+        span: span ?? keyspace.statement,
+        message: joinSentences(
+          msg`${keyspace} keeps ${String(rf)} copies in the ${String(rackCount)} racks of ${datacenter}:`,
+          msg`one rack has at least ${String(Math.ceil(rf / rackCount))} of them, and they fail together.`,
+          msg`Use ${String(rf)} racks.`,
         ),
-        see: datacenter.racks.slice(0, 5).flatMap(rack => {
-          const place = rack.nodes[0]!.location.rack
-          return place.kind === 'known' && place.span
+        related: datacenter.racks.slice(0, 5).flatMap(rack => {
+          const rackFact = rack.nodes[0]!.location.rack
+          return rackFact.kind === 'known' && rackFact.span
             ? [
                 {
-                  at: place.span,
-                  message: say`rack ${rack}: ${count(rack.nodes.length, 'node')}`,
+                  span: rackFact.span,
+                  message: msg`rack ${rack}: ${pluralize(rack.nodes.length, 'node')}`,
                 },
               ]
             : []
         }),
-        about: [keyspace, datacenter],
+        entities: [keyspace, datacenter],
       }
     }
   },

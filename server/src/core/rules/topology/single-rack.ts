@@ -1,23 +1,23 @@
 /** A datacenter in one rack, as far as Cassandra knows. */
 
-import { say, sentences } from '../../format/say.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/single-rack',
   scope: 'datacenter',
   effects: ['informs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'datacenter with one rack',
-  why: sentences(
+  rationale: joinSentences(
     'Cassandra spreads copies over racks, so that a power strip, a switch or a zone may fail.',
     'With one rack it cannot: copies land on any nodes.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'When the nodes stand in several racks or zones, name these before nodes hold data;',
     'a rack cannot be changed later.',
   ),
@@ -25,8 +25,8 @@ export default rule({
     'Cassandra: NetworkTopologyStrategy',
     'Apache Cassandra documentation, Snitch: "Cassandra will do its best not to have more than one replica on the same"',
   ],
-  yieldsTo: untilNamesAreRight,
-  bad: `
+  supersededBy: locationNameRules,
+  invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra-rackdc.properties
 dc=dc1
@@ -35,25 +35,25 @@ rack=r1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, nodes, racks, racksUnknown } = datacenter
-    if (racksUnknown || racks.length !== 1 || nodes.length < 3 || !isComplete(cluster)) return
+    if (racksUnknown || racks.length !== 1 || nodes.length < 3 || !isClusterComplete(cluster)) return
     // Under these the one rack is no choice but the default.
-    if (nodes.every(node => node.location.from === 'simple-snitch')) return
-    const copies = cluster.keyspaces.reduce(
-      (most, keyspace) => Math.max(most, factorsOf(keyspace)?.get(name)?.total ?? 0),
+    if (nodes.every(node => node.location.source === 'simple-snitch')) return
+    const maxRf = cluster.keyspaces.reduce(
+      (max, keyspace) => Math.max(max, getReplicationFactors(keyspace)?.get(name)?.total ?? 0),
       0,
     )
-    if (copies < 2) return
-    const place = nodes[0]!.location.rack
+    if (maxRf < 2) return
+    const rackFact = nodes[0]!.location.rack
     yield {
-      at: (place.kind === 'known' && place.span) || datacenter.span,
-      message: sentences(
-        say`All ${nodes.length} nodes of ${name} are in rack ${racks[0]!}:`,
-        say`Cassandra cannot spread the ${String(copies)} copies over racks, and a failed rack may take all of them.`,
+      span: (rackFact.kind === 'known' && rackFact.span) || datacenter.span,
+      message: joinSentences(
+        msg`All ${nodes.length} nodes of ${name} are in rack ${racks[0]!}:`,
+        msg`Cassandra cannot spread the ${String(maxRf)} copies over racks, and a failed rack may take all of them.`,
       ),
-      about: [datacenter],
+      entities: [datacenter],
     }
   },
 })

@@ -1,27 +1,27 @@
 /** Each rack gets a copy, however few nodes it has. */
 
-import { say, sentences } from '../../format/say.ts'
-import { count, trimNumber } from '../../format/words.ts'
-import { isComplete } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
-import { rule } from '../rule.ts'
-import { untilNamesAreRight, whileNodesJoin } from '../yields.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatDecimal, pluralize } from '../../format/words.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
+import { defineRule } from '../rule.ts'
+import { locationNameRules, nodeJoiningRule } from '../yields.ts'
 
-export default rule({
+export default defineRule({
   id: 'topology/uneven-racks',
   scope: 'datacenter',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
-  releases: 'all',
+  versions: 'all',
   title: 'racks with different numbers of nodes',
-  why: sentences(
+  rationale: joinSentences(
     'NetworkTopologyStrategy puts a copy into every rack before any gets a second one,',
     'so a rack with half the nodes carries the same data on half the disks: they fill first and serve most.',
   ),
   remedy: 'Give all racks of a datacenter the same number of nodes.',
   sources: ['Cassandra: NetworkTopologyStrategy', 'Cassandra: TokenMetadata.Topology'],
-  yieldsTo: [...untilNamesAreRight, whileNodesJoin],
-  bad: `
+  supersededBy: [...locationNameRules, nodeJoiningRule],
+  invalid: `
 #- cluster: 1x4
 #- dc1/db4/cassandra-rackdc.properties
 dc=dc1
@@ -33,7 +33,7 @@ rack=r1
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- cluster: 1x5
 #- dc1/db4/cassandra-rackdc.properties
@@ -53,31 +53,30 @@ rack=r2
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   ],
-  good: '#- cluster: 1x3',
+  valid: '#- cluster: 1x3',
   *check(datacenter) {
     const { cluster, name, racks, racksUnknown } = datacenter
-    if (racksUnknown || racks.length < 2 || !isComplete(cluster)) return
-    if (datacenter.declared?.state !== undefined || datacenter.nodes.some(node => node.declared.state !== undefined))
-      return
-    const factors = cluster.keyspaces.map(keyspace => factorsOf(keyspace)?.get(name)?.total ?? 0)
+    if (racksUnknown || racks.length < 2 || !isClusterComplete(cluster)) return
+    if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
+    const factors = cluster.keyspaces.map(keyspace => getReplicationFactors(keyspace)?.get(name)?.total ?? 0)
     // With as many copies as nodes every node holds everything.
-    if (!factors.some(factor => racks.length <= factor && factor < datacenter.nodes.length)) return
+    if (!factors.some(rf => racks.length <= rf && rf < datacenter.nodes.length)) return
     const sorted = [...racks].sort((a, b) => a.nodes.length - b.nodes.length)
     const smallest = sorted[0]!
     const largest = sorted.at(-1)!
     const ratio = largest.nodes.length / smallest.nodes.length
     // Racks of 166 and 167 nodes are as even as 500 nodes can be.
-    if (trimNumber(ratio) === '1') return
-    const place = smallest.nodes[0]!.location.rack
+    if (formatDecimal(ratio) === '1') return
+    const rackFact = smallest.nodes[0]!.location.rack
     yield {
-      at: (place.kind === 'known' && place.span) || datacenter.span,
+      span: (rackFact.kind === 'known' && rackFact.span) || datacenter.span,
       effect: ratio >= 2 ? 'breaks-later' : 'costs',
-      message: sentences(
-        say`In ${name} rack ${smallest} has ${count(smallest.nodes.length, 'node')},`,
-        say`rack ${largest} ${String(largest.nodes.length)}.`,
-        say`Each rack keeps a copy, so nodes of ${smallest} hold up to ${trimNumber(ratio)} times the data.`,
+      message: joinSentences(
+        msg`In ${name} rack ${smallest} has ${pluralize(smallest.nodes.length, 'node')},`,
+        msg`rack ${largest} ${String(largest.nodes.length)}.`,
+        msg`Each rack keeps a copy, so nodes of ${smallest} hold up to ${formatDecimal(ratio)} times the data.`,
       ),
-      about: [datacenter],
+      entities: [datacenter],
     }
   },
 })

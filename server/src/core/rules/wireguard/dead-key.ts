@@ -1,25 +1,25 @@
 /** Keys of zeros, which mean none. */
 
-import { sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-const zeros = `${'A'.repeat(43)}=`
+const allZeroKey = `${'A'.repeat(43)}=`
 
-export default rule({
+export default defineRule({
   id: 'wireguard/dead-key',
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard key of zeros',
-  why: sentences(
+  rationale: joinSentences(
     'wg takes a key of zeros for none: an interface or a peer with it never completes a handshake,',
     'and a preshared key of zeros protects nothing.',
   ),
   remedy: 'Make a key with `wg genkey` or `wg genpsk`.',
   sources: ['Measured with wireguard-tools 1.0.20210914: all-zero PrivateKey, PublicKey and PresharedKey'],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -34,7 +34,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- wg0.conf
 [Interface]
@@ -52,7 +52,7 @@ PresharedKey = AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=
 #              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[wireguard/dead-key]: means none
 `,
   ],
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -69,27 +69,27 @@ PersistentKeepalive = 25
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface
-    if (privateKey.kind === 'known' && privateKey.value.zero)
+    if (privateKey.kind === 'known' && privateKey.value.isZero)
       yield {
-        at: privateKey.value.span,
+        span: privateKey.value.span,
         effect: 'never-works',
         message: 'A PrivateKey of zeros means none: no handshake ever completes. Make one with `wg genkey`.',
-        about: [settingIn(parsed, 'PrivateKey')],
+        entities: [settingEntity(parsed, 'PrivateKey')],
       }
     for (const { publicKey, publicKeySpan, presharedKey } of parsed.peers) {
-      if (publicKey.kind === 'known' && publicKey.value === zeros && publicKeySpan)
+      if (publicKey.kind === 'known' && publicKey.value === allZeroKey && publicKeySpan)
         yield {
-          at: publicKeySpan,
+          span: publicKeySpan,
           effect: 'never-works',
           message: 'A PublicKey of zeros is nobody’s: no handshake ever completes. Write the key of the peer.',
-          about: [settingIn(parsed, 'PublicKey')],
+          entities: [settingEntity(parsed, 'PublicKey')],
         }
-      if (presharedKey.kind === 'known' && presharedKey.value.zero)
+      if (presharedKey.kind === 'known' && presharedKey.value.isZero)
         yield {
-          at: presharedKey.value.span,
+          span: presharedKey.value.span,
           effect: 'breaks-later',
           message: 'A PresharedKey of zeros means none. Make one with `wg genpsk`, or delete the line.',
-          about: [settingIn(parsed, 'PresharedKey')],
+          entities: [settingEntity(parsed, 'PresharedKey')],
         }
     }
   },

@@ -1,22 +1,22 @@
 /** All traffic of a database node into the tunnel. */
 
-import { say, sentences } from '../../format/say.ts'
-import { prefixOf, showPrefix } from '../../ip/ip-network.ts'
-import { prefixIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
+import { prefixEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-const halves = ['0.0.0.0/1', '128.0.0.0/1']
+const ipv4Halves = ['0.0.0.0/1', '128.0.0.0/1']
 const ipv6Halves = ['::/1', '8000::/1']
 
-export default rule({
+export default defineRule({
   id: 'wireguard/default-route',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard default route on a Cassandra node',
-  why: sentences(
+  rationale: joinSentences(
     'With 0.0.0.0/0 wg-quick sends all traffic of the host into the tunnel.',
     'The two halves 0.0.0.0/1 and 128.0.0.0/1 also take the packets to the endpoints themselves.',
     'While that one peer is down, backups, package mirrors and monitoring of the database node fail, too.',
@@ -26,7 +26,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, add_default',
     'Measured with wireguard-tools 1.0.20210914: /0 and both halves',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -43,37 +43,37 @@ AllowedIPs = 0.0.0.0/0
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 `,
-  *check({ parsed, isCassandraNodes }) {
-    if (parsed.kind !== 'wireguard' || !isCassandraNodes || knownValue(parsed.interface.table) === 'off') return
+  *check({ parsed, belongsToNode }) {
+    if (parsed.kind !== 'wireguard' || !belongsToNode || knownValue(parsed.interface.table) === 'off') return
     const prefixes = parsed.peers.flatMap(peer =>
-      peer.allowedIps.map(written => ({ text: showPrefix(prefixOf(written, written.length)), span: written.span })),
+      peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
     )
     for (const { text, span } of prefixes)
       if (text === '0.0.0.0/0' || text === '::/0')
         yield {
-          at: span,
-          message: sentences(
-            say`All traffic of this node goes through this one peer: ${text} is a default route.`,
+          span,
+          message: joinSentences(
+            msg`All traffic of this node goes through this one peer: ${text} is a default route.`,
             'Write the networks of the mesh instead.',
           ),
-          about: [prefixIn(parsed, text)],
+          entities: [prefixEntity(parsed, text)],
         }
-    for (const pair of [halves, ipv6Halves]) {
-      const [one, other] = pair.map(half => prefixes.find(({ text }) => text === half))
-      if (one && other)
+    for (const pair of [ipv4Halves, ipv6Halves]) {
+      const [lower, upper] = pair.map(half => prefixes.find(({ text }) => text === half))
+      if (lower && upper)
         yield {
-          at: one.span,
-          message: sentences(
-            say`${pair} together are a default route: all traffic of this node goes into the tunnel,`,
+          span: lower.span,
+          message: joinSentences(
+            msg`${pair} together are a default route: all traffic of this node goes into the tunnel,`,
             'and the encrypted packets, too.',
             'Write the networks of the mesh instead.',
           ),
-          see: [{ at: other.span, message: 'the other half' }],
-          about: [prefixIn(parsed, pair[0]!)],
+          related: [{ span: upper.span, message: 'the other half' }],
+          entities: [prefixEntity(parsed, pair[0]!)],
         }
     }
   },

@@ -1,21 +1,21 @@
 /** Lines that wg-quick passes over without a word. */
 
-import { say, sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-const hooks = new Set(['PreUp', 'PostUp', 'PreDown', 'PostDown'])
-const single = new Set(['Address', 'MTU', 'Table', 'DNS'])
+const hookKeys = new Set(['PreUp', 'PostUp', 'PreDown', 'PostDown'])
+const valueKeys = new Set(['Address', 'MTU', 'Table', 'DNS'])
 
-export default rule({
+export default defineRule({
   id: 'wireguard/ignored-line',
   scope: 'file',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard line without effect',
-  why: sentences(
+  rationale: joinSentences(
     'wg-quick takes an empty value of its own keys for none and goes on:',
     'the interface comes up without the address, MTU or table that somebody meant to write.',
   ),
@@ -24,7 +24,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options and set_dns',
     'Measured with wireguard-tools 1.0.20210914: empty Address, MTU, Table, DNS',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -33,7 +33,7 @@ ListenPort = 51820
 MTU =
 #^^^^ 💡 warning[wireguard/ignored-line]: MTU
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- wg0.conf
 [Interface]
@@ -45,7 +45,7 @@ PostUp =
 #^^^^^^^ 💡 hint[wireguard/ignored-line]: runs nothing
 `,
   ],
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -57,20 +57,20 @@ MTU = 1420
     if (parsed.kind !== 'wireguard') return
     for (const setting of parsed.interface.settings) {
       const fixes = () => [{ title: 'Delete the line', safe: true, edits: [deleteLines(setting.lineSpan)] }]
-      if (setting.empty && single.has(setting.key))
+      if (setting.empty && valueKeys.has(setting.key))
         yield {
-          at: setting.lineSpan,
+          span: setting.lineSpan,
           effect: 'breaks-later',
-          message: say`wg-quick skips \`${setting.key} =\`, which has no value. Write the value, or delete the line.`,
-          about: [settingIn(parsed, setting.key)],
+          message: msg`wg-quick skips \`${setting.key} =\`, which has no value. Write the value, or delete the line.`,
+          entities: [settingEntity(parsed, setting.key)],
           fixes,
         }
-      else if (setting.empty && hooks.has(setting.key))
+      else if (setting.empty && hookKeys.has(setting.key))
         yield {
-          at: setting.lineSpan,
+          span: setting.lineSpan,
           effect: 'tidies',
-          message: say`\`${setting.key} =\` runs nothing. Delete the line.`,
-          about: [settingIn(parsed, setting.key)],
+          message: msg`\`${setting.key} =\` runs nothing. Delete the line.`,
+          entities: [settingEntity(parsed, setting.key)],
           fixes,
         }
     }
@@ -78,13 +78,13 @@ MTU = 1420
     const setting = parsed.interface.settings.find(({ key, empty }) => key === 'DNS' && !empty)
     if (setting && !setting.placeholder && dns.length > 0 && dns.every(({ isAddress }) => !isAddress))
       yield {
-        at: setting.valueSpan,
+        span: setting.valueSpan,
         effect: 'breaks-later',
-        message: sentences(
-          say`wg-quick skips \`DNS = ${setting.value}\`: search domains count only beside the address of a server.`,
+        message: joinSentences(
+          msg`wg-quick skips \`DNS = ${setting.value}\`: search domains count only beside the address of a server.`,
           'Add a server, or delete the line.',
         ),
-        about: [settingIn(parsed, 'DNS')],
+        entities: [settingEntity(parsed, 'DNS')],
         fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
       }
   },

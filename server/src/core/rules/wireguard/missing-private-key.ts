@@ -1,26 +1,26 @@
 /** An interface that never gets a private key. */
 
-import { sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
 import { baseName } from '../../source/source-file.ts'
-import { spanOf } from '../../source/span.ts'
+import { createSpan } from '../../source/span.ts'
 import { insertBelow } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/missing-private-key',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard interface without a private key',
-  why: sentences(
+  rationale: joinSentences(
     'wg accepts a file without PrivateKey: the interface comes up, with address and routes,',
     'and never completes a handshake.',
   ),
   remedy: 'Write PrivateKey, or keep it out of the file with `PostUp = wg set %i private-key FILE`.',
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 #^^^^^^^^^^ 💡 error[wireguard/missing-private-key]
@@ -34,7 +34,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 Address = 10.20.1.11/24
@@ -58,14 +58,12 @@ PersistentKeepalive = 25
     )
       return
     if (
-      parsed.refusals.some(
-        ({ kind }) => kind === 'unknown-section' || kind === 'no-section' || kind === 'merge-conflict',
-      )
+      parsed.errors.some(({ kind }) => kind === 'unknown-section' || kind === 'no-section' || kind === 'merge-conflict')
     )
       return
     if (
-      hooks.some(({ wholeCommand }) =>
-        /private-key|\b(?:set|add|sync)conf\b|\.sh\b|\bsource\b|\beval\b|^\s*\.\s/.test(wholeCommand),
+      hooks.some(({ fullCommand }) =>
+        /private-key|\b(?:set|add|sync)conf\b|\.sh\b|\bsource\b|\beval\b|^\s*\.\s/.test(fullCommand),
       )
     )
       return
@@ -73,12 +71,12 @@ PersistentKeepalive = 25
     // Peers alone, in a file of another name, are a piece that something else puts together.
     if (!header && !/^wg\d+\.conf$/i.test(baseName(parsed.file.path))) return
     yield {
-      at: header ?? parsed.peers[0]?.header ?? spanOf(parsed.file, 0, 0),
-      message: sentences(
+      span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
+      message: joinSentences(
         header ? 'This interface has no PrivateKey:' : 'There is no [Interface] with a PrivateKey:',
         'it comes up, but no tunnel ever does. Add the key, or a hook that sets it.',
       ),
-      about: [settingIn(parsed, 'PrivateKey')],
+      entities: [settingEntity(parsed, 'PrivateKey')],
       fixes: () =>
         header
           ? [

@@ -1,18 +1,18 @@
 /** Endpoints by name: resolved once, and all of the interface waits for it. */
 
-import { say, sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
-import { isLeftOpen } from '../../validation/wireguard/unfilled-values.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
+import { isUnfilledAddress } from '../../validation/wireguard/unfilled-values.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/named-endpoint',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard endpoint by host name',
-  why: sentences(
+  rationale: joinSentences(
     'wg resolves the name once, when the file is loaded. If no resolver answers then, wg tries for 72 seconds',
     'and gives up on the whole interface, all other peers included.',
     'A name that leads to another address later is not resolved again.',
@@ -22,7 +22,7 @@ export default rule({
     'wireguard-tools: src/config.c, parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: one name without an answer, 72.0 s, no peer configured',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -39,34 +39,34 @@ Endpoint = db2.prod.net:51820
 #          ^^^^^^^^^^^^ warning[wireguard/named-endpoint]: 72
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 `,
-  *check({ parsed, isCassandraNodes }) {
+  *check({ parsed, belongsToNode }) {
     // A client of a VPN can be started again by hand.
-    if (parsed.kind !== 'wireguard' || !isCassandraNodes) return
-    const named = parsed.peers.flatMap(({ endpoint }) =>
-      endpoint.kind === 'known' && endpoint.value.form === 'name' && !isExample(endpoint.value.host)
+    if (parsed.kind !== 'wireguard' || !belongsToNode) return
+    const namedEndpoints = parsed.peers.flatMap(({ endpoint }) =>
+      endpoint.kind === 'known' && endpoint.value.form === 'name' && !isExampleHost(endpoint.value.host)
         ? [endpoint.value]
         : [],
     )
-    const [first, ...rest] = named
+    const [first, ...rest] = namedEndpoints
     if (!first) return
     yield {
-      at: first.hostSpan,
-      message: sentences(
-        say`wg looks up ${named.map(({ host }) => host)} once, when the interface starts.`,
+      span: first.hostSpan,
+      message: joinSentences(
+        msg`wg looks up ${namedEndpoints.map(({ host }) => host)} once, when the interface starts.`,
         'If no name server answers then, the whole interface fails after 72 s. Write the address.',
       ),
-      see: rest.slice(0, 20).map(({ hostSpan }) => ({ at: hostSpan, message: 'another name' })),
-      about: [settingIn(parsed, 'Endpoint')],
+      related: rest.slice(0, 20).map(({ hostSpan }) => ({ span: hostSpan, message: 'another name' })),
+      entities: [settingEntity(parsed, 'Endpoint')],
     }
   },
 })
 
 /** `localhost`, names that nobody owns, and words that stand for a name. */
-function isExample(host: string): boolean {
-  const reserved = /(?:^|\.)(?:localhost|example(?:\.(?:com|net|org))?|invalid|test|tld)$/i
-  return reserved.test(host) || /^(?:your|my)|^hostname\b/i.test(host) || isLeftOpen(host)
+function isExampleHost(host: string): boolean {
+  const reservedPattern = /(?:^|\.)(?:localhost|example(?:\.(?:com|net|org))?|invalid|test|tld)$/i
+  return reservedPattern.test(host) || /^(?:your|my)|^hostname\b/i.test(host) || isUnfilledAddress(host)
 }

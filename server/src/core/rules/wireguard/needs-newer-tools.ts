@@ -1,19 +1,19 @@
 /** What only newer wireguard-tools understand. */
 
-import { say, sentences } from '../../format/say.ts'
-import { hasTools } from '../../model/mesh/wireguard-keys.ts'
-import { settingIn } from '../../model/thing.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
+import { settingEntity } from '../../model/thing.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/needs-newer-tools',
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard line that older tools do not understand',
-  why: sentences(
+  rationale: joinSentences(
     'Debian 12 and OpenWrt 24.10 ship wireguard-tools of 2021. They refuse `+` and `-` before a prefix,',
     'cut a hook at a `#` even inside quotes, and run PreUp before there is an interface to set a key on.',
   ),
@@ -22,7 +22,7 @@ export default rule({
     'wireguard-tools: commits e6888dd, 0788f90, 90deacd and 0b7d982',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 Address = 10.20.1.11/24
@@ -31,7 +31,7 @@ MTU = 1420
 PreUp = wg set %i private-key /etc/wireguard/private.key
 #^^^^ 💡 warning[wireguard/needs-newer-tools]: 1.0.20260223
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- wg0.conf
 [Interface]
@@ -48,7 +48,7 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   ],
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 Address = 10.20.1.11/24
@@ -58,31 +58,31 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
 `,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
-    for (const refusal of parsed.refusals)
-      if (refusal.acceptedFrom !== undefined && !hasTools(wireguardTools, refusal.acceptedFrom))
+    for (const error of parsed.errors)
+      if (error.acceptedFrom !== undefined && !hasToolsVersion(wireguardTools, error.acceptedFrom))
         yield {
-          at: refusal.span,
+          span: error.span,
           effect: 'refuses',
-          message: sentences(
-            say`wireguard-tools before ${refusal.acceptedFrom} refuse \`${refusal.value}\`:`,
+          message: joinSentences(
+            msg`wireguard-tools before ${error.acceptedFrom} refuse \`${error.value}\`:`,
             'the interface is not configured.',
             'Leave the sign before the prefix out.',
           ),
-          about: [settingIn(parsed, 'AllowedIPs')],
+          entities: [settingEntity(parsed, 'AllowedIPs')],
         }
-    if (hasTools(wireguardTools, '1.0.20260223')) return
-    for (const { key, command, wholeCommand, setting } of parsed.interface.hooks) {
-      if (command !== wholeCommand && hasOpenQuote(command) && !hasOpenQuote(wholeCommand))
+    if (hasToolsVersion(wireguardTools, '1.0.20260223')) return
+    for (const { key, command, fullCommand, setting } of parsed.interface.hooks) {
+      if (command !== fullCommand && hasOpenQuote(command) && !hasOpenQuote(fullCommand))
         yield {
-          at: setting.valueSpan,
+          span: setting.valueSpan,
           effect: 'breaks-later',
-          message: sentences(
+          message: joinSentences(
             'Before wireguard-tools 1.0.20260223 this command is cut at the `#` inside its quotes:',
             'the shell fails.',
             key.endsWith('Up') && 'wg-quick then removes the interface.',
             'Put the command into a script.',
           ),
-          about: [settingIn(parsed, key)],
+          entities: [settingEntity(parsed, key)],
         }
       if (
         key === 'PreUp' &&
@@ -95,14 +95,14 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         )
       )
         yield {
-          at: setting.keySpan,
+          span: setting.keySpan,
           effect: 'breaks-later',
-          message: sentences(
+          message: joinSentences(
             'Before wireguard-tools 1.0.20260223 the key that PreUp sets is lost:',
             'there is no interface yet, or loading the file takes the key away again. Write PostUp.',
           ),
-          about: [settingIn(parsed, 'PreUp')],
-          fixes: () => [{ title: 'Write PostUp', safe: true, edits: [replace(setting.keySpan, 'PostUp')] }],
+          entities: [settingEntity(parsed, 'PreUp')],
+          fixes: () => [{ title: 'Write PostUp', safe: true, edits: [replaceSpan(setting.keySpan, 'PostUp')] }],
         }
     }
   },
@@ -110,12 +110,12 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
 
 /** A quote that is not closed: bash waits for its end. */
 function hasOpenQuote(command: string): boolean {
-  let open = ''
+  let openQuote = ''
   for (let i = 0; i < command.length; i++) {
-    const sign = command[i]!
-    if (sign === '\\' && open !== "'") i++
-    else if (open === '' && (sign === '"' || sign === "'")) open = sign
-    else if (sign === open) open = ''
+    const char = command[i]!
+    if (char === '\\' && openQuote !== "'") i++
+    else if (openQuote === '' && (char === '"' || char === "'")) openQuote = char
+    else if (char === openQuote) openQuote = ''
   }
-  return open !== ''
+  return openQuote !== ''
 }

@@ -1,18 +1,18 @@
 /** DNS on a database node: one more program that must be there. */
 
-import { sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/needs-resolvconf',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'DNS server in the WireGuard file of a Cassandra node',
-  why: sentences(
+  rationale: joinSentences(
     'wg-quick hands DNS to resolvconf and fails without it: the interface is removed again,',
     'and the node stays out of the mesh. Where resolvconf is there,',
     'all names of the host are asked through the tunnel.',
@@ -22,7 +22,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, set_dns',
     'Measured with wireguard-tools 1.0.20210914: DNS without resolvconf, exit status 127, interface removed',
   ],
-  bad: `
+  invalid: `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -40,21 +40,21 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- cluster: 1x2
 #- mesh: 2
 `,
-  *check({ parsed, isCassandraNodes }) {
-    if (parsed.kind !== 'wireguard' || !isCassandraNodes || !parsed.interface.dns.some(({ isAddress }) => isAddress))
+  *check({ parsed, belongsToNode }) {
+    if (parsed.kind !== 'wireguard' || !belongsToNode || !parsed.interface.dns.some(({ isAddress }) => isAddress))
       return
     const setting = parsed.interface.settings.find(({ key, empty }) => key === 'DNS' && !empty)!
     yield {
-      at: setting.lineSpan,
-      message: sentences(
+      span: setting.lineSpan,
+      message: joinSentences(
         'Without resolvconf on this host wg-quick fails at DNS and removes the interface again.',
         'Delete the line: database nodes are found by address.',
       ),
-      about: [settingIn(parsed, 'DNS')],
+      entities: [settingEntity(parsed, 'DNS')],
       fixes: () => [{ title: 'Delete the line', safe: false, edits: [deleteLines(setting.lineSpan)] }],
     }
   },

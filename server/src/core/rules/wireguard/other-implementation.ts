@@ -1,23 +1,23 @@
 /** A file for AmneziaWG, which plain WireGuard refuses. */
 
-import { say, sentences } from '../../format/say.ts'
-import { fileThing } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { fileEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/other-implementation',
   scope: 'file',
   effects: ['informs'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'file for AmneziaWG',
-  why: sentences(
+  rationale: joinSentences(
     'AmneziaWG is a variant of WireGuard that hides its packets. Its tools, awg and awg-quick, read the same files.',
     'Keys such as Jc, S1 and H1 are known to them only: wg stops at the first one.',
   ),
   remedy: 'Start the interface with awg-quick, on both sides of every tunnel. For plain WireGuard delete these lines.',
   sources: ['amneziawg-tools: src/config.c, process_line', 'wireguard-tools: src/config.c, process_line'],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -29,7 +29,7 @@ Jc = 4
 Jmin = 40
 H1 = 5
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -43,13 +43,13 @@ MTU = 1420
     if (!first) return
     const keys = [first, ...rest].map(({ value }) => `\`${value}\``)
     yield {
-      at: { ...first.span, end: first.span.start + first.value.length },
-      message: sentences(
-        say`${keys} [is a key|are keys] of AmneziaWG.`,
+      span: { ...first.span, end: first.span.start + first.value.length },
+      message: joinSentences(
+        msg`${keys} [is a key|are keys] of AmneziaWG.`,
         'Start this interface with awg-quick: wg-quick refuses the file.',
       ),
-      see: rest.slice(0, 20).map(({ span }) => ({ at: span, message: 'likewise' })),
-      about: [fileThing(parsed.file)],
+      related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'likewise' })),
+      entities: [fileEntity(parsed.file)],
     }
   },
 })

@@ -1,20 +1,20 @@
 /** A block that is this host's own: by its key, or by the address in AllowedIPs. */
 
-import { say, sentences } from '../../format/say.ts'
-import { prefixOf, samePrefix, showAddress, widthOf } from '../../ip/ip-network.ts'
-import { publicKeyOfFile } from '../../model/mesh/wireguard-keys.ts'
-import { peerOf, settingIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatIpAddress, getAddressWidth, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
+import { findFilePublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { peerEntity, settingEntity } from '../../model/thing.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/peer-is-self',
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard peer that is the host itself',
-  why: sentences(
+  rationale: joinSentences(
     'A block whose key is the public half of the file’s own PrivateKey is dropped without a word.',
     'An own address in AllowedIPs is dead, too: it is delivered here,',
     'and shows that a block was copied and not finished.',
@@ -25,8 +25,8 @@ export default rule({
     'Measured with wireguard-tools 1.0.20210914: own public key as a peer, own address as AllowedIPs',
   ],
   // An address on two hosts makes the block of the other look like an own one.
-  yieldsTo: [{ rule: 'mesh/duplicate-address', sharing: 'peer' }],
-  bad: `
+  supersededBy: [{ rule: 'mesh/duplicate-address', sharing: 'peer' }],
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -41,7 +41,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- wg0.conf
 [Interface]
@@ -58,7 +58,7 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   ],
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -74,31 +74,34 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
-    const own = publicKeyOfFile(parsed)
-    const addresses = parsed.interface.addresses.map(address => prefixOf(address, widthOf(address.family)))
+    const ownKey = findFilePublicKey(parsed)
+    const addresses = parsed.interface.addresses.map(address => toIpPrefix(address, getAddressWidth(address.family)))
     for (const peer of parsed.peers) {
-      if (own !== undefined && peer.publicKey.kind === 'known' && peer.publicKey.value === own) {
+      if (ownKey !== undefined && peer.publicKey.kind === 'known' && peer.publicKey.value === ownKey) {
         yield {
-          at: peer.header,
+          span: peer.header,
           effect: 'never-works',
-          message: sentences(
+          message: joinSentences(
             'wg ignores this peer: it has the key of this host itself.',
             'Write the public key of the other host, or delete the block.',
           ),
-          about: [settingIn(parsed, 'PublicKey')],
+          entities: [settingEntity(parsed, 'PublicKey')],
           fixes: () => [{ title: 'Delete the block', safe: false, edits: [deleteLines(peer.block)] }],
         }
         continue
       }
       if (addresses.length === 0) continue
       for (const prefix of peer.allowedIps)
-        if (prefix.length === widthOf(prefix.family) && addresses.some(address => samePrefix(address, prefix)))
+        if (
+          prefix.length === getAddressWidth(prefix.family) &&
+          addresses.some(address => isSamePrefix(address, prefix))
+        )
           yield {
-            at: prefix.span,
+            span: prefix.span,
             effect: 'breaks-later',
-            message: say`${showAddress(prefix)} is the Address of this host itself. Write the address of the peer.`,
-            about: [settingIn(parsed, 'AllowedIPs')],
-            concerns: [peerOf(parsed, peer)],
+            message: msg`${formatIpAddress(prefix)} is the Address of this host itself. Write the address of the peer.`,
+            entities: [settingEntity(parsed, 'AllowedIPs')],
+            relatedEntities: [peerEntity(parsed, peer)],
           }
     }
   },

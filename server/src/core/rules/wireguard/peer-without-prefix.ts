@@ -1,23 +1,23 @@
 /** A peer that may send and get nothing. */
 
-import { sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
-import { rule } from '../rule.ts'
+import { joinSentences } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/peer-without-prefix',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard peer without AllowedIPs',
-  why: sentences(
+  rationale: joinSentences(
     'AllowedIPs say which addresses go to a peer and which it may send from.',
     'A peer without any completes its handshake, looks healthy in `wg show`, and passes nothing.',
   ),
   remedy: 'Write the addresses of the peer: its own as /32 (IPv6: /128), and what lies behind it.',
   sources: ['Measured with three nodes: a peer without AllowedIPs'],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -31,7 +31,7 @@ PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -47,7 +47,7 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
-    const later = new Set(parsed.refusals.map(({ span }) => span.start))
+    const errorOffsets = new Set(parsed.errors.map(({ span }) => span.start))
     for (const peer of parsed.peers) {
       if (
         peer.publicKey.kind !== 'known' ||
@@ -57,14 +57,14 @@ PersistentKeepalive = 25
       )
         continue
       // A misspelt AllowedIPs is another rule's matter.
-      if ([...later].some(start => start > peer.header.start && start < peer.block.end + 200)) continue
+      if ([...errorOffsets].some(start => start > peer.header.start && start < peer.block.end + 200)) continue
       yield {
-        at: peer.header,
-        message: sentences(
+        span: peer.header,
+        message: joinSentences(
           'This peer has no AllowedIPs: the tunnel comes up, but no traffic passes.',
           'Write the address of the peer with /32, and the networks behind it.',
         ),
-        about: [settingIn(parsed, 'AllowedIPs')],
+        entities: [settingEntity(parsed, 'AllowedIPs')],
       }
     }
   },

@@ -1,7 +1,7 @@
 /** The words for lines that wg does not know, and the spelling that was probably meant. */
 
-import { editDistance } from '../../strings/nearest-name.ts'
-import type { ParsedWireGuard, WireGuardRefusal, WireGuardRefusalKind } from '../../syntax/wireguard/file.ts'
+import { computeEditDistance } from '../../strings/nearest-name.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/file.ts'
 
 const interfaceKeys = [
   'PrivateKey',
@@ -20,15 +20,15 @@ const interfaceKeys = [
 const peerKeys = ['PublicKey', 'PresharedKey', 'AllowedIPs', 'Endpoint', 'PersistentKeepalive']
 
 /** Where a key belongs, as wg and wg-quick know it. */
-function homeOfKey(key: string): '[Interface]' | '[Peer]' {
+function getKeySection(key: string): '[Interface]' | '[Peer]' {
   return peerKeys.includes(key) ? '[Peer]' : '[Interface]'
 }
 
 /** The known key that a word was meant for; two slips at most. */
-export function nearestKey(word: string): string | undefined {
-  const plain = word.toLowerCase().replace(/[\s_-]/g, '')
+export function suggestWireGuardKey(word: string): string | undefined {
+  const normalized = word.toLowerCase().replace(/[\s_-]/g, '')
   const ranked = [...interfaceKeys, ...peerKeys]
-    .map(key => ({ key, distance: editDistance(plain, key.toLowerCase(), 3) }))
+    .map(key => ({ key, distance: computeEditDistance(normalized, key.toLowerCase(), 3) }))
     .sort((a, b) => a.distance - b.distance)
   const [first, second] = ranked
   return first && first.distance <= Math.min(2, Math.floor(first.key.length / 2)) && first.distance < second!.distance
@@ -36,38 +36,38 @@ export function nearestKey(word: string): string | undefined {
     : undefined
 }
 
-type Words = (word: string, parsed: ParsedWireGuard) => readonly [what: string, toDo: string]
+type LineErrorFormatter = (word: string, parsed: ParsedWireGuard) => readonly [problem: string, advice: string]
 
-const quoted = (word: string, otherwise: string) => (word === '' ? otherwise : `\`${word}\``)
+const quoteOr = (word: string, fallback: string) => (word === '' ? fallback : `\`${word}\``)
 
 /** What is wrong with a line, and what to do. */
-const words: { readonly [K in WireGuardRefusalKind]?: Words } = {
+const formattersByKind: { readonly [K in WireGuardErrorKind]?: LineErrorFormatter } = {
   'unknown-section': word => [
-    `There is no section ${quoted(word, 'of this name')}`,
+    `There is no section ${quoteOr(word, 'of this name')}`,
     'wg knows [Interface] and [Peer].',
   ],
   'no-section': word => [
-    `${quoted(word, 'This line')} stands before any section`,
-    `Move it below ${word === '' ? '[Interface] or [Peer]' : homeOfKey(word)}.`,
+    `${quoteOr(word, 'This line')} stands before any section`,
+    `Move it below ${word === '' ? '[Interface] or [Peer]' : getKeySection(word)}.`,
   ],
   'unknown-key': word => {
-    const nearest = nearestKey(word)
+    const suggestion = suggestWireGuardKey(word)
     return [
-      `There is no key ${quoted(word, 'of this name')}`,
-      nearest ? `Did you mean \`${nearest}\`?` : 'Delete the line, or turn it into a comment with `#`.',
+      `There is no key ${quoteOr(word, 'of this name')}`,
+      suggestion ? `Did you mean \`${suggestion}\`?` : 'Delete the line, or turn it into a comment with `#`.',
     ]
   },
-  'other-section': word => [`\`${word}\` stands in the wrong section`, `Move it to ${homeOfKey(word)}.`],
+  'other-section': word => [`\`${word}\` stands in the wrong section`, `Move it to ${getKeySection(word)}.`],
   'spaced-section': word => [
     `wg-quick does not know [Interface] with blanks inside, nor \`${word}\` below it`,
     'Write `[Interface]`.',
   ],
   'spaced-key': word => [`wg-quick does not know \`${word}\` with blanks inside its name`, `Write \`${word}\`.`],
   'no-equals': word => {
-    const nearest = nearestKey(word)
+    const suggestion = suggestWireGuardKey(word)
     return [
       word === '' ? 'This line has no `=`' : `The line that begins with \`${word}\` has no \`=\``,
-      nearest ? `Write \`${nearest} = …\`.` : 'Write `key = value`, or turn it into a comment with `#`.',
+      suggestion ? `Write \`${suggestion} = …\`.` : 'Write `key = value`, or turn it into a comment with `#`.',
     ]
   },
   'empty-value': word => [`\`${word}\` has no value`, 'Write one, or delete the line.'],
@@ -82,7 +82,7 @@ const words: { readonly [K in WireGuardRefusalKind]?: Words } = {
 }
 
 /** Undefined for kinds that are about a value. */
-export function wordsOfRefusedLine({ kind, word }: WireGuardRefusal, parsed: ParsedWireGuard): string | undefined {
-  const said = words[kind]?.(word, parsed)
-  return said && `${said[0]}: wg stops here and the interface is not configured. ${said[1]}`
+export function describeRejectedLine({ kind, word }: WireGuardError, parsed: ParsedWireGuard): string | undefined {
+  const parts = formattersByKind[kind]?.(word, parsed)
+  return parts && `${parts[0]}: wg stops here and the interface is not configured. ${parts[1]}`
 }

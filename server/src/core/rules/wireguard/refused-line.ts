@@ -1,27 +1,27 @@
 /** Lines that wg does not know: it stops there, and the interface is not configured. */
 
-import { sentences } from '../../format/say.ts'
-import { fileThing, settingIn } from '../../model/thing.ts'
-import { spanOf, textAt } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardRefusal } from '../../syntax/wireguard/file.ts'
-import { isUnfilled } from '../../validation/wireguard/unfilled-values.ts'
-import { deleteLines, replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
-import { nearestKey, wordsOfRefusedLine } from './refused-line-words.ts'
+import { joinSentences } from '../../format/say.ts'
+import { fileEntity, settingEntity } from '../../model/thing.ts'
+import { createSpan, getSpanText } from '../../source/span.ts'
+import type { ParsedWireGuard, WireGuardError } from '../../syntax/wireguard/file.ts'
+import { isUnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
+import { deleteLines, replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import { describeRejectedLine, suggestWireGuardKey } from './refused-line-words.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/refused-line',
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard line that wg refuses',
-  why: sentences(
+  rationale: joinSentences(
     'wg-quick hands every line that it does not know to wg.',
     'wg stops at the first one that it does not know either:',
     'the interface has no keys and no peers, and the node is not in the mesh.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Use the keys of wg(8) and wg-quick(8) in their own sections, and `#` for comments.',
     'Give every key a value, or delete the line.',
   ),
@@ -29,7 +29,7 @@ export default rule({
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914 and 1.0.20260223 on 353 inputs',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -44,7 +44,7 @@ PersistentKeepalive = 25
 AllowedIP = 10.20.1.12/32
 #^^^^^^^^ 💡 error[wireguard/refused-line]: AllowedIPs
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -60,54 +60,62 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
-    for (const refusal of parsed.refusals) {
-      const message = wordsOfRefusedLine(refusal, parsed)
-      if (message === undefined || isUnfilled(refusal)) continue
+    for (const error of parsed.errors) {
+      const message = describeRejectedLine(error, parsed)
+      if (message === undefined || isUnfilledValue(error)) continue
       yield {
-        at: placeOf(refusal),
+        span: getErrorSpan(error),
         message,
-        about: aboutKey.has(refusal.kind) ? [settingIn(parsed, refusal.word)] : [fileThing(parsed.file)],
-        fixes: () => fixesOf(refusal, parsed),
+        entities: keyErrorKinds.has(error.kind) ? [settingEntity(parsed, error.word)] : [fileEntity(parsed.file)],
+        fixes: () => buildFixes(error, parsed),
       }
     }
   },
 })
 
 /** Kinds whose word is a key as it is written; of others it may be any text. */
-const aboutKey: ReadonlySet<string> = new Set(['unknown-key', 'other-section', 'spaced-key', 'empty-value'])
+const keyErrorKinds: ReadonlySet<string> = new Set(['unknown-key', 'other-section', 'spaced-key', 'empty-value'])
 
 /** The key alone, where it is the key that is wrong. */
-function placeOf({ kind, span }: WireGuardRefusal) {
+function getErrorSpan({ kind, span }: WireGuardError) {
   if (kind !== 'unknown-key' && kind !== 'other-section' && kind !== 'spaced-key') return span
   const { file, start, end } = span
   const equals = file.text.indexOf('=', start)
   return equals < 0 || equals > end
     ? span
-    : spanOf(file, start, start + file.text.slice(start, equals).trimEnd().length)
+    : createSpan(file, start, start + file.text.slice(start, equals).trimEnd().length)
 }
 
-const write = (title: string, newText: string, safe: boolean, at: WireGuardRefusal['span']): readonly Fix[] => [
-  { title, safe, edits: [replace(at, newText)] },
-]
+const buildReplaceFix = (
+  title: string,
+  newText: string,
+  safe: boolean,
+  span: WireGuardError['span'],
+): readonly Fix[] => [{ title, safe, edits: [replaceSpan(span, newText)] }]
 
-function fixesOf(refusal: WireGuardRefusal, parsed: ParsedWireGuard): readonly Fix[] {
-  const { kind, span } = refusal
+function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fix[] {
+  const { kind, span } = error
   switch (kind) {
     case 'unknown-key':
     case 'spaced-key':
-      return spelledRight(refusal, parsed)
+      return buildSpellingFix(error, parsed)
     case 'spaced-section': {
-      const header = parsed.headers.findLast(each => each.span.start < span.start)
-      return header ? write('Write [Interface]', '[Interface]', true, header.span) : []
+      const header = parsed.headers.findLast(candidate => candidate.span.start < span.start)
+      return header ? buildReplaceFix('Write [Interface]', '[Interface]', true, header.span) : []
     }
     case 'unknown-section':
-      return sectionMeant(refusal)
+      return buildSectionFix(error)
     case 'wrong-comment':
-      return write('Start the comment with #', textAt(span).replace(/^(?:;+|\/\/|--|!|')/, '#'), true, span)
+      return buildReplaceFix(
+        'Start the comment with #',
+        getSpanText(span).replace(/^(?:;+|\/\/|--|!|')/, '#'),
+        true,
+        span,
+      )
     case 'invisible-character':
-      return write('Delete invisible characters', withoutInvisible(textAt(span)), true, span)
+      return buildReplaceFix('Delete invisible characters', stripInvisible(getSpanText(span)), true, span)
     case 'no-equals':
-      return colonForEquals(refusal)
+      return buildColonFix(error)
     case 'empty-value':
       return [{ title: 'Delete the line', safe: false, edits: [deleteLines(span)] }]
     default:
@@ -115,27 +123,29 @@ function fixesOf(refusal: WireGuardRefusal, parsed: ParsedWireGuard): readonly F
   }
 }
 
-function spelledRight(refusal: WireGuardRefusal, parsed: ParsedWireGuard): readonly Fix[] {
-  const { kind, word, span } = refusal
-  const nearest = nearestKey(word)
-  if (!nearest) return []
-  const isSet = parsed.settings.some(setting => setting.key === nearest && setting.lineSpan.start !== span.start)
-  return write(`Write ${nearest}`, nearest, kind === 'spaced-key' || !isSet, placeOf(refusal))
+function buildSpellingFix(error: WireGuardError, parsed: ParsedWireGuard): readonly Fix[] {
+  const { kind, word, span } = error
+  const suggestion = suggestWireGuardKey(word)
+  if (!suggestion) return []
+  const isSet = parsed.settings.some(setting => setting.key === suggestion && setting.lineSpan.start !== span.start)
+  return buildReplaceFix(`Write ${suggestion}`, suggestion, kind === 'spaced-key' || !isSet, getErrorSpan(error))
 }
 
-function sectionMeant({ span }: WireGuardRefusal): readonly Fix[] {
-  if (/^\[\s*peers?\b/i.test(textAt(span))) return write('Write [Peer]', '[Peer]', false, span)
-  return /^\[\s*interface?s?\b/i.test(textAt(span)) ? write('Write [Interface]', '[Interface]', false, span) : []
+function buildSectionFix({ span }: WireGuardError): readonly Fix[] {
+  if (/^\[\s*peers?\b/i.test(getSpanText(span))) return buildReplaceFix('Write [Peer]', '[Peer]', false, span)
+  return /^\[\s*interface?s?\b/i.test(getSpanText(span))
+    ? buildReplaceFix('Write [Interface]', '[Interface]', false, span)
+    : []
 }
 
-function withoutInvisible(text: string): string {
+function stripInvisible(text: string): string {
   return text
     .replace(/[\u200b-\u200f\u2028-\u202e\u2060\ufeff]/g, '')
     .replace(/[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g, ' ')
 }
 
-function colonForEquals({ word, span }: WireGuardRefusal): readonly Fix[] {
-  const text = textAt(span)
-  if (!nearestKey(word) || !/^\S+\s*:\s*\S/.test(text)) return []
-  return write('Write = for :', text.replace(/^(\S+?)\s*:\s*/, '$1 = '), true, span)
+function buildColonFix({ word, span }: WireGuardError): readonly Fix[] {
+  const text = getSpanText(span)
+  if (!suggestWireGuardKey(word) || !/^\S+\s*:\s*\S/.test(text)) return []
+  return buildReplaceFix('Write = for :', text.replace(/^(\S+?)\s*:\s*/, '$1 = '), true, span)
 }

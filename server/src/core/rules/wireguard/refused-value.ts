@@ -1,17 +1,17 @@
 /** Values that wg, wg-quick or ip(8) refuse. */
 
-import { say, sentences } from '../../format/say.ts'
-import { fileThing, settingIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { fileEntity, settingEntity } from '../../model/thing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { baseName, folderOf } from '../../source/source-file.ts'
-import { spanOf } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardRefusal, WireGuardRefusalKind } from '../../syntax/wireguard/file.ts'
-import { type RefusedAtUp, refusedAtUp } from '../../validation/wireguard/refused-at-up.ts'
-import { isLeftOpen, isUnfilled } from '../../validation/wireguard/unfilled-values.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/file.ts'
+import { findWgQuickUpErrors, type WgQuickUpError } from '../../validation/wireguard/refused-at-up.ts'
+import { isUnfilledAddress, isUnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 
-const accepted: Partial<Record<WireGuardRefusalKind, string>> = {
+const formatHints: Partial<Record<WireGuardErrorKind, string>> = {
   'key-format': 'A key is 43 characters of base64 and `=`, as `wg genkey` or `wg pubkey` prints it.',
   'listen-port': 'A port is a decimal number from 0 to 65535.',
   fwmark: 'A mark is `off`, a decimal number or `0x…` up to 0xffffffff.',
@@ -25,14 +25,14 @@ const accepted: Partial<Record<WireGuardRefusalKind, string>> = {
   'save-config': 'SaveConfig is `true` or `false`.',
 }
 
-export default rule({
+export default defineRule({
   id: 'wireguard/refused-value',
   scope: 'file',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard value that is refused',
-  why: sentences(
+  rationale: joinSentences(
     'wg checks its own values when the file is loaded and gives up on the whole interface.',
     'Address, MTU and Table are checked by ip(8) when the interface comes up, and wg-quick then removes it again.',
   ),
@@ -42,7 +42,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured with wireguard-tools 1.0.20210914 on 353 inputs',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -57,7 +57,7 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25s
 #                     ^^^ 💡 error[wireguard/refused-value]: seconds
 `,
-  alsoBad: [
+  moreInvalid: [
     `
 #- wg0.conf
 [Interface]
@@ -68,7 +68,7 @@ MTU = big
 #     ^^^ error[wireguard/refused-value]: ip(8)
 `,
   ],
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -84,47 +84,50 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
-    for (const refusal of parsed.refusals) {
-      const what = accepted[refusal.kind]
-      if (!what || isUnfilled(refusal)) continue
+    for (const error of parsed.errors) {
+      const hint = formatHints[error.kind]
+      if (!hint || isUnfilledValue(error)) continue
       yield {
-        at: refusal.span.end > refusal.span.start ? refusal.span : lineOf(refusal),
-        message: sentences(`${refusal.by} refuses ${shown(refusal)}, and the interface is not configured.`, what),
-        about: [settingIn(parsed, refusal.word)],
-        fixes: () => fixesOf(refusal),
+        span: error.span.end > error.span.start ? error.span : extendToLineStart(error),
+        message: joinSentences(
+          `${error.tool} refuses ${describeValue(error)}, and the interface is not configured.`,
+          hint,
+        ),
+        entities: [settingEntity(parsed, error.word)],
+        fixes: () => buildFixes(error),
       }
     }
-    yield* refusedByIp(parsed)
-    yield* refusedName(parsed)
+    yield* checkIpValues(parsed)
+    yield* checkFileName(parsed)
   },
 })
 
-function lineOf({ span }: WireGuardRefusal) {
+function extendToLineStart({ span }: WireGuardError) {
   const start = span.file.text.lastIndexOf('\n', span.start - 1) + 1
-  return spanOf(span.file, start, Math.max(span.end, span.start))
+  return createSpan(span.file, start, Math.max(span.end, span.start))
 }
 
-function shown({ word, value }: WireGuardRefusal): string {
+function describeValue({ word, value }: WireGuardError): string {
   if (value === undefined) return `the value of ${word}`
   return `\`${word} = ${value.length > 60 ? `${value.slice(0, 60)}…` : value}\``
 }
 
-function fixesOf({ kind, value = '', span }: WireGuardRefusal): readonly Fix[] {
-  const write = (text: string | undefined, safe = true): readonly Fix[] =>
-    text === undefined ? [] : [{ title: `Write ${text}`, safe, edits: [replace(span, text)] }]
+function buildFixes({ kind, value = '', span }: WireGuardError): readonly Fix[] {
+  const replaceWith = (text: string | undefined, safe = true): readonly Fix[] =>
+    text === undefined ? [] : [{ title: `Write ${text}`, safe, edits: [replaceSpan(span, text)] }]
   switch (kind) {
     case 'keepalive':
-      return write(/^(\d+)(?:s|sec|secs|seconds?)$/i.exec(value)?.[1])
+      return replaceWith(/^(\d+)(?:s|sec|secs|seconds?)$/i.exec(value)?.[1])
     case 'fwmark':
-      return write(/^0X[0-9a-fA-F]{1,8}$/.test(value) ? value.replace('X', 'x') : undefined)
+      return replaceWith(/^0X[0-9a-fA-F]{1,8}$/.test(value) ? value.replace('X', 'x') : undefined)
     case 'save-config':
-      if (/^(?:yes|on|1)$/i.test(value)) return write('true', false)
-      return /^(?:no|off|0)$/i.test(value) ? write('false', false) : []
+      if (/^(?:yes|on|1)$/i.test(value)) return replaceWith('true', false)
+      return /^(?:no|off|0)$/i.test(value) ? replaceWith('false', false) : []
     case 'endpoint-host':
     case 'endpoint-port':
     case 'endpoint-without-port': {
-      const plain = /^(?:udp:\/\/)?["']?([A-Za-z0-9.-]+:\d+)["']?(?:\/(?:udp)?)?$/.exec(value)?.[1]
-      return write(plain === value ? undefined : plain)
+      const endpoint = /^(?:udp:\/\/)?["']?([A-Za-z0-9.-]+:\d+)["']?(?:\/(?:udp)?)?$/.exec(value)?.[1]
+      return replaceWith(endpoint === value ? undefined : endpoint)
     }
     default:
       return []
@@ -132,57 +135,59 @@ function fixesOf({ kind, value = '', span }: WireGuardRefusal): readonly Fix[] {
 }
 
 /** What wg-quick hands to ip(8) when the interface comes up. */
-function* refusedByIp(parsed: ParsedWireGuard): Generator<Report> {
-  for (const refused of refusedAtUp(parsed)) {
-    const { kind, value, span: at, meant } = refused
-    if (kind === 'address' && isLeftOpen(value)) continue
-    const table = meant ?? 'off'
+function* checkIpValues(parsed: ParsedWireGuard): Generator<Violation> {
+  for (const error of findWgQuickUpErrors(parsed)) {
+    const { kind, value, span, suggestion } = error
+    if (kind === 'address' && isUnfilledAddress(value)) continue
+    const table = suggestion ?? 'off'
     yield {
-      at,
+      span,
       effect: 'never-works',
-      message: sayRefusedAtUp(refused),
-      about: [settingIn(parsed, keyOf[kind])],
+      message: describeUpError(error),
+      entities: [settingEntity(parsed, keysByKind[kind])],
       fixes: () =>
-        kind === 'table' ? [{ title: `Write ${table}`, safe: meant !== undefined, edits: [replace(at, table)] }] : [],
+        kind === 'table'
+          ? [{ title: `Write ${table}`, safe: suggestion !== undefined, edits: [replaceSpan(span, table)] }]
+          : [],
     }
   }
 }
 
-const keyOf = { mtu: 'MTU', table: 'Table', address: 'Address', 'repeated-address': 'Address' } as const
+const keysByKind = { mtu: 'MTU', table: 'Table', address: 'Address', 'repeated-address': 'Address' } as const
 
-function sayRefusedAtUp({ kind, value, meant }: RefusedAtUp): string {
+function describeUpError({ kind, value, suggestion }: WgQuickUpError): string {
   switch (kind) {
     case 'address':
-      return say`\`${value}\` is no address: wg-quick removes the interface again. Write address/bits.`
+      return msg`\`${value}\` is no address: wg-quick removes the interface again. Write address/bits.`
     case 'repeated-address':
-      return say`${value} stands twice: ip(8) refuses the second, and wg-quick removes the interface. Delete one.`
+      return msg`${value} stands twice: ip(8) refuses the second, and wg-quick removes the interface. Delete one.`
     case 'mtu':
-      return say`ip(8) refuses \`MTU = ${value}\` when the interface comes up. Write a whole number from 68 to 65535.`
+      return msg`ip(8) refuses \`MTU = ${value}\` when the interface comes up. Write a whole number from 68 to 65535.`
     case 'table':
-      return sentences(
-        say`There is no routing table \`${value}\`: the first route fails and wg-quick removes the interface.`,
-        meant ? say`Write \`${meant}\`.` : 'Write `off`, `auto`, a number or the name of a table.',
+      return joinSentences(
+        msg`There is no routing table \`${value}\`: the first route fails and wg-quick removes the interface.`,
+        suggestion ? msg`Write \`${suggestion}\`.` : 'Write `off`, `auto`, a number or the name of a table.',
       )
   }
 }
 
 /** Only where wg-quick would load it from. */
-function* refusedName(parsed: ParsedWireGuard): Generator<Report> {
+function* checkFileName(parsed: ParsedWireGuard): Generator<Violation> {
   const { path } = parsed.file
   if (
     parsed.template ||
-    !/(?:^|\/)etc\/wireguard$/.test(folderOf(path)) ||
+    !/(?:^|\/)etc\/wireguard$/.test(dirName(path)) ||
     /^[a-zA-Z0-9_=+.-]{1,15}\.conf$/.test(baseName(path))
   )
     return
   if (knownValue(parsed.interface.privateKey) === undefined && parsed.interface.headers.length === 0) return
   const header = parsed.headers[0]
   yield {
-    at: header?.span ?? spanOf(parsed.file, 0, 0),
-    message: sentences(
-      say`wg-quick refuses the file name \`${baseName(path)}\`, which is the name of the interface.`,
+    span: header?.span ?? createSpan(parsed.file, 0, 0),
+    message: joinSentences(
+      msg`wg-quick refuses the file name \`${baseName(path)}\`, which is the name of the interface.`,
       'Use at most 15 of the characters A-Z a-z 0-9 _ = + . - before `.conf`.',
     ),
-    about: [fileThing(parsed.file)],
+    entities: [fileEntity(parsed.file)],
   }
 }

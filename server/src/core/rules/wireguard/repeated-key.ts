@@ -1,12 +1,12 @@
 /** A key that is set twice in a section, where only the last one counts; and a second [Interface]. */
 
-import { say, sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { deleteLines, lineNumber } from '../line-edits.ts'
-import { type Report, rule } from '../rule.ts'
+import { deleteLines, getLineNumber } from '../line-edits.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
-const single = new Set([
+const singleValueKeys = new Set([
   'PrivateKey',
   'ListenPort',
   'FwMark',
@@ -19,14 +19,14 @@ const single = new Set([
   'PersistentKeepalive',
 ])
 
-export default rule({
+export default defineRule({
   id: 'wireguard/repeated-key',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard key that is set twice',
-  why: sentences(
+  rationale: joinSentences(
     'Of a key that takes one value the last line counts, without a word;',
     'several [Interface] sections are read as one. Whoever edits the first line changes nothing.',
   ),
@@ -35,7 +35,7 @@ export default rule({
     'wireguard-tools: src/config.c, process_line',
     'Measured with wireguard-tools 1.0.20210914: ListenPort, PrivateKey, PublicKey, Endpoint, keepalive and MTU twice',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -45,7 +45,7 @@ ListenPort = 51820
 MTU = 1420
 ListenPort = 51821
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -55,38 +55,38 @@ MTU = 1420
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
-    yield* repeated(parsed, parsed.interface.settings)
-    for (const peer of parsed.peers) yield* repeated(parsed, peer.settings)
+    yield* checkDuplicateKeys(parsed, parsed.interface.settings)
+    for (const peer of parsed.peers) yield* checkDuplicateKeys(parsed, peer.settings)
     const [first, second] = parsed.interface.headers
     if (first && second)
       yield {
-        at: second,
-        message: sentences(
-          say`This is a second [Interface]; the first is on line ${String(lineNumber(first))}.`,
+        span: second,
+        message: joinSentences(
+          msg`This is a second [Interface]; the first is on line ${String(getLineNumber(first))}.`,
           'wg reads both as one, and of equal keys the last one counts. Join them.',
         ),
-        see: [{ at: first, message: 'the first [Interface]' }],
+        related: [{ span: first, message: 'the first [Interface]' }],
       }
   },
 })
 
-function* repeated(parsed: ParsedWireGuard, settings: readonly WireGuardSetting[]): Generator<Report> {
+function* checkDuplicateKeys(parsed: ParsedWireGuard, settings: readonly WireGuardSetting[]): Generator<Violation> {
   if (settings.length < 2) return
-  const last = new Map<string, WireGuardSetting>()
+  const lastByKey = new Map<string, WireGuardSetting>()
   for (const setting of settings) {
-    if (!single.has(setting.key)) continue
-    const earlier = last.get(setting.key)
-    last.set(setting.key, setting)
+    if (!singleValueKeys.has(setting.key)) continue
+    const earlier = lastByKey.get(setting.key)
+    lastByKey.set(setting.key, setting)
     if (!earlier) continue
     const later = setting
     yield {
-      at: earlier.lineSpan,
-      message: sentences(
-        say`\`${setting.key}\` is set again on line ${String(lineNumber(later.lineSpan))}, and the last one counts.`,
+      span: earlier.lineSpan,
+      message: joinSentences(
+        msg`\`${setting.key}\` is set again on line ${String(getLineNumber(later.lineSpan))}, and the last one counts.`,
         'Delete one of the two.',
       ),
-      see: [{ at: later.keySpan, message: 'this one counts' }],
-      about: [settingIn(parsed, setting.key)],
+      related: [{ span: later.keySpan, message: 'this one counts' }],
+      entities: [settingEntity(parsed, setting.key)],
       fixes: () => [{ title: 'Delete the line without effect', safe: false, edits: [deleteLines(earlier.lineSpan)] }],
     }
   }

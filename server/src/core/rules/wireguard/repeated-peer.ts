@@ -1,27 +1,27 @@
 /** Two blocks for one public key: wg makes them one peer. */
 
-import { say, sentences } from '../../format/say.ts'
-import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { peerOf } from '../../model/thing.ts'
-import { textAt } from '../../source/span.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { peerEntity } from '../../model/thing.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { WireGuardPeer } from '../../syntax/wireguard/file.ts'
-import { deleteLines, insertBelow, lineNumber } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { deleteLines, getLineNumber, insertBelow } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/repeated-peer',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard peer with two blocks',
-  why: sentences(
+  rationale: joinSentences(
     'Two blocks with one PublicKey are one peer, and the later block replaces its AllowedIPs and Endpoint:',
     'the prefixes of the first are carried by nobody. A later block without AllowedIPs takes them all away.',
   ),
   remedy: 'Join the blocks.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -42,7 +42,7 @@ AllowedIPs = 10.20.2.0/24
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -58,34 +58,34 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
-    const first = new Map<string, WireGuardPeer>()
+    const peersByKey = new Map<string, WireGuardPeer>()
     for (const peer of parsed.peers) {
       if (peer.publicKey.kind !== 'known') continue
       const key = peer.publicKey.value
-      const earlier = first.get(key)
-      first.set(key, peer)
+      const earlier = peersByKey.get(key)
+      peersByKey.set(key, peer)
       if (!earlier) continue
       yield {
-        at: peer.header,
-        message: sentences(
-          say`The block on line ${String(lineNumber(earlier.header))} has the same key, ${showPublicKey(key)}.`,
+        span: peer.header,
+        message: joinSentences(
+          msg`The block on line ${String(getLineNumber(earlier.header))} has the same key, ${formatPublicKey(key)}.`,
           'This one replaces its AllowedIPs and Endpoint. Join the two.',
         ),
-        see: [{ at: earlier.header, message: 'the first block of this key' }],
-        about: [peerOf(parsed, peer)],
-        fixes: () => joined(earlier, peer),
+        related: [{ span: earlier.header, message: 'the first block of this key' }],
+        entities: [peerEntity(parsed, peer)],
+        fixes: () => buildMergeFix(earlier, peer),
       }
     }
   },
 })
 
 /** The later block keeps what it says; the prefixes of the first are added to it. */
-function joined(earlier: WireGuardPeer, later: WireGuardPeer) {
+function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer) {
   const missing = earlier.allowedIps.filter(
-    prefix => !later.allowedIps.some(other => textAt(other.span) === textAt(prefix.span)),
+    prefix => !later.allowedIps.some(other => getSpanText(other.span) === getSpanText(prefix.span)),
   )
-  const below = later.settings.at(-1)?.lineSpan ?? later.header
+  const anchor = later.settings.at(-1)?.lineSpan ?? later.header
   const added =
-    missing.length > 0 ? [insertBelow(below, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)] : []
+    missing.length > 0 ? [insertBelow(anchor, `AllowedIPs = ${missing.map(prefix => prefix.text).join(', ')}`)] : []
   return [{ title: 'Join the blocks', safe: false, edits: [deleteLines(earlier.block), ...added] }]
 }

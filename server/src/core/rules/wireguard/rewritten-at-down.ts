@@ -1,18 +1,18 @@
 /** SaveConfig: the file is not the operator's any more. */
 
-import { sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
+import { joinSentences } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
 import { deleteLines } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/rewritten-at-down',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard file that wg-quick rewrites',
-  why: sentences(
+  rationale: joinSentences(
     'With SaveConfig = true wg-quick writes the state of the interface over the file whenever it goes down:',
     'comments and names of peers are lost, endpoints that were learned on the way become configuration,',
     'and a change that was made meanwhile is undone.',
@@ -22,7 +22,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, save_config',
     'Measured with wireguard-tools 1.0.20210914: SaveConfig = true',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -32,7 +32,7 @@ MTU = 1420
 SaveConfig = true
 #^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: rewrites
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -50,12 +50,12 @@ SaveConfig = false
       return
     const lines = parsed.interface.settings.filter(({ key }) => key === 'SaveConfig').map(({ lineSpan }) => lineSpan)
     yield {
-      at: lines.at(-1)!,
-      message: sentences(
+      span: lines.at(-1)!,
+      message: joinSentences(
         'wg-quick rewrites this file when the interface goes down:',
         'comments and edits made meanwhile are lost. Delete the line.',
       ),
-      about: [settingIn(parsed, 'SaveConfig')],
+      entities: [settingEntity(parsed, 'SaveConfig')],
       // Every line of it: else the one before would count.
       fixes: () => [{ title: 'Delete the line', safe: true, edits: lines.map(deleteLines) }],
     }

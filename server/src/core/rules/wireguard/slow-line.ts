@@ -1,26 +1,26 @@
 /** Lines that wg-quick chews on for seconds. */
 
-import { say, sentences } from '../../format/say.ts'
-import { hasTools } from '../../model/mesh/wireguard-keys.ts'
-import { replace } from '../line-edits.ts'
-import { rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { hasToolsVersion } from '../../model/mesh/wireguard-keys.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule } from '../rule.ts'
 
 /**
  * Measured: 14,600 characters take 6.9 s with the tools of 2021, and twice that since 1.0.20260223; the time grows with
  * the square.
  */
-const secondsPerSquare = 6.9 / 14_600 ** 2
+const secondsPerSquaredLength = 6.9 / 14_600 ** 2
 
 const manyPrefixes = Array.from({ length: 320 }, (_, i) => `10.${20 + (i >> 6)}.${(i & 63) * 2}.0/24`).join(', ')
 
-export default rule({
+export default defineRule({
   id: 'wireguard/slow-line',
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard line of thousands of characters',
-  why: sentences(
+  rationale: joinSentences(
     'wg-quick trims lines with shell patterns, and the time for that grows with the square of their length:',
     'one line with a thousand prefixes costs seven seconds at every start, twice that with the tools of 2026.',
   ),
@@ -29,7 +29,7 @@ export default rule({
     'wireguard-tools: src/wg-quick/linux.bash, parse_options',
     'Measured: 100, 500 and 1000 prefixes on one line take 0.07, 1.7 and 6.9 s',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -44,7 +44,7 @@ AllowedIPs = ${manyPrefixes}
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -54,15 +54,15 @@ MTU = 1420
 `,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
-    const newer = hasTools(wireguardTools, '1.0.20260223')
+    const hasNewerTools = hasToolsVersion(wireguardTools, '1.0.20260223')
     for (const { span, key } of parsed.longLines) {
-      if (key !== 'AllowedIPs' && !newer) continue
+      if (key !== 'AllowedIPs' && !hasNewerTools) continue
       const length = span.end - span.start
-      const seconds = length ** 2 * secondsPerSquare * (newer ? 2 : 1)
+      const seconds = length ** 2 * secondsPerSquaredLength * (hasNewerTools ? 2 : 1)
       yield {
-        at: span,
-        message: sentences(
-          say`wg-quick needs about ${seconds.toFixed(1)} s to read this line of ${length} characters.`,
+        span,
+        message: joinSentences(
+          msg`wg-quick needs about ${seconds.toFixed(1)} s to read this line of ${length} characters.`,
           key === 'AllowedIPs' ? 'Split it into several AllowedIPs lines.' : 'Split it.',
         ),
         fixes: () => {
@@ -80,7 +80,7 @@ MTU = 1420
                 .map(({ text }) => text)
                 .join(', ')}`,
             )
-          return [{ title: 'Split AllowedIPs over lines', safe: true, edits: [replace(span, lines.join('\n'))] }]
+          return [{ title: 'Split AllowedIPs over lines', safe: true, edits: [replaceSpan(span, lines.join('\n'))] }]
         },
       }
     }

@@ -1,26 +1,33 @@
 /** One prefix on several peers: the last one takes it. */
 
-import { say, sentences } from '../../format/say.ts'
-import { hasHostBits, prefixKey, prefixOf, showAddress, showPrefix, widthOf } from '../../ip/ip-network.ts'
-import { showPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { peerOf, prefixIn } from '../../model/thing.ts'
-import type { ParsedWireGuard, WireGuardPeer, WrittenPrefix } from '../../syntax/wireguard/file.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, type Report, rule } from '../rule.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import {
+  formatIpAddress,
+  formatIpPrefix,
+  getAddressWidth,
+  getPrefixKey,
+  hasHostBits,
+  toIpPrefix,
+} from '../../ip/ip-network.ts'
+import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { peerEntity, prefixEntity } from '../../model/thing.ts'
+import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/file.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/stolen-prefix',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard prefix on several peers',
-  why: sentences(
+  rationale: joinSentences(
     'wg gives a prefix to one peer: the last of the file that lists it.',
     'Nothing is sent to the others for it, and what they send from it is dropped.',
     'Prefixes are compared after the host bits are cut off: 10.0.0.2/24 and 10.0.0.3/24 are the same.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Give each peer prefixes of its own: for a single host its address with /32 (IPv6: /128).',
     'Two gateways cannot stand in for each other this way; use a routing protocol over two interfaces.',
   ),
@@ -28,7 +35,7 @@ export default rule({
     'Linux: drivers/net/wireguard/allowedips.c',
     'Measured with three nodes: the same prefix on two peers, two gateways with one summary',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -49,7 +56,7 @@ AllowedIPs = 10.20.0.0/16
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -71,68 +78,72 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
-    for (const holders of holdersOfPrefixes(parsed)) if (holders.length > 1) yield stolen(parsed, holders)
+    for (const claims of groupClaimsByPrefix(parsed)) if (claims.length > 1) yield reportConflict(parsed, claims)
   },
 })
 
-interface Holder {
+interface PrefixClaim {
   readonly peer: WireGuardPeer
-  readonly prefix: WrittenPrefix
+  readonly prefix: WireGuardPrefix
 }
 
 /** By masked prefix the peers that list it, in file order, each once. Unfinished keys may turn out to be one. */
-function holdersOfPrefixes({ peers }: ParsedWireGuard): Iterable<readonly Holder[]> {
-  const holders = new Map<string | number, Map<string, Holder>>()
+function groupClaimsByPrefix({ peers }: ParsedWireGuard): Iterable<readonly PrefixClaim[]> {
+  const claimsByPrefix = new Map<string | number, Map<string, PrefixClaim>>()
   for (const peer of peers) {
     if (peer.publicKey.kind !== 'known') continue
     for (const prefix of peer.allowedIps) {
-      const key = prefixKey(prefixOf(prefix, prefix.length))
-      const there = holders.get(key) ?? new Map<string, Holder>()
-      holders.set(key, there)
-      if (!there.has(peer.publicKey.value)) there.set(peer.publicKey.value, { peer, prefix })
+      const key = getPrefixKey(toIpPrefix(prefix, prefix.length))
+      const claimsByKey = claimsByPrefix.get(key) ?? new Map<string, PrefixClaim>()
+      claimsByPrefix.set(key, claimsByKey)
+      if (!claimsByKey.has(peer.publicKey.value)) claimsByKey.set(peer.publicKey.value, { peer, prefix })
     }
   }
-  return [...holders.values()].map(there => [...there.values()])
+  return [...claimsByPrefix.values()].map(claimsByKey => [...claimsByKey.values()])
 }
 
-function stolen(parsed: ParsedWireGuard, holders: readonly Holder[]): Report {
-  const [first, winner] = [holders[0]!, holders.at(-1)!]
-  const prefix = showPrefix(prefixOf(first.prefix, first.prefix.length))
-  const hosts = holders.filter(holder => hasHostBits(holder.prefix))
-  const at = (hosts[0] ?? first).prefix.span
-  const names = (some: readonly Holder[]) => some.map(holder => nameOf(holder.peer))
-  const losers = holders.slice(0, -1)
+function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[]): Violation {
+  const [first, winner] = [claims[0]!, claims.at(-1)!]
+  const prefix = formatIpPrefix(toIpPrefix(first.prefix, first.prefix.length))
+  const hostClaims = claims.filter(claim => hasHostBits(claim.prefix))
+  const span = (hostClaims[0] ?? first).prefix.span
+  const listNames = (subset: readonly PrefixClaim[]) => subset.map(claim => formatPeerName(claim.peer))
+  const losers = claims.slice(0, -1)
   return {
-    at,
-    message: sentences(
-      hosts.length > 0
-        ? say`${hosts.map(host => `\`${host.prefix.text}\``)} [means|mean] the whole network ${prefix} to wg.`
-        : say`${prefix} is listed for ${names(holders)}.`,
-      say`It goes to the last peer alone, ${nameOf(winner.peer)}: ${names(losers)} [gets|get] no traffic for it.`,
-      hosts.length > 0 ? say`For one host write /${widthOf(first.prefix.family)}.` : 'Give each peer its own prefixes.',
+    span,
+    message: joinSentences(
+      hostClaims.length > 0
+        ? msg`${hostClaims.map(claim => `\`${claim.prefix.text}\``)} [means|mean] the whole network ${prefix} to wg.`
+        : msg`${prefix} is listed for ${listNames(claims)}.`,
+      msg`It goes to the last peer alone, ${formatPeerName(winner.peer)}: ${listNames(losers)} [gets|get] no traffic for it.`,
+      hostClaims.length > 0
+        ? msg`For one host write /${getAddressWidth(first.prefix.family)}.`
+        : 'Give each peer its own prefixes.',
     ),
-    see: holders
-      .filter(holder => holder.prefix.span !== at)
+    related: claims
+      .filter(claim => claim.prefix.span !== span)
       .slice(0, 20)
-      .map(holder => ({
-        at: holder.prefix.span,
-        message: holder === winner ? 'this peer takes the prefix' : 'the same prefix',
+      .map(claim => ({
+        span: claim.prefix.span,
+        message: claim === winner ? 'this peer takes the prefix' : 'the same prefix',
       })),
-    about: [prefixIn(parsed, prefix)],
-    ...(hosts.length > 0 ? { cause: 'host bits' } : {}),
-    concerns: holders.map(({ peer }) => peerOf(parsed, peer)),
-    fixes: () => (hosts.length >= losers.length ? [oneAddressEach(hosts)] : []),
+    entities: [prefixEntity(parsed, prefix)],
+    ...(hostClaims.length > 0 ? { cause: 'host bits' } : {}),
+    relatedEntities: claims.map(({ peer }) => peerEntity(parsed, peer)),
+    fixes: () => (hostClaims.length >= losers.length ? [buildSingleAddressFix(hostClaims)] : []),
   }
 }
 
-function nameOf({ name, publicKey }: WireGuardPeer): string {
-  return name ?? (publicKey.kind === 'known' ? showPublicKey(publicKey.value) : 'the peer')
+function formatPeerName({ name, publicKey }: WireGuardPeer): string {
+  return name ?? (publicKey.kind === 'known' ? formatPublicKey(publicKey.value) : 'the peer')
 }
 
-function oneAddressEach(hosts: readonly Holder[]): Fix {
+function buildSingleAddressFix(hostClaims: readonly PrefixClaim[]): Fix {
   return {
-    title: hosts.length === 1 ? 'Write the one address' : 'Write one address for each peer',
+    title: hostClaims.length === 1 ? 'Write the one address' : 'Write one address for each peer',
     safe: false,
-    edits: hosts.map(({ prefix }) => replace(prefix.span, `${showAddress(prefix)}/${widthOf(prefix.family)}`)),
+    edits: hostClaims.map(({ prefix }) =>
+      replaceSpan(prefix.span, `${formatIpAddress(prefix)}/${getAddressWidth(prefix.family)}`),
+    ),
   }
 }

@@ -1,18 +1,18 @@
 /** Ports that do not fit 16 bits: what is over is cut off without a word. */
 
-import { say, sentences } from '../../format/say.ts'
-import { settingIn } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { settingEntity } from '../../model/thing.ts'
 import type { WireGuardSetting } from '../../syntax/wireguard/file.ts'
-import { rule } from '../rule.ts'
+import { defineRule } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/truncated-port',
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard port that is cut to 16 bits',
-  why: sentences(
+  rationale: joinSentences(
     'wg reads a port through the resolver, which cuts the number to 16 bits:',
     '70000 becomes 4464 and 65536 becomes 0,',
     'which for ListenPort means a random port and for an Endpoint none at all.',
@@ -22,7 +22,7 @@ export default rule({
     'wireguard-tools: src/config.c, parse_port and parse_endpoint',
     'Measured with wireguard-tools 1.0.20210914: 65536, 70000 and 4294967297',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -31,7 +31,7 @@ ListenPort = 70000
 #            ^^^^^ error[wireguard/truncated-port]: 4464
 MTU = 1420
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -47,37 +47,38 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
-    const listens = (setting: WireGuardSetting) => setting.key === 'ListenPort' && isCut(setting.value)
+    const isTruncatedListenPort = (setting: WireGuardSetting) =>
+      setting.key === 'ListenPort' && isOutOfPortRange(setting.value)
     for (const setting of parsed.interface.settings)
-      if (listens(setting) && !setting.placeholder && parsed.interface.listenPort.kind === 'known')
+      if (isTruncatedListenPort(setting) && !setting.placeholder && parsed.interface.listenPort.kind === 'known')
         yield {
-          at: setting.valueSpan,
-          message: sentences(
-            say`wg turns ListenPort ${setting.value} into ${cut(setting.value) || 'a random port'}.`,
+          span: setting.valueSpan,
+          message: joinSentences(
+            msg`wg turns ListenPort ${setting.value} into ${truncatePort(setting.value) || 'a random port'}.`,
             'Write a port from 1 to 65535.',
           ),
-          about: [settingIn(parsed, 'ListenPort')],
+          entities: [settingEntity(parsed, 'ListenPort')],
         }
     for (const { endpoint } of parsed.peers) {
       if (endpoint.kind !== 'known' || endpoint.value.portKind !== 'number') continue
       const { port, portText, portSpan } = endpoint.value
-      if (port !== 0 && !isCut(portText)) continue
+      if (port !== 0 && !isOutOfPortRange(portText)) continue
       yield {
-        at: portSpan,
-        message: sentences(
-          portText === '0' ? 'No host can be called on port 0.' : say`wg turns port ${portText} into ${String(port)}.`,
+        span: portSpan,
+        message: joinSentences(
+          portText === '0' ? 'No host can be called on port 0.' : msg`wg turns port ${portText} into ${String(port)}.`,
           'Write the ListenPort of the peer, from 1 to 65535.',
         ),
-        about: [settingIn(parsed, 'Endpoint')],
+        entities: [settingEntity(parsed, 'Endpoint')],
       }
     }
   },
 })
 
-function isCut(text: string): boolean {
+function isOutOfPortRange(text: string): boolean {
   return /^[+-]?\d+$/.test(text) && (Number(text) > 65535 || Number(text) < 0)
 }
 
-function cut(text: string): number {
+function truncatePort(text: string): number {
   return /^-?\+?\d{1,20}$/.test(text) ? Number(BigInt.asUintN(16, BigInt(text.replace('+', '')))) : 0
 }

@@ -1,24 +1,24 @@
 /** A file that still waits for its keys and addresses. */
 
-import { say, sentences } from '../../format/say.ts'
-import { fileThing } from '../../model/thing.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { fileEntity } from '../../model/thing.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/file.ts'
-import { type UnfilledValue, unfilledValues } from '../../validation/wireguard/unfilled-values.ts'
-import { replace } from '../line-edits.ts'
-import { type Fix, rule } from '../rule.ts'
+import { findUnfilledValues, type UnfilledValue } from '../../validation/wireguard/unfilled-values.ts'
+import { replaceSpan } from '../line-edits.ts'
+import { defineRule, type Fix } from '../rule.ts'
 
-export default rule({
+export default defineRule({
   id: 'wireguard/unfilled-values',
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  releases: 'all',
+  versions: 'all',
   title: 'WireGuard file with values still to be filled in',
-  why: sentences(
+  rationale: joinSentences(
     'wg refuses an empty key and a word in the place of a key, an address or a port,',
     'and gives up on the whole interface.',
   ),
-  remedy: sentences(
+  remedy: joinSentences(
     'Fill the values in.',
     'A private key that shall not be in the file can be set by a hook: `PostUp = wg set %i private-key FILE`.',
   ),
@@ -26,7 +26,7 @@ export default rule({
     'wireguard-tools: src/config.c, parse_key, parse_endpoint and parse_allowedips',
     'Measured with wireguard-tools 1.0.20210914: empty keys, words as keys, addresses and ports',
   ],
-  bad: `
+  invalid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -41,7 +41,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = hostname:port
 PersistentKeepalive = 25
 `,
-  good: `
+  valid: `
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
@@ -58,33 +58,33 @@ PersistentKeepalive = 25
   *check({ parsed }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
-    const values = unfilledValues(parsed)
+    const values = findUnfilledValues(parsed)
     const [first, ...rest] = values
     if (!first) return
     const keys = [...new Set(values.map(({ key }) => `\`${key}\``))]
     yield {
-      at: first.span,
-      message: sentences(
+      span: first.span,
+      message: joinSentences(
         values.length === keys.length
-          ? say`${keys} [is|are] still to be filled in.`
-          : say`${values.length} values are still to be filled in: ${keys}.`,
+          ? msg`${keys} [is|are] still to be filled in.`
+          : msg`${values.length} values are still to be filled in: ${keys}.`,
         'Until then wg refuses the file.',
-        isHiddenKey(values) && 'If the key was left out on purpose, let a hook set it.',
+        lacksOnlyPrivateKey(values) && 'If the key was left out on purpose, let a hook set it.',
       ),
-      see: rest.slice(0, 20).map(({ span, key }) => ({ at: span, message: say`\`${key}\`, too` })),
-      about: [fileThing(parsed.file)],
-      fixes: () => (isHiddenKey(values) ? [keyByHook(parsed, first)] : []),
+      related: rest.slice(0, 20).map(({ span, key }) => ({ span, message: msg`\`${key}\`, too` })),
+      entities: [fileEntity(parsed.file)],
+      fixes: () => (lacksOnlyPrivateKey(values) ? [buildKeyHookFix(parsed, first)] : []),
     }
   },
 })
 
 /** Nothing but the private key is missing: it is kept out of the repository. */
-function isHiddenKey(values: readonly UnfilledValue[]): boolean {
+function lacksOnlyPrivateKey(values: readonly UnfilledValue[]): boolean {
   return values.length === 1 && values[0]!.key === 'PrivateKey'
 }
 
-function keyByHook(parsed: ParsedWireGuard, { span }: UnfilledValue): Fix {
+function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledValue): Fix {
   const setting = parsed.interface.settings.findLast(({ key }) => key === 'PrivateKey')
   const hook = 'PostUp = wg set %i private-key /etc/wireguard/%i.key'
-  return { title: 'Let a hook set the key', safe: false, edits: [replace(setting?.lineSpan ?? span, hook)] }
+  return { title: 'Let a hook set the key', safe: false, edits: [replaceSpan(setting?.lineSpan ?? span, hook)] }
 }

@@ -2,11 +2,11 @@
 import type { Cluster } from '../../model/cluster/cluster.ts'
 
 /** Milliseconds there and back; undefined where nobody declares them. */
-export function roundTripMillis(cluster: Cluster, one: string, other: string): number | undefined {
-  const { links, localRoundTripMillis } = cluster.declared
-  if (one === other) return localRoundTripMillis
+export function findRoundTripMillis(cluster: Cluster, from: string, to: string): number | undefined {
+  const { links, localRoundTripMillis } = cluster.config
+  if (from === to) return localRoundTripMillis
   return links.find(
     ({ between: [a, b], roundTripMillis: millis }) =>
-      millis !== undefined && ((a === one && b === other) || (a === other && b === one)),
+      millis !== undefined && ((a === from && b === to) || (a === to && b === from)),
   )?.roundTripMillis
 }

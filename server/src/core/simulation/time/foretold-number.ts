@@ -1,8 +1,8 @@
 /** A number that is foretold of a cluster: what it is, how it holds, what limits it and what it rests on. */
-import { sayTold, type ToldAmount } from '../../format/told-number.ts'
+import { type Estimate, formatEstimate } from '../../format/told-number.ts'
 
 /** With all that a person needs to work it out again. */
-export interface DerivedAmount extends ToldAmount {
+export interface DerivedEstimate extends Estimate {
   readonly title: string
   /** With its relation: `at least 11 h`. */
   readonly told: string
@@ -15,7 +15,7 @@ export interface DerivedAmount extends ToldAmount {
   readonly assuming: readonly string[]
 }
 
-export interface ForetoldNumber extends DerivedAmount {
+export interface ClusterEstimate extends DerivedEstimate {
   readonly what:
     | 'latencyFloor'
     | 'hintsStored'
@@ -30,12 +30,12 @@ export interface ForetoldNumber extends DerivedAmount {
   readonly nodes?: readonly string[]
 }
 
-export function toldAmount(value: number, unit: ToldAmount['unit'], relation: ToldAmount['relation']) {
-  return { value, unit, relation, told: sayTold({ value, unit, relation }) }
+export function createEstimate(value: number, unit: Estimate['unit'], relation: Estimate['relation']) {
+  return { value, unit, relation, told: formatEstimate({ value, unit, relation }) }
 }
 
 /** Where each formula is read; `npm run conformance:sources` looks them up. */
-export const sourcesOfNumbers = {
+export const formulaSources = {
   storedHints: 'Cassandra: StorageProxy.shouldHint, HintsBuffer.ENTRY_OVERHEAD_SIZE',
   deliveredHints: 'Cassandra: HintsDispatchExecutor.DispatchHintsTask, HintsReader.PAGE_SIZE',
   reads: 'Cassandra: ConsistencyLevel.blockFor, AbstractReadExecutor.getReadExecutor',

@@ -1,30 +1,30 @@
 /** The hints that a loss leaves on the coordinators: how many bytes, how long their delivery takes, what would help. */
 
-import type { ClusterView } from '../../analysis/failure/cluster-view.ts'
-import { coordinatorsAfter } from '../../analysis/failure/coordinators-after-loss.ts'
-import { type Loss, lossOf, nothingLost } from '../../analysis/network/reachability.ts'
-import { copyShares } from '../../analysis/replicas/copy-shares.ts'
+import type { SimulatedCluster } from '../../analysis/failure/cluster-view.ts'
+import { getLiveCoordinators } from '../../analysis/failure/coordinators-after-loss.ts'
+import { type Failure, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import { estimateEffectiveOwnership } from '../../analysis/replicas/copy-shares.ts'
 import type { CoordinatorClass } from '../../analysis/requests/verdict-of-ranges.ts'
-import type { PlacedReplication } from '../../analysis/ring/cluster-shape.ts'
+import type { RingReplication } from '../../analysis/ring/cluster-shape.ts'
 import {
+  computeHintBytes,
+  estimateHintBacklog,
   type HintBacklog,
+  type HintBlackout,
   type HintedOutage,
-  type HintRefusal,
   type HintSettings,
-  hintBacklog,
-  hintBytes,
 } from '../../analysis/time/hint-backlog.ts'
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { disabledHintDatacenters } from '../../model/node/hint-settings.ts'
+import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
-import { booleanSetting, numberSetting } from '../../model/node/setting.ts'
+import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { projectCluster } from '../cluster-projection.ts'
-import { roundTripMillis } from './declared-distances.ts'
-import { type DeclaredWrites, writesAfterLoss } from './declared-writes.ts'
+import { findRoundTripMillis } from './declared-distances.ts'
+import { computeWriteRates, type KeyspaceWrites } from './declared-writes.ts'
 
 export interface HintForecast {
   /** Of the coordinators that have most to deliver. */
@@ -32,9 +32,9 @@ export interface HintForecast {
   /** One of them. */
   readonly coordinator: string
   /** How many of them have the same. */
-  readonly coordinators: number
+  readonly coordinatorCount: number
   /** Lost nodes that they keep hints for. */
-  readonly targets: number
+  readonly targetCount: number
   readonly outage: HintedOutage
   readonly backlog: HintBacklog
   readonly assuming: readonly string[]
@@ -44,51 +44,55 @@ export interface HintForecast {
  * Fails with the list of missing facts. The value is undefined if no writes are declared, or none of them has a replica
  * on a failed node.
  */
-export function hintForecast(
+export function forecastHints(
   cluster: Cluster,
-  loss: Loss,
+  failure: Failure,
   outageSeconds: number,
 ): Result<HintForecast | undefined, readonly string[]> {
-  const { view, nodes } = projectCluster(cluster)
-  const { writes, missing, assuming } = writesAfterLoss(cluster, loss)
+  const { simulated, nodes } = projectCluster(cluster)
+  const { writes, missing, assuming } = computeWriteRates(cluster, failure)
   if (missing.length > 0) return err(missing)
   if (writes.length === 0) return ok(undefined)
-  if (cluster.mayHaveNodesElsewhere) return err(['the number of nodes: some may be described elsewhere'])
-  const shares = writes.map(({ replication }) => sharesOf(view)(replication))
+  if (cluster.mayHaveExternalNodes) return err(['the number of nodes: some may be described elsewhere'])
+  const shares = writes.map(({ replication }) => getReplicaShares(simulated)(replication))
   let worst: HintForecast | undefined
-  for (const datacenter of view.shape.datacenters) {
-    const classes = coordinatorsAfter(view, loss, datacenter)
-    const live = classes.reduce((sum, { coordinators }) => sum + coordinators.length, 0)
+  for (const datacenter of simulated.topology.datacenters) {
+    const classes = getLiveCoordinators(simulated, failure, datacenter)
+    const liveCount = classes.reduce((sum, { coordinators }) => sum + coordinators.length, 0)
     for (const { coordinators, reaches } of classes) {
-      const members = coordinators.map(index => nodes[index]!)
-      const cut = lostTo(coordinators[0]!, coordinatorsAfter(view, nothingLost, datacenter), reaches).filter(node =>
-        keepsHintsFor(members, view.shape.nodes[node]!.datacenter),
-      )
-      const targets = targetsOf(cut, writes, {
+      const coordinatorNodes = coordinators.map(index => nodes[index]!)
+      const unreachable = listNewlyUnreachable(
+        coordinators[0]!,
+        getLiveCoordinators(simulated, noFailure, datacenter),
+        reaches,
+      ).filter(node => storesHintsFor(coordinatorNodes, simulated.topology.nodes[node]!.datacenter))
+      const targetRates = computeHintRates(unreachable, writes, {
         datacenter,
-        live,
+        liveCount,
         shares,
       })
-      if (targets.length === 0) continue
-      const settings = hintSettings(members)
+      if (targetRates.length === 0) continue
+      const settings = combineHintSettings(coordinatorNodes)
       if (!settings.ok) return err([settings.error])
-      const places = new Set(cut.map(node => view.shape.nodes[node]!.datacenter))
+      const targetDatacenters = new Set(unreachable.map(node => simulated.topology.nodes[node]!.datacenter))
       const outage: HintedOutage = {
-        release: cluster.release.line,
-        targets,
-        endpoints: view.shape.nodes.length,
+        version: cluster.version.series,
+        targetRates,
+        endpoints: simulated.topology.nodes.length,
         outageSeconds,
         // Undeclared round trips limit nothing: the answer is a bound all the same.
-        roundTripMillis: Math.min(...[...places].map(place => roundTripMillis(cluster, datacenter, place) ?? 0)),
+        roundTripMillis: Math.min(
+          ...[...targetDatacenters].map(target => findRoundTripMillis(cluster, datacenter, target) ?? 0),
+        ),
         settings: settings.value,
       }
-      const backlog = hintBacklog(outage)
+      const backlog = estimateHintBacklog(outage)
       if (worst && worst.backlog.deliverySeconds >= backlog.deliverySeconds) continue
       worst = {
         datacenter,
-        coordinator: members[0]!.name,
-        coordinators: coordinators.length,
-        targets: targets.length,
+        coordinator: coordinatorNodes[0]!.name,
+        coordinatorCount: coordinators.length,
+        targetCount: targetRates.length,
         outage,
         backlog,
         assuming,
@@ -99,65 +103,73 @@ export function hintForecast(
 }
 
 /** Rings are long, and asked about for every loss. */
-const sharesOf = memo((view: ClusterView) => memo((replication: PlacedReplication) => copyShares(view, replication)))
+const getReplicaShares = memoize((simulated: SimulatedCluster) =>
+  memoize((replication: RingReplication) => estimateEffectiveOwnership(simulated, replication)),
+)
 
-export interface LostDatacenter extends HintForecast {
-  readonly lost: string
+export interface DatacenterHintForecast extends HintForecast {
+  readonly failedDatacenter: string
 }
 
 /** What the loss of each datacenter leaves, the longest delivery first; none where no writes are declared. */
-export function lostDatacenters(cluster: Cluster, outageSeconds: number): readonly LostDatacenter[] {
-  if (cluster.declared.workloads.every(({ writesPerSecond }) => writesPerSecond === undefined)) return []
-  const { shape, network } = projectCluster(cluster)
-  if (shape.datacenters.length < 2) return []
-  const forecasts = shape.datacenters.flatMap(lost => {
-    const { loss } = lossOf(shape, network, [{ kind: 'datacenter', name: lost }])
-    const forecast = hintForecast(cluster, loss, outageSeconds)
-    return forecast.ok && forecast.value ? [{ ...forecast.value, lost }] : []
+export function forecastDatacenterOutages(cluster: Cluster, outageSeconds: number): readonly DatacenterHintForecast[] {
+  if (cluster.config.workloads.every(({ writesPerSecond }) => writesPerSecond === undefined)) return []
+  const { topology, network } = projectCluster(cluster)
+  if (topology.datacenters.length < 2) return []
+  const forecasts = topology.datacenters.flatMap(failedDatacenter => {
+    const { failure } = resolveFailureUnits(topology, network, [{ kind: 'datacenter', name: failedDatacenter }])
+    const forecast = forecastHints(cluster, failure, outageSeconds)
+    return forecast.ok && forecast.value ? [{ ...forecast.value, failedDatacenter }] : []
   })
   return forecasts.sort((a, b) => b.backlog.deliverySeconds - a.backlog.deliverySeconds)
 }
 
 /** When a second loss is not hinted; what is over in a moment is no plan's matter. */
-export function lastingRefusal({ refusal, deliverySeconds }: HintBacklog): HintRefusal | undefined {
-  return refusal && refusal.until - refusal.from > deliverySeconds / 10 ? refusal : undefined
+export function findSignificantHintGap({ blackout, deliverySeconds }: HintBacklog): HintBlackout | undefined {
+  return blackout && blackout.until - blackout.from > deliverySeconds / 10 ? blackout : undefined
 }
 
 /** An hour without the datacenter whose hints take longest. */
-export const worstHourOfHints: (cluster: Cluster) => LostDatacenter | undefined = memo(cluster =>
-  lostDatacenters(cluster, 3600).find(({ backlog }) => backlog.rate !== undefined),
+export const findWorstHourlyHintForecast: (cluster: Cluster) => DatacenterHintForecast | undefined = memoize(cluster =>
+  forecastDatacenterOutages(cluster, 3600).find(({ backlog }) => backlog.rate !== undefined),
 )
 
 /** Nodes that a coordinator reached before the loss, and no longer. */
-function lostTo(coordinator: number, before: readonly CoordinatorClass[], reaches: Uint8Array): readonly number[] {
-  const reached = before.find(({ coordinators }) => coordinators.includes(coordinator))?.reaches
-  return [...reaches.keys()].filter(node => reaches[node] === 0 && reached?.[node] === 1)
+function listNewlyUnreachable(
+  coordinator: number,
+  before: readonly CoordinatorClass[],
+  reaches: Uint8Array,
+): readonly number[] {
+  const reachedBefore = before.find(({ coordinators }) => coordinators.includes(coordinator))?.reaches
+  return [...reaches.keys()].filter(node => reaches[node] === 0 && reachedBefore?.[node] === 1)
 }
 
-function keepsHintsFor(coordinators: readonly Node[], datacenter: string): boolean {
-  return coordinators.some(node => disabledHintDatacenters(node).every(({ value }) => value !== datacenter))
+function storesHintsFor(coordinators: readonly Node[], datacenter: string): boolean {
+  return coordinators.some(node => getHintDisabledDatacenters(node).every(({ value }) => value !== datacenter))
 }
 
 interface WritingDatacenter {
   readonly datacenter: string
   /** Its live coordinators, who share the writes of its clients. */
-  readonly live: number
+  readonly liveCount: number
   /** Of all keys that each node has a copy of, for each entry of the writes. */
   readonly shares: readonly Float64Array[]
 }
 
 /** Bytes of hints a second on one coordinator, for each node that it cannot reach and that has copies. */
-function targetsOf(
-  cut: readonly number[],
-  writes: readonly DeclaredWrites[],
-  { datacenter, live, shares }: WritingDatacenter,
+function computeHintRates(
+  unreachable: readonly number[],
+  writes: readonly KeyspaceWrites[],
+  { datacenter, liveCount, shares }: WritingDatacenter,
 ): readonly number[] {
-  return cut
+  return unreachable
     .map(node =>
-      writes.reduce((sum, { perSecond, meanWriteBytes }, at) => {
-        const own = (perSecond.get(datacenter) ?? 0) / live
+      writes.reduce((sum, { perSecond, meanWriteBytes }, index) => {
+        const writesPerCoordinator = (perSecond.get(datacenter) ?? 0) / liveCount
         // A hint stores gc_grace_seconds. Another value changes its size by a byte or two at most.
-        return sum + own * shares[at]![node]! * hintBytes(meanWriteBytes, defaultGcGraceSeconds)
+        return (
+          sum + writesPerCoordinator * shares[index]![node]! * computeHintBytes(meanWriteBytes, defaultGcGraceSeconds)
+        )
       }, 0),
     )
     .filter(bytes => bytes > 0)
@@ -167,32 +179,32 @@ function targetsOf(
  * What coordinators that differ have in common at the best: a bound holds for the slowest of them all the same. The
  * error names a setting that is unknown.
  */
-function hintSettings(nodes: readonly Node[]): Result<HintSettings> {
+function combineHintSettings(nodes: readonly Node[]): Result<HintSettings> {
   const unknown: string[] = []
-  const values = (name: string, absent = 0) =>
+  const readNumbers = (name: string, fallback = 0) =>
     nodes.map(node => {
-      const fact = numberSetting(node, name, absent)
+      const fact = getNumberSetting(node, name, fallback)
       if (fact.kind !== 'known') unknown.push(`${name} of ${node.name}`)
       return knownValue(fact) ?? 0
     })
-  const throttles = values('hinted_handoff_throttle')
-  const caps = values('max_hints_size_per_host').filter(cap => cap > 0)
+  const throttles = readNumbers('hinted_handoff_throttle')
+  const caps = readNumbers('max_hints_size_per_host').filter(cap => cap > 0)
   const settings: HintSettings = {
     throttle: throttles.includes(0) ? 0 : Math.max(...throttles),
-    threads: Math.max(...values('max_hints_delivery_threads')),
-    window: Math.min(...values('max_hint_window')) / 1000,
+    threads: Math.max(...readNumbers('max_hints_delivery_threads')),
+    window: Math.min(...readNumbers('max_hint_window')) / 1000,
     sizePerHost: caps.length > 0 ? Math.min(...caps) : 0,
     windowIsPersistent: nodes.every(
-      node => knownValue(booleanSetting(node, 'hint_window_persistent_enabled', false)) === true,
+      node => knownValue(getBooleanSetting(node, 'hint_window_persistent_enabled', false)) === true,
     ),
-    enabled: nodes.some(node => knownValue(booleanSetting(node, 'hinted_handoff_enabled')) !== false),
-    phiConvictThreshold: Math.max(...values('phi_convict_threshold')),
+    enabled: nodes.some(node => knownValue(getBooleanSetting(node, 'hinted_handoff_enabled')) !== false),
+    phiConvictThreshold: Math.max(...readNumbers('phi_convict_threshold')),
   }
   return unknown[0] === undefined ? ok(settings) : err(unknown[0])
 }
 
 /** One setting with a value that shortens the delivery, and how long that takes then. */
-export interface QuickerDelivery {
+export interface HintTuning {
   readonly setting: 'throttle' | 'threads'
   /** KiB, or threads. */
   readonly value: number
@@ -205,15 +217,20 @@ export interface QuickerDelivery {
  * The one change that helps most: as many KiB for each node as the throttle says, not divided among all others; or a
  * thread for each lost node. None where it would not save a third.
  */
-export function quickerDelivery({ outage, coordinators, targets, backlog }: HintForecast): QuickerDelivery | undefined {
+export function suggestHintTuning({
+  outage,
+  coordinatorCount,
+  targetCount,
+  backlog,
+}: HintForecast): HintTuning | undefined {
   const { settings, endpoints } = outage
   const kibibytes = Math.ceil((settings.throttle / 1024) * Math.max(1, endpoints - 1))
-  const changed = (setting: QuickerDelivery['setting'], value: number): QuickerDelivery => {
+  const trySetting = (setting: HintTuning['setting'], value: number): HintTuning => {
     const change = setting === 'throttle' ? { throttle: value * 1024 } : { threads: value }
-    const { deliverySeconds, rate = 0 } = hintBacklog({ ...outage, settings: { ...settings, ...change } })
-    return { setting, value, deliverySeconds, arrivingPerSecond: rate * coordinators }
+    const { deliverySeconds, rate = 0 } = estimateHintBacklog({ ...outage, settings: { ...settings, ...change } })
+    return { setting, value, deliverySeconds, arrivingPerSecond: rate * coordinatorCount }
   }
-  const [throttle, threads] = [changed('throttle', kibibytes), changed('threads', targets)]
+  const [throttle, threads] = [trySetting('throttle', kibibytes), trySetting('threads', targetCount)]
   const best = threads.deliverySeconds < throttle.deliverySeconds ? threads : throttle
   return best.deliverySeconds < (backlog.deliverySeconds * 2) / 3 ? best : undefined
 }

@@ -1,90 +1,100 @@
 /** The numbers of a forecast of hints, each with its formula and what went into it. */
 import { formatDuration } from '../../format/duration.ts'
-import { sayAmount } from '../../format/told-number.ts'
-import { sayBytes } from '../../format/words.ts'
-import { type ForetoldNumber, sourcesOfNumbers, toldAmount } from './foretold-number.ts'
+import { formatEstimateAmount } from '../../format/told-number.ts'
+import { formatBytes } from '../../format/words.ts'
+import { type ClusterEstimate, createEstimate, formulaSources } from './foretold-number.ts'
 import type { HintForecast } from './hint-forecast.ts'
 
-export function limitWords({ outage, backlog }: HintForecast): string {
-  const others = outage.endpoints - 1
+export function describeDeliveryLimit({ outage, backlog }: HintForecast): string {
+  const otherNodeCount = outage.endpoints - 1
   if (backlog.limitedBy === 'round trip') return 'only one page of hints is sent per round trip'
-  return others > 1
-    ? `hinted_handoff_throttle is divided by the ${others} other nodes`
+  return otherNodeCount > 1
+    ? `hinted_handoff_throttle is divided by the ${otherNodeCount} other nodes`
     : 'hinted_handoff_throttle limits the rate'
 }
 
-export function hintNumbers(forecast: HintForecast, assuming: readonly string[]): readonly ForetoldNumber[] {
+export function listHintEstimates(forecast: HintForecast, assuming: readonly string[]): readonly ClusterEstimate[] {
   const { datacenter, backlog } = forecast
-  const numbers = [stored(forecast)]
-  if (backlog.rate !== undefined) numbers.push(delivery(forecast))
+  const estimates = [estimateStoredHints(forecast)]
+  if (backlog.rate !== undefined) estimates.push(estimateDelivery(forecast))
   if (backlog.capReachedSeconds !== undefined)
-    numbers.push({ what: 'hintsFull', title: 'Hint storage is full after', ...endOfHints(forecast) })
-  if (backlog.repairOwed)
-    numbers.push({ what: 'repairOwed', title: 'A repair is needed after', ...endOfHints(forecast) })
-  return numbers.map(number => ({ ...number, datacenter, assuming }))
+    estimates.push({ what: 'hintsFull', title: 'Hint storage is full after', ...estimateHintCutoff(forecast) })
+  if (backlog.needsRepair)
+    estimates.push({ what: 'repairOwed', title: 'A repair is needed after', ...estimateHintCutoff(forecast) })
+  return estimates.map(item => ({ ...item, datacenter, assuming }))
 }
 
-type OfHints = Omit<ForetoldNumber, 'assuming'>
+type HintEstimate = Omit<ClusterEstimate, 'assuming'>
 
-function stored({ datacenter, backlog, outage: { targets, outageSeconds, settings } }: HintForecast): OfHints {
+function estimateStoredHints({
+  datacenter,
+  backlog,
+  outage: { targetRates, outageSeconds, settings },
+}: HintForecast): HintEstimate {
   const isCapped = backlog.capReachedSeconds !== undefined
-  const perSecond = targets.reduce((sum, each) => sum + each, 0)
+  const perSecond = targetRates.reduce((sum, rate) => sum + rate, 0)
   return {
     what: 'hintsStored',
     title: `Hints stored on each node in ${datacenter} after ${formatDuration(outageSeconds * 1000)}`,
-    ...toldAmount(backlog.bytes, 'B', 'about'),
+    ...createEstimate(backlog.bytes, 'B', 'about'),
     limitedBy: isCapped ? 'max_hints_size_per_host' : 'the write rate',
     formula: `lost nodes × ${isCapped ? 'min(hints for each × time hinted, cap)' : 'hints for each × time hinted'}`,
     inputs: {
-      'lost nodes': String(targets.length),
-      'hints for each': sayAmount(perSecond / targets.length, 'B/s'),
-      'time hinted': sayAmount(backlog.hintedSeconds, 's'),
-      ...(isCapped ? { cap: sayBytes(settings.sizePerHost) } : {}),
+      'lost nodes': String(targetRates.length),
+      'hints for each': formatEstimateAmount(perSecond / targetRates.length, 'B/s'),
+      'time hinted': formatEstimateAmount(backlog.hintedSeconds, 's'),
+      ...(isCapped ? { cap: formatBytes(settings.sizePerHost) } : {}),
     },
-    source: sourcesOfNumbers.storedHints,
+    source: formulaSources.storedHints,
   }
 }
 
-function delivery(forecast: HintForecast): OfHints {
+function estimateDelivery(forecast: HintForecast): HintEstimate {
   const { backlog, outage } = forecast
-  const { targets, settings, endpoints, roundTripMillis, outageSeconds } = outage
+  const { targetRates, settings, endpoints, roundTripMillis, outageSeconds } = outage
   const isThrottled = backlog.limitedBy === 'throttle'
-  const least = sayAmount(Math.min(backlog.bytesPerTarget, ...targets.map(each => each * backlog.hintedSeconds)), 'B')
+  const minBytes = formatEstimateAmount(
+    Math.min(backlog.bytesPerTarget, ...targetRates.map(rate => rate * backlog.hintedSeconds)),
+    'B',
+  )
   return {
     what: 'hintDelivery',
     title: `Hint delivery after an outage of ${formatDuration(outageSeconds * 1000)}`,
-    ...toldAmount(backlog.deliverySeconds, 's', 'atLeast'),
-    limitedBy: limitWords(forecast),
+    ...createEstimate(backlog.deliverySeconds, 's', 'atLeast'),
+    limitedBy: describeDeliveryLimit(forecast),
     formula: `⌈lost nodes ÷ threads⌉ × hints for each ÷ (${isThrottled ? 'throttle ÷ other nodes' : '512 KiB ÷ round trip'})`,
     inputs: {
-      'lost nodes': String(targets.length),
+      'lost nodes': String(targetRates.length),
       threads: String(settings.threads),
-      'hints for each': [...new Set([least, sayAmount(backlog.bytesPerTarget, 'B')])].join(' to '),
+      'hints for each': [...new Set([minBytes, formatEstimateAmount(backlog.bytesPerTarget, 'B')])].join(' to '),
       ...(isThrottled
-        ? { throttle: `${sayBytes(settings.throttle)}/s`, 'other nodes': String(endpoints - 1) }
+        ? { throttle: `${formatBytes(settings.throttle)}/s`, 'other nodes': String(endpoints - 1) }
         : { 'round trip': formatDuration(roundTripMillis) }),
     },
-    source: sourcesOfNumbers.deliveredHints,
+    source: formulaSources.deliveredHints,
   }
 }
 
-function endOfHints({ backlog, outage: { targets, settings } }: HintForecast): Omit<OfHints, 'what' | 'title'> {
-  const source = sourcesOfNumbers.storedHints
+function estimateHintCutoff({
+  backlog,
+  outage: { targetRates, settings },
+}: HintForecast): Omit<HintEstimate, 'what' | 'title'> {
+  const source = formulaSources.storedHints
   if (backlog.capReachedSeconds === undefined)
     return {
-      ...toldAmount(backlog.hintedSeconds, 's', 'about'),
+      ...createEstimate(backlog.hintedSeconds, 's', 'about'),
       limitedBy: 'max_hint_window',
       formula: 'window + phi × ln 10 s',
       inputs: { window: formatDuration(settings.window * 1000), phi: String(settings.phiConvictThreshold) },
       source,
     }
   return {
-    ...toldAmount(backlog.capReachedSeconds, 's', 'about'),
+    ...createEstimate(backlog.capReachedSeconds, 's', 'about'),
     limitedBy: 'max_hints_size_per_host',
     formula: 'cap ÷ most hints for one node',
     inputs: {
-      cap: sayBytes(settings.sizePerHost),
-      'most hints for one node': sayAmount(Math.max(...targets), 'B/s'),
+      cap: formatBytes(settings.sizePerHost),
+      'most hints for one node': formatEstimateAmount(Math.max(...targetRates), 'B/s'),
     },
     source,
   }

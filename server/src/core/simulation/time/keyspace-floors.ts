@@ -3,101 +3,108 @@
  * Nothing where no round trip is declared.
  */
 import type { TimedRequest } from '../../analysis/time/request-time.ts'
-import { memo } from '../../cache/memo.ts'
-import { sayTold } from '../../format/told-number.ts'
+import { memoize } from '../../cache/memo.ts'
+import { formatEstimate } from '../../format/told-number.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
-import type { DeclaredLink } from '../../model/project-config/declared.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import type { LinkConfig } from '../../model/project-config/declared.ts'
 import { projectCluster } from '../cluster-projection.ts'
 import { operationNouns } from '../operation-words.ts'
-import { datacentersWithCopies, requestsOfKeyspace } from '../workload-requests.ts'
+import { listKeyspaceRequests, listReplicaDatacenters } from '../workload-requests.ts'
 import { type RequestFloor, requestFloor } from './request-floors.ts'
-import { timedRequest } from './slower-requests.ts'
+import { toTimedRequest } from './slower-requests.ts'
 
-export interface FloorRow {
+export interface LatencyRow {
   /** `QUORUM reads and writes`. */
-  readonly what: string
-  readonly floors: readonly { readonly client: string; readonly floor: RequestFloor }[]
+  readonly label: string
+  readonly latencies: readonly { readonly client: string; readonly latency: RequestFloor }[]
 }
 
-type Asked = Pick<TimedRequest, 'operation' | 'level' | 'serial'>
+type RequestKind = Pick<TimedRequest, 'operation' | 'level' | 'serial'>
 
 /** What is asked of each keyspace, from what waits least to what waits longest. */
-const rows: readonly (Asked & { readonly what: string })[] = [
-  { what: 'LOCAL_QUORUM reads and writes', operation: 'write', level: 'LOCAL_QUORUM', serial: 'SERIAL' },
-  { what: 'QUORUM reads and writes', operation: 'write', level: 'QUORUM', serial: 'SERIAL' },
-  { what: 'EACH_QUORUM reads and writes', operation: 'write', level: 'EACH_QUORUM', serial: 'SERIAL' },
-  { what: 'LOCAL_SERIAL transactions', operation: 'lwt', level: 'LOCAL_QUORUM', serial: 'LOCAL_SERIAL' },
-  { what: 'SERIAL reads', operation: 'serialRead', level: 'SERIAL', serial: 'SERIAL' },
-  { what: 'SERIAL transactions', operation: 'lwt', level: 'QUORUM', serial: 'SERIAL' },
+const tableRequests: readonly (RequestKind & { readonly label: string })[] = [
+  { label: 'LOCAL_QUORUM reads and writes', operation: 'write', level: 'LOCAL_QUORUM', serial: 'SERIAL' },
+  { label: 'QUORUM reads and writes', operation: 'write', level: 'QUORUM', serial: 'SERIAL' },
+  { label: 'EACH_QUORUM reads and writes', operation: 'write', level: 'EACH_QUORUM', serial: 'SERIAL' },
+  { label: 'LOCAL_SERIAL transactions', operation: 'lwt', level: 'LOCAL_QUORUM', serial: 'LOCAL_SERIAL' },
+  { label: 'SERIAL reads', operation: 'serialRead', level: 'SERIAL', serial: 'SERIAL' },
+  { label: 'SERIAL transactions', operation: 'lwt', level: 'QUORUM', serial: 'SERIAL' },
 ]
 
-export const keyspaceFloors: (keyspace: Keyspace) => readonly FloorRow[] = memo(keyspace => {
+export const computeLatencyTable: (keyspace: Keyspace) => readonly LatencyRow[] = memoize(keyspace => {
   const { cluster } = keyspace
-  const replication = placedReplication(keyspace)
-  if (!cluster || !replication || replication.kind === 'simple' || !saysRoundTrips(cluster)) return []
-  const clients = datacentersWithCopies(cluster, replication)
+  const replication = getRingReplication(keyspace)
+  if (!cluster || !replication || replication.kind === 'simple' || !hasRoundTripTimes(cluster)) return []
+  const clients = listReplicaDatacenters(cluster, replication)
   if (clients.length < 2) return []
-  const { paxos = 'v1' } = projectCluster(cluster).view
-  return rows.map(({ what, ...asked }) => ({
-    what,
-    floors: clients.flatMap(client => {
-      const floor = requestFloor(cluster, replication, { ...asked, paxos, clientDatacenter: client })
-      return floor ? [{ client, floor }] : []
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  return tableRequests.map(({ label, ...request }) => ({
+    label,
+    latencies: clients.flatMap(client => {
+      const latency = requestFloor(cluster, replication, { ...request, paxos, clientDatacenter: client })
+      return latency ? [{ client, latency }] : []
     }),
   }))
 })
 
-const saysRoundTrips = ({ declared }: Cluster) => declared.links.some(({ roundTripMillis }) => roundTripMillis)
+const hasRoundTripTimes = ({ config }: Cluster) => config.links.some(({ roundTripMillis }) => roundTripMillis)
 
-export function sayFloor(floor: RequestFloor): string {
-  if (floor.kind === 'unavailable') return 'unavailable'
-  if (floor.kind === 'undeclared') return `unknown (no round-trip time between ${floor.between.join(' and ')})`
-  const { floorMillis } = floor.time
-  if (floorMillis === 0) return 'none'
-  return sayTold({ value: floorMillis, unit: 'ms', relation: 'atLeast' })
+export function formatMinLatency(latency: RequestFloor): string {
+  if (latency.kind === 'unavailable') return 'unavailable'
+  if (latency.kind === 'undeclared') return `unknown (no round-trip time between ${latency.between.join(' and ')})`
+  const { minMillis } = latency.time
+  if (minMillis === 0) return 'none'
+  return formatEstimate({ value: minMillis, unit: 'ms', relation: 'atLeast' })
 }
 
 /** The longest floor of the declared requests, else of those that are usual; undefined where all stay at home. */
-export function worstFloor(keyspace: Keyspace): { readonly what: string; readonly millis: number } | undefined {
+export function findHighestMinLatency(
+  keyspace: Keyspace,
+): { readonly label: string; readonly millis: number } | undefined {
   const { cluster } = keyspace
-  const replication = placedReplication(keyspace)
-  if (!cluster || !replication || !saysRoundTrips(cluster)) return undefined
-  const { paxos = 'v1' } = projectCluster(cluster).view
-  const declared = requestsOfKeyspace(keyspace).flatMap(request => {
-    const timed = request.isDeclared && timedRequest(request, paxos)
-    const floor = timed && requestFloor(cluster, replication, timed)
-    return floor && floor.kind === 'floor' ? [{ what: request.level as string, millis: floor.time.floorMillis }] : []
+  const replication = getRingReplication(keyspace)
+  if (!cluster || !replication || !hasRoundTripTimes(cluster)) return undefined
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const configured = listKeyspaceRequests(keyspace).flatMap(request => {
+    const timed = request.isDeclared && toTimedRequest(request, paxos)
+    const latency = timed && requestFloor(cluster, replication, timed)
+    return latency && latency.kind === 'floor'
+      ? [{ label: request.level as string, millis: latency.time.minMillis }]
+      : []
   })
-  const usual = keyspaceFloors(keyspace).flatMap(({ what, floors }) =>
-    floors.flatMap(({ floor }) => (floor.kind === 'floor' ? [{ what, millis: floor.time.floorMillis }] : [])),
+  const defaults = computeLatencyTable(keyspace).flatMap(({ label, latencies }) =>
+    latencies.flatMap(({ latency }) => (latency.kind === 'floor' ? [{ label, millis: latency.time.minMillis }] : [])),
   )
-  const [worst] = [...(declared.length > 0 ? declared : usual)].sort((a, b) => b.millis - a.millis)
+  const [worst] = [...(configured.length > 0 ? configured : defaults)].sort((a, b) => b.millis - a.millis)
   return worst && worst.millis > 0 ? worst : undefined
 }
 
 /** Declared requests that would be quicker if the link took no time: `reads of shop at QUORUM from dc1`. */
-export function requestsWaitingFor(cluster: Cluster, link: DeclaredLink): readonly string[] {
-  const { paxos = 'v1' } = projectCluster(cluster).view
-  const quicker: Cluster = {
+export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): readonly string[] {
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
+  const withInstantLink: Cluster = {
     ...cluster,
-    declared: {
-      ...cluster.declared,
-      links: cluster.declared.links.map(each => (each === link ? { ...each, roundTripMillis: 0 } : each)),
+    config: {
+      ...cluster.config,
+      links: cluster.config.links.map(candidate =>
+        candidate === link ? { ...candidate, roundTripMillis: 0 } : candidate,
+      ),
     },
   }
   return cluster.keyspaces.flatMap(keyspace => {
-    const replication = placedReplication(keyspace)
+    const replication = getRingReplication(keyspace)
     if (!replication) return []
-    return requestsOfKeyspace(keyspace).flatMap(request => {
-      const timed = request.isDeclared && timedRequest(request, paxos)
+    return listKeyspaceRequests(keyspace).flatMap(request => {
+      const timed = request.isDeclared && toTimedRequest(request, paxos)
       if (!timed) return []
-      const now = requestFloor(cluster, replication, timed)
-      const then = requestFloor(quicker, replication, timed)
-      if (now?.kind !== 'floor' || then?.kind !== 'floor' || then.time.floorMillis >= now.time.floorMillis) return []
-      const floor = sayTold({ value: now.time.floorMillis, unit: 'ms', relation: 'atLeast' })
-      const what = operationNouns[request.operation]
-      return [`${what} of ${keyspace.name} at ${request.level} from ${request.client}: ${floor}`]
+      const actual = requestFloor(cluster, replication, timed)
+      const ideal = requestFloor(withInstantLink, replication, timed)
+      if (actual?.kind !== 'floor' || ideal?.kind !== 'floor' || ideal.time.minMillis >= actual.time.minMillis)
+        return []
+      const latency = formatEstimate({ value: actual.time.minMillis, unit: 'ms', relation: 'atLeast' })
+      const label = operationNouns[request.operation]
+      return [`${label} of ${keyspace.name} at ${request.level} from ${request.client}: ${latency}`]
     })
   })
 }

@@ -2,162 +2,180 @@
  * How long a loss has to be paid for, and how dear it is meanwhile: the numbers of a simulation, and the sentences that
  * people read. Empty where foretell.yaml declares none of what they need.
  */
-import { lostThings } from '../../analysis/failure/lost-things.ts'
-import type { Loss } from '../../analysis/network/reachability.ts'
-import type { HintRefusal } from '../../analysis/time/hint-backlog.ts'
-import { say, sentences } from '../../format/say.ts'
-import { sayAmount, sayTold } from '../../format/told-number.ts'
+import { summarizeFailure } from '../../analysis/failure/lost-things.ts'
+import type { Failure } from '../../analysis/network/reachability.ts'
+import type { HintBlackout } from '../../analysis/time/hint-backlog.ts'
+import { joinSentences, msg } from '../../format/say.ts'
+import { formatEstimate, formatEstimateAmount } from '../../format/told-number.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { writtenName } from '../../model/node/setting.ts'
+import { getNodeSettingName } from '../../model/node/setting.ts'
 import { projectCluster } from '../cluster-projection.ts'
-import { clockOf } from '../loss-timeline.ts'
+import { getOutageSettings } from '../loss-timeline.ts'
 import type { UnknownFact } from '../simulated-loss.ts'
-import { writesAfterLoss } from './declared-writes.ts'
-import { type ForetoldNumber, sourcesOfNumbers, toldAmount } from './foretold-number.ts'
+import { computeWriteRates } from './declared-writes.ts'
+import { type ClusterEstimate, createEstimate, formulaSources } from './foretold-number.ts'
 import {
+  findSignificantHintGap,
+  forecastHints,
   type HintForecast,
-  hintForecast,
-  lastingRefusal,
-  type QuickerDelivery,
-  quickerDelivery,
+  type HintTuning,
+  suggestHintTuning,
 } from './hint-forecast.ts'
-import { hintNumbers, limitWords } from './hint-numbers.ts'
-import { type ReadGrowth, readGrowth } from './read-growth.ts'
-import { slowerRequests } from './slower-requests.ts'
+import { describeDeliveryLimit, listHintEstimates } from './hint-numbers.ts'
+import { computeReadGrowth, type ReadGrowth } from './read-growth.ts'
+import { estimateLatencies } from './slower-requests.ts'
 
-export interface LossTimes {
-  readonly numbers: readonly ForetoldNumber[]
-  readonly says: readonly string[]
+export interface FailureEstimates {
+  readonly estimates: readonly ClusterEstimate[]
+  readonly messages: readonly string[]
   /** What was asked of foretell.yaml in half. */
   readonly unknown: readonly UnknownFact[]
 }
 
-const nothingToTell: LossTimes = { numbers: [], says: [], unknown: [] }
+const noEstimates: FailureEstimates = { estimates: [], messages: [], unknown: [] }
 
 /** Without `forSeconds`: what each hour of the loss costs. */
-export function lossTimes(cluster: Cluster, loss: Loss, forSeconds: number | undefined): LossTimes {
-  if (loss.hosts.size === 0 && loss.tunnels.size === 0) return nothingToTell
+export function estimateFailureCost(
+  cluster: Cluster,
+  failure: Failure,
+  forSeconds: number | undefined,
+): FailureEstimates {
+  if (failure.hosts.size === 0 && failure.tunnels.size === 0) return noEstimates
   const parts = [
-    hintTimes(cluster, loss, forSeconds),
-    slowerRequests(cluster, loss),
-    ...readGrowth(cluster, loss).map(growthTimes),
+    estimateHintCost(cluster, failure, forSeconds),
+    estimateLatencies(cluster, failure),
+    ...computeReadGrowth(cluster, failure).map(estimateExtraLoad),
   ]
   return {
-    numbers: parts.flatMap(({ numbers }) => numbers),
-    says: parts.flatMap(({ says }) => says),
+    estimates: parts.flatMap(({ estimates }) => estimates),
+    messages: parts.flatMap(({ messages }) => messages),
     unknown: parts.flatMap(({ unknown }) => unknown),
   }
 }
 
-function hintTimes(cluster: Cluster, loss: Loss, forSeconds: number | undefined): LossTimes {
-  if (!clockOf(cluster, loss, undefined).hintsEnabled) return nothingToTell
-  const result = hintForecast(cluster, loss, forSeconds ?? 3600)
+function estimateHintCost(cluster: Cluster, failure: Failure, forSeconds: number | undefined): FailureEstimates {
+  if (!getOutageSettings(cluster, failure, undefined).hintsEnabled) return noEstimates
+  const result = forecastHints(cluster, failure, forSeconds ?? 3600)
   if (!result.ok) {
-    const why = say`foretell.yaml does not state ${result.error}`
-    return { ...nothingToTell, unknown: [{ fact: 'how long hints take', why }] }
+    const why = msg`foretell.yaml does not state ${result.error}`
+    return { ...noEstimates, unknown: [{ fact: 'how long hints take', why }] }
   }
   const forecast = result.value
-  if (!forecast) return nothingToTell
-  const { shape, network } = projectCluster(cluster)
-  const lost = lostThings(shape, network, loss)
-  const assuming = [...writeWords(cluster, loss), ...forecast.assuming]
+  if (!forecast) return noEstimates
+  const { topology, network } = projectCluster(cluster)
+  const summary = summarizeFailure(topology, network, failure)
+  const assuming = [...describeWriteRates(cluster, failure), ...forecast.assuming]
   return {
-    numbers: hintNumbers(forecast, forSeconds === undefined ? [...assuming, 'The outage lasts 1 h.'] : assuming),
-    says: forSeconds === undefined ? [eachHour(forecast, lost.names)] : hintSentences(cluster, forecast, lost.names),
+    estimates: listHintEstimates(
+      forecast,
+      forSeconds === undefined ? [...assuming, 'The outage lasts 1 h.'] : assuming,
+    ),
+    messages:
+      forSeconds === undefined
+        ? [describeHourlyCost(forecast, summary.names)]
+        : describeHintForecast(cluster, forecast, summary.names),
     unknown: [],
   }
 }
 
-function writeWords(cluster: Cluster, loss: Loss): readonly string[] {
-  return writesAfterLoss(cluster, loss).writes.map(({ keyspace, perSecond, meanWriteBytes }) => {
-    const all = [...perSecond.values()].reduce((sum, each) => sum + each, 0)
-    return `Keyspace ${keyspace} receives ${Math.round(all)} writes/s of ${meanWriteBytes} bytes.`
+function describeWriteRates(cluster: Cluster, failure: Failure): readonly string[] {
+  return computeWriteRates(cluster, failure).writes.map(({ keyspace, perSecond, meanWriteBytes }) => {
+    const total = [...perSecond.values()].reduce((sum, rate) => sum + rate, 0)
+    return `Keyspace ${keyspace} receives ${Math.round(total)} writes/s of ${meanWriteBytes} bytes.`
   })
 }
 
-function eachHour({ backlog, ...rest }: HintForecast, names: readonly string[]): string {
-  if (backlog.rate === undefined) return hintsStored({ backlog, ...rest }, 'After one hour,')
-  const time = sayTold({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
-  const limit = limitWords({ backlog, ...rest })
-  return say`For each hour that ${names} [is|are] down, hint delivery takes ${time}, because ${limit}.`
+function describeHourlyCost({ backlog, ...rest }: HintForecast, names: readonly string[]): string {
+  if (backlog.rate === undefined) return describeStoredHints({ backlog, ...rest }, 'After one hour,')
+  const time = formatEstimate({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
+  const limit = describeDeliveryLimit({ backlog, ...rest })
+  return msg`For each hour that ${names} [is|are] down, hint delivery takes ${time}, because ${limit}.`
 }
 
-function hintsStored({ datacenter, coordinators, backlog }: HintForecast, head: string): string {
-  const where = coordinators === 1 ? `one node in ${datacenter}` : `each node in ${datacenter}`
-  return `${head} ${sayTold({ value: backlog.bytes, unit: 'B', relation: 'about' })} of hints are stored on ${where}.`
+function describeStoredHints({ datacenter, coordinatorCount, backlog }: HintForecast, prefix: string): string {
+  const location = coordinatorCount === 1 ? `one node in ${datacenter}` : `each node in ${datacenter}`
+  return `${prefix} ${formatEstimate({ value: backlog.bytes, unit: 'B', relation: 'about' })} of hints are stored on ${location}.`
 }
 
-function hintSentences(cluster: Cluster, forecast: HintForecast, names: readonly string[]): readonly string[] {
+function describeHintForecast(cluster: Cluster, forecast: HintForecast, names: readonly string[]): readonly string[] {
   const { backlog } = forecast
-  const back = say`${names} [is|are] back`
-  const lines = [hintsStored(forecast, 'By the end of the outage,')]
+  const recovered = msg`${names} [is|are] back`
+  const lines = [describeStoredHints(forecast, 'By the end of the outage,')]
   if (backlog.rate === undefined) return lines
-  const time = sayTold({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
-  lines.push(`Once ${back}, hint delivery takes ${time}, because ${limitWords(forecast)}.`)
-  const refusal = lastingRefusal(backlog)
-  if (refusal) lines.push(notHintedAgain(refusal))
-  const quicker = quickerDelivery(forecast)
-  if (quicker) lines.push(whatHelps(cluster, forecast, quicker, back))
+  const time = formatEstimate({ value: backlog.deliverySeconds, unit: 's', relation: 'atLeast' })
+  lines.push(`Once ${recovered}, hint delivery takes ${time}, because ${describeDeliveryLimit(forecast)}.`)
+  const gap = findSignificantHintGap(backlog)
+  if (gap) lines.push(describeHintGap(gap))
+  const tuning = suggestHintTuning(forecast)
+  if (tuning) lines.push(describeTuning(cluster, forecast, tuning, recovered))
   return lines
 }
 
-function notHintedAgain({ from, until }: HintRefusal): string {
-  const first = sayTold({ value: from, unit: 's', relation: 'about' })
-  const last = sayTold({ value: until, unit: 's', relation: 'atLeast' })
-  return sentences(
+function describeHintGap({ from, until }: HintBlackout): string {
+  const first = formatEstimate({ value: from, unit: 's', relation: 'about' })
+  const last = formatEstimate({ value: until, unit: 's', relation: 'atLeast' })
+  return joinSentences(
     `A second outage that starts between ${first} and ${last} after the first gets no hints`,
     '(hint_window_persistent_enabled). Run a repair after such an outage.',
   )
 }
 
-function whatHelps(
+function describeTuning(
   cluster: Cluster,
-  { datacenter, coordinators }: HintForecast,
-  { setting, value, deliverySeconds, arrivingPerSecond }: QuickerDelivery,
-  back: string,
+  { datacenter, coordinatorCount }: HintForecast,
+  { setting, value, deliverySeconds, arrivingPerSecond }: HintTuning,
+  recovered: string,
 ): string {
   const node = cluster.nodes.find(
     ({ location }) => location.datacenter.kind === 'known' && location.datacenter.value === datacenter,
   )
-  const what =
+  const action =
     setting === 'throttle'
       ? `run \`nodetool sethintedhandoffthrottlekb ${value}\``
-      : `set \`${node ? writtenName(node, 'max_hints_delivery_threads') : 'max_hints_delivery_threads'}: ${value}\``
-  const time = sayTold({ value: deliverySeconds, unit: 's', relation: 'atLeast' })
-  const where = coordinators === 1 ? `on the node in ${datacenter}` : `on each node in ${datacenter}`
-  const arriving = sayTold({ value: arrivingPerSecond, unit: 'B/s', relation: 'about' })
-  return sentences(
-    `To speed up delivery, ${what} ${where} before ${back}.`,
+      : `set \`${node ? getNodeSettingName(node, 'max_hints_delivery_threads') : 'max_hints_delivery_threads'}: ${value}\``
+  const time = formatEstimate({ value: deliverySeconds, unit: 's', relation: 'atLeast' })
+  const location = coordinatorCount === 1 ? `on the node in ${datacenter}` : `on each node in ${datacenter}`
+  const arriving = formatEstimate({ value: arrivingPerSecond, unit: 'B/s', relation: 'about' })
+  return joinSentences(
+    `To speed up delivery, ${action} ${location} before ${recovered}.`,
     `Delivery then takes ${time}, and each returning node receives ${arriving}.`,
   )
 }
 
-function growthTimes({ keyspace, level, datacenter, growth, shareBefore, nodes, isMean }: ReadGrowth): LossTimes {
+function estimateExtraLoad({
+  keyspace,
+  level,
+  datacenter,
+  growth,
+  shareBefore,
+  nodes,
+  isMean,
+}: ReadGrowth): FailureEstimates {
   const assuming = [
     isMean
       ? 'Reads are spread evenly over the remaining nodes.'
       : 'Reads are spread evenly over the remaining replicas.',
   ]
-  const number: ForetoldNumber = {
+  const extraLoad: ClusterEstimate = {
     what: 'extraLoad',
-    title: say`Extra ${level} reads of keyspace ${keyspace} on ${nodes}${isMean ? ', on average' : ''}`,
+    title: msg`Extra ${level} reads of keyspace ${keyspace} on ${nodes}${isMean ? ', on average' : ''}`,
     keyspace,
     datacenter,
     nodes,
-    ...toldAmount(growth, 'share', 'about'),
+    ...createEstimate(growth, 'share', 'about'),
     limitedBy: 'the remaining replicas',
     formula: 'share of all reads now ÷ share before − 1',
     inputs: {
-      'share of all reads now': sayAmount(shareBefore * (1 + growth), 'share'),
-      'share before': sayAmount(shareBefore, 'share'),
+      'share of all reads now': formatEstimateAmount(shareBefore * (1 + growth), 'share'),
+      'share before': formatEstimateAmount(shareBefore, 'share'),
     },
-    source: sourcesOfNumbers.reads,
+    source: formulaSources.reads,
     assuming,
   }
-  const more = `${number.told} more ${level} reads of keyspace ${keyspace}`
+  const increase = `${extraLoad.told} more ${level} reads of keyspace ${keyspace}`
   return {
-    numbers: [number],
-    says: [say`Expect ${more} on ${nodes}${isMean ? ', on average' : ''}.`],
+    estimates: [extraLoad],
+    messages: [msg`Expect ${increase} on ${nodes}${isMean ? ', on average' : ''}.`],
     unknown: [],
   }
 }

@@ -1,22 +1,22 @@
 /** Declared requests that go on after a loss, and have farther to go: the near copies are gone. */
 
-import type { Loss } from '../../analysis/network/reachability.ts'
+import type { Failure } from '../../analysis/network/reachability.ts'
 import type { TimedRequest } from '../../analysis/time/request-time.ts'
-import { addTo } from '../../collections/groups.ts'
+import { addToGroup } from '../../collections/groups.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { say } from '../../format/say.ts'
+import { msg } from '../../format/say.ts'
 import { capitalize } from '../../format/words.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { placedReplication } from '../../model/keyspace/workload.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { projectCluster } from '../cluster-projection.ts'
 import { operationNouns } from '../operation-words.ts'
-import { type ClientRequest, requestsOfKeyspace } from '../workload-requests.ts'
-import { roundTripMillis } from './declared-distances.ts'
-import { type ForetoldNumber, sourcesOfNumbers, toldAmount } from './foretold-number.ts'
+import { type ClientRequest, listKeyspaceRequests } from '../workload-requests.ts'
+import { findRoundTripMillis } from './declared-distances.ts'
+import { type ClusterEstimate, createEstimate, formulaSources } from './foretold-number.ts'
 import { requestFloor } from './request-floors.ts'
 
 /** A request of a client as the arithmetic takes it; undefined for what has no floor of its own. */
-export function timedRequest(
+export function toTimedRequest(
   { operation, level, commitLevel, client }: ClientRequest,
   paxos: 'v1' | 'v2',
 ): TimedRequest | undefined {
@@ -29,7 +29,7 @@ export function timedRequest(
     : undefined
 }
 
-interface RequestAfterLoss {
+interface LatencyChange {
   readonly keyspace: string
   readonly request: ClientRequest
   readonly beforeMillis: number
@@ -37,28 +37,31 @@ interface RequestAfterLoss {
   readonly rounds: number
 }
 
-function* floorsOf(cluster: Cluster, loss: Loss): Generator<RequestAfterLoss> {
-  const { paxos = 'v1' } = projectCluster(cluster).view
+function* listLatencyChanges(cluster: Cluster, failure: Failure): Generator<LatencyChange> {
+  const { paxos = 'v1' } = projectCluster(cluster).simulated
   for (const keyspace of cluster.keyspaces) {
-    const replication = placedReplication(keyspace)
-    for (const request of replication ? requestsOfKeyspace(keyspace) : []) {
-      const timed = request.isDeclared && timedRequest(request, paxos)
+    const replication = getRingReplication(keyspace)
+    for (const request of replication ? listKeyspaceRequests(keyspace) : []) {
+      const timed = request.isDeclared && toTimedRequest(request, paxos)
       if (!timed) continue
       const before = requestFloor(cluster, replication!, timed)
-      const after = requestFloor(cluster, replication!, timed, loss)
+      const after = requestFloor(cluster, replication!, timed, failure)
       if (before?.kind !== 'floor' || after?.kind !== 'floor') continue
-      const [beforeMillis, afterMillis] = [before.time.floorMillis, after.time.floorMillis]
+      const [beforeMillis, afterMillis] = [before.time.minMillis, after.time.minMillis]
       yield { keyspace: keyspace.name, request, beforeMillis, afterMillis, rounds: after.time.roundTrips }
     }
   }
 }
 
-const atLeast = (value: number) => toldAmount(value, 'ms', 'atLeast')
+const createLowerBound = (value: number) => createEstimate(value, 'ms', 'atLeast')
 
-function floorNumber(cluster: Cluster, { keyspace, request, afterMillis, rounds }: RequestAfterLoss): ForetoldNumber {
+function toLatencyEstimate(
+  cluster: Cluster,
+  { keyspace, request, afterMillis, rounds }: LatencyChange,
+): ClusterEstimate {
   const { client, operation, level } = request
-  const trips = cluster.datacenters.flatMap(({ name }) => {
-    const millis = roundTripMillis(cluster, client, name)
+  const roundTrips = cluster.datacenters.flatMap(({ name }) => {
+    const millis = findRoundTripMillis(cluster, client, name)
     return millis ? [[`round trip to ${name}`, formatDuration(millis)]] : []
   })
   return {
@@ -66,32 +69,38 @@ function floorNumber(cluster: Cluster, { keyspace, request, afterMillis, rounds 
     title: `Minimum latency of ${level} ${operationNouns[operation]} of keyspace ${keyspace} from ${client}`,
     keyspace,
     datacenter: client,
-    ...atLeast(afterMillis),
+    ...createLowerBound(afterMillis),
     limitedBy: 'the round trips between datacenters',
     formula: 'sum over the rounds: round trip to the farthest replica that has to respond',
-    inputs: { rounds: String(rounds), ...Object.fromEntries(trips) },
-    source: sourcesOfNumbers.rounds,
+    inputs: { rounds: String(rounds), ...Object.fromEntries(roundTrips) },
+    source: formulaSources.rounds,
     assuming: [],
   }
 }
 
-export function slowerRequests(
+export function estimateLatencies(
   cluster: Cluster,
-  loss: Loss,
-): { readonly numbers: readonly ForetoldNumber[]; readonly says: readonly string[]; readonly unknown: readonly [] } {
+  failure: Failure,
+): {
+  readonly estimates: readonly ClusterEstimate[]
+  readonly messages: readonly string[]
+  readonly unknown: readonly []
+} {
   // What waits for no link has no number that is worth telling.
-  const floors = [...floorsOf(cluster, loss)].filter(({ afterMillis }) => afterMillis > 0)
-  const told = new Map<string, string[]>()
-  for (const { keyspace, request, beforeMillis, afterMillis } of floors) {
+  const changes = [...listLatencyChanges(cluster, failure)].filter(({ afterMillis }) => afterMillis > 0)
+  const operationsByText = new Map<string, string[]>()
+  for (const { keyspace, request, beforeMillis, afterMillis } of changes) {
     if (afterMillis <= beforeMillis) continue
-    const before = beforeMillis > 0 ? ` (before: ${atLeast(beforeMillis).told})` : ''
-    const after = atLeast(afterMillis).told
+    const before = beforeMillis > 0 ? ` (before: ${createLowerBound(beforeMillis).told})` : ''
+    const after = createLowerBound(afterMillis).told
     const text = `of keyspace ${keyspace} at ${request.level} from ${request.client} will take ${after}${before}`
-    addTo(told, text, operationNouns[request.operation])
+    addToGroup(operationsByText, text, operationNouns[request.operation])
   }
   return {
-    numbers: floors.map(floor => floorNumber(cluster, floor)),
-    says: [...told].map(([text, words]) => capitalize(say`${words} ${text}, because the nearer replicas are down.`)),
+    estimates: changes.map(change => toLatencyEstimate(cluster, change)),
+    messages: [...operationsByText].map(([text, operations]) =>
+      capitalize(msg`${operations} ${text}, because the nearer replicas are down.`),
+    ),
     unknown: [],
   }
 }

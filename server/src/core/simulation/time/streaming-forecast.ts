@@ -1,15 +1,15 @@
 /** How long a datacenter is rebuilt, or a node replaced, at the very least: from the declared load and links. */
-import { tunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
+import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
 import {
+  computeTunnelEfficiency,
+  estimateStreamingTime,
   type StreamingTime,
   type StreamLimits,
-  streamingTime,
-  tunnelEfficiency,
 } from '../../analysis/time/streaming-time.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
-import { factorsOf } from '../../model/keyspace/factors.ts'
+import { getReplicationFactors } from '../../model/keyspace/factors.ts'
 import type { Node } from '../../model/node/node.ts'
-import { numberSetting } from '../../model/node/setting.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 
 export interface StreamingForecast extends StreamingTime {
@@ -21,43 +21,43 @@ export interface StreamingForecast extends StreamingTime {
 }
 
 /** Every node of the datacenter anew, from the best of the others; undefined without a declared load. */
-export function rebuildTime(cluster: Cluster, datacenter: Datacenter): StreamingForecast | undefined {
-  const load = datacenter.declared?.loadBytes
+export function forecastRebuild(cluster: Cluster, datacenter: Datacenter): StreamingForecast | undefined {
+  const load = datacenter.config?.loadBytes
   if (load === undefined) return undefined
   const times = cluster.datacenters.flatMap(source => {
     if (source === datacenter || source.nodes.length === 0) return []
-    const limits = limitsOf(source.nodes)
+    const limits = findStreamLimits(source.nodes)
     if (!limits) return []
     const [senders, receivers] = [source.nodes.length, datacenter.nodes.length]
-    const time = streamingTime({
-      release: cluster.release.line,
+    const time = estimateStreamingTime({
+      version: cluster.version.series,
       bytes: load * receivers,
       senders,
       receivers,
       betweenDatacenters: true,
       entireFraction: undefined,
-      linkRate: linkRate(cluster, source.name, datacenter.name),
+      linkRate: findLinkPayloadRate(cluster, source.name, datacenter.name),
       interfaceRate: undefined,
       limits,
     })
     return [{ ...time, senders, bytes: load * receivers, from: source.name }]
   })
   // Any of them may be the source: only what holds for the quickest is certain.
-  return times.length < cluster.datacenters.length - 1 ? undefined : quickest(times)
+  return times.length < cluster.datacenters.length - 1 ? undefined : findFastest(times)
 }
 
-const quickest = (times: readonly StreamingForecast[]) =>
-  times.length === 0 ? undefined : times.reduce((a, b) => (b.atLeastSeconds < a.atLeastSeconds ? b : a))
+const findFastest = (times: readonly StreamingForecast[]) =>
+  times.length === 0 ? undefined : times.reduce((a, b) => (b.minSeconds < a.minSeconds ? b : a))
 
 /** One node anew, from those that share its data; undefined without a declared load. */
-export function replacementTime(cluster: Cluster, datacenter: Datacenter): StreamingForecast | undefined {
-  const load = datacenter.declared?.loadBytes
-  const limits = limitsOf(datacenter.nodes)
+export function forecastReplacement(cluster: Cluster, datacenter: Datacenter): StreamingForecast | undefined {
+  const load = datacenter.config?.loadBytes
+  const limits = findStreamLimits(datacenter.nodes)
   if (load === undefined || !limits || datacenter.nodes.length < 2) return undefined
-  const senders = sendersToReplacement(datacenter, mostCopies(cluster, datacenter.name))
+  const senders = countReplacementSenders(datacenter, getMaxReplicationFactor(cluster, datacenter.name))
   if (senders < 1) return undefined
-  const time = streamingTime({
-    release: cluster.release.line,
+  const time = estimateStreamingTime({
+    version: cluster.version.series,
     bytes: load,
     senders,
     receivers: 1,
@@ -71,44 +71,44 @@ export function replacementTime(cluster: Cluster, datacenter: Datacenter): Strea
 }
 
 /** With as many racks as copies the nodes of a rack share no data: the others of the smallest one are most. */
-function sendersToReplacement({ nodes, racks, racksUnknown }: Datacenter, factor: number): number {
-  const own = racks.length === factor && !racksUnknown ? Math.min(...racks.map(rack => rack.nodes.length)) : 1
-  return nodes.length - own
+function countReplacementSenders({ nodes, racks, racksUnknown }: Datacenter, rf: number): number {
+  const excluded = racks.length === rf && !racksUnknown ? Math.min(...racks.map(rack => rack.nodes.length)) : 1
+  return nodes.length - excluded
 }
 
 /** Of the keyspaces that are no system's; 3 where none is described. */
-export function mostCopies(cluster: Cluster, datacenter: string): number {
+export function getMaxReplicationFactor(cluster: Cluster, datacenter: string): number {
   const factors = cluster.keyspaces.flatMap(keyspace =>
-    keyspace.isSystem ? [] : ([...(factorsOf(keyspace) ?? [])].find(([name]) => name === datacenter)?.[1].total ?? []),
+    keyspace.isSystem
+      ? []
+      : ([...(getReplicationFactors(keyspace) ?? [])].find(([name]) => name === datacenter)?.[1].total ?? []),
   )
   return factors.length > 0 ? Math.max(...factors) : 3
 }
 
 /** The greatest of each limit: a bound holds for slower nodes all the same. Undefined where one is not known. */
-function limitsOf(nodes: readonly Node[]): StreamLimits | undefined {
-  const greatest = (name: string) => {
-    const values = nodes.map(node => knownValue(numberSetting(node, name, 0)))
+function findStreamLimits(nodes: readonly Node[]): StreamLimits | undefined {
+  const findHighest = (name: string) => {
+    const values = nodes.map(node => knownValue(getNumberSetting(node, name, 0)))
     if (values.includes(undefined)) return undefined
     return values.includes(0) ? 0 : Math.max(...(values as number[]))
   }
-  const outbound = greatest('stream_throughput_outbound')
-  const betweenDatacenters = greatest('inter_dc_stream_throughput_outbound')
-  const entire = greatest('entire_sstable_stream_throughput_outbound')
-  const entireBetweenDatacenters = greatest('entire_sstable_inter_dc_stream_throughput_outbound')
+  const outbound = findHighest('stream_throughput_outbound')
+  const betweenDatacenters = findHighest('inter_dc_stream_throughput_outbound')
+  const entireSSTable = findHighest('entire_sstable_stream_throughput_outbound')
+  const entireSSTableBetweenDatacenters = findHighest('entire_sstable_inter_dc_stream_throughput_outbound')
   if (outbound === undefined || betweenDatacenters === undefined) return undefined
-  if (entire === undefined || entireBetweenDatacenters === undefined) return undefined
-  return { outbound, betweenDatacenters, entire, entireBetweenDatacenters }
+  if (entireSSTable === undefined || entireSSTableBetweenDatacenters === undefined) return undefined
+  return { outbound, betweenDatacenters, entireSSTable, entireSSTableBetweenDatacenters }
 }
 
 /** Bytes a second of payload on the declared link; through a tunnel less, where there are tunnels. */
-export function linkRate(cluster: Cluster, one: string, other: string): number | undefined {
-  const link = cluster.declared.links.find(
-    ({ between: [a, b] }) => (a === one && b === other) || (a === other && b === one),
-  )
+export function findLinkPayloadRate(cluster: Cluster, from: string, to: string): number | undefined {
+  const link = cluster.config.links.find(({ between: [a, b] }) => (a === from && b === to) || (a === to && b === from))
   if (link?.rateBitsPerSecond === undefined) return undefined
-  const isTunnelled = cluster.nodes.some(({ wireguard }) => wireguard.length > 0)
-  const underlay = link.mtu ?? cluster.declared.underlayMtu?.value ?? 1500
-  const overhead = tunnelOverhead(4)
-  const efficiency = isTunnelled ? tunnelEfficiency(underlay - overhead, overhead) : 1
+  const isTunneled = cluster.nodes.some(({ wireguard }) => wireguard.length > 0)
+  const underlayMtu = link.mtu ?? cluster.config.underlayMtu?.value ?? 1500
+  const overhead = getTunnelOverhead(4)
+  const efficiency = isTunneled ? computeTunnelEfficiency(underlayMtu - overhead, overhead) : 1
   return (link.rateBitsPerSecond / 8) * efficiency
 }

@@ -17,37 +17,37 @@ export interface ConsistencyClause {
 const spellings = ['CONSISTENCY', 'onsistency']
 
 /** Whether a text may hold such a clause. */
-export function mayHoldConsistencyClause(text: string): boolean {
+export function mayContainConsistencyClause(text: string): boolean {
   if (spellings.some(spelling => text.includes(spelling))) return true
-  for (let at = text.indexOf('='); at >= 0; at = text.indexOf('=', at + 1))
-    if (/\bcl\s*$/i.test(text.slice(Math.max(0, at - 8), at))) return true
+  for (let offset = text.indexOf('='); offset >= 0; offset = text.indexOf('=', offset + 1))
+    if (/\bcl\s*$/i.test(text.slice(Math.max(0, offset - 8), offset))) return true
   return false
 }
 
 /** Clauses between two offsets. */
-export function consistencyClauses(text: string, start: number, end: number): readonly ConsistencyClause[] {
-  if (!mayHoldConsistencyClause(text.slice(start, end))) return []
+export function findConsistencyClauses(text: string, start: number, end: number): readonly ConsistencyClause[] {
+  if (!mayContainConsistencyClause(text.slice(start, end))) return []
   const tokens = tokenizeCql(text, start, end)
   const clauses: ConsistencyClause[] = []
   for (let i = 0; i < tokens.length; i++) {
-    const clause = clauseAt(tokens, i)
+    const clause = parseClause(tokens, i)
     if (clause) clauses.push(clause)
   }
   return clauses
 }
 
 /** The clause that a token begins. */
-function clauseAt(tokens: readonly CqlToken[], at: number): ConsistencyClause | undefined {
-  const opening = tokens[at]!
-  const name = tokens[at + 1]
-  if (!isWord(opening, 'using', 'with') || !isWord(name, 'consistency', 'cl')) return undefined
-  let next = at + 2
-  const assigned = tokens[next]?.text === '='
-  if (name!.text === 'cl' && !assigned) return undefined
-  if (assigned) next++
+function parseClause(tokens: readonly CqlToken[], index: number): ConsistencyClause | undefined {
+  const keyword = tokens[index]!
+  const name = tokens[index + 1]
+  if (!isWord(keyword, 'using', 'with') || !isWord(name, 'consistency', 'cl')) return undefined
+  let next = index + 2
+  const hasEquals = tokens[next]?.text === '='
+  if (name!.text === 'cl' && !hasEquals) return undefined
+  if (hasEquals) next++
   if (tokens[next]?.text === 'level') next++
   const level = tokens[next]
   if (level?.kind !== 'word' && level?.kind !== 'string')
-    return { start: opening.start, end: tokens[next - 1]!.end, level: '' }
-  return { start: opening.start, end: level.end, level: level.text.toUpperCase() }
+    return { start: keyword.start, end: tokens[next - 1]!.end, level: '' }
+  return { start: keyword.start, end: level.end, level: level.text.toUpperCase() }
 }

@@ -1,15 +1,15 @@
 /** A place in the tokens of a statement, and the steps that the forgiving reader and the grammar both take. */
 import type { CqlToken } from './lexer.ts'
-import { groupEnd } from './token-tree.ts'
+import { getGroupEnd } from './token-tree.ts'
 
 export interface CqlCursor {
   readonly tokens: readonly CqlToken[]
   /** The index of the token that comes next. */
-  at: number
+  index: number
 }
 
 export function peek(cursor: CqlCursor, ahead = 0): CqlToken | undefined {
-  return cursor.tokens[cursor.at + ahead]
+  return cursor.tokens[cursor.index + ahead]
 }
 
 /** Whether a token is this word or one of two others. Written in lower case. */
@@ -22,27 +22,27 @@ export function isSymbol(token: CqlToken | undefined, symbol: string): boolean {
 }
 
 /** Steps over this word or another one; false when neither comes next. */
-export function takeWord(cursor: CqlCursor, word: string, second?: string): boolean {
+export function consumeWord(cursor: CqlCursor, word: string, second?: string): boolean {
   if (!isWord(peek(cursor), word, second)) return false
-  cursor.at++
+  cursor.index++
   return true
 }
 
 /** Steps over two words that follow each other; false when they do not come next. */
-export function takeTwoWords(cursor: CqlCursor, first: string, second: string): boolean {
+export function consumeWordPair(cursor: CqlCursor, first: string, second: string): boolean {
   if (!isWord(peek(cursor), first) || !isWord(peek(cursor, 1), second)) return false
-  cursor.at += 2
+  cursor.index += 2
   return true
 }
 
 /** Steps over this symbol; false when it does not come next. */
-export function takeSymbol(cursor: CqlCursor, symbol: string): boolean {
+export function consumeSymbol(cursor: CqlCursor, symbol: string): boolean {
   if (!isSymbol(peek(cursor), symbol)) return false
-  cursor.at++
+  cursor.index++
   return true
 }
 
 /** Steps over the group that the next token, a bracket, opens. */
 export function skipGroup(cursor: CqlCursor): void {
-  cursor.at = groupEnd(cursor.tokens, cursor.at)
+  cursor.index = getGroupEnd(cursor.tokens, cursor.index)
 }

@@ -147,7 +147,7 @@ export interface ParsedCql {
   readonly dataExtents: readonly number[]
   readonly template: boolean
   /** Output of DESCRIBE FULL SCHEMA: it states what a cluster has, and nobody runs it. */
-  readonly isRecord: boolean
+  readonly isSchemaDump: boolean
   /** Unresolved merge conflicts; whether a statement is refused is a release's matter (verdicts/cql/grammar). */
   readonly problems: readonly MergeConflict[]
 }

@@ -1,14 +1,14 @@
 /** Parses a CQL file: cut into statements, each of them read forgivingly. */
-import { hasTemplateSuffix, holdsControlStructure } from '../../source/placeholder.ts'
+import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCql } from './file.ts'
-import { readStatement } from './reader.ts'
-import { isSchemaRecord } from './schema-record.ts'
-import { cutStatements } from './statements.ts'
+import { parseCqlStatement } from './reader.ts'
+import { isFullSchemaDump } from './schema-record.ts'
+import { splitCqlStatements } from './statements.ts'
 
 /** What opens and what closes a control structure; without a pair of them a dump is not searched for the rest. */
-const controlSigns = [
+const controlDelimiters = [
   ['{%', '%}'],
   ['<%', '%>'],
   ['{{', '}}'],
@@ -18,20 +18,21 @@ const controlSigns = [
 function isTemplate({ path, text }: SourceFile): boolean {
   if (hasTemplateSuffix(path)) return true
   return (
-    controlSigns.some(([open, close]) => text.includes(open) && text.includes(close)) && holdsControlStructure(text)
+    controlDelimiters.some(([open, close]) => text.includes(open) && text.includes(close)) &&
+    containsControlStructure(text)
   )
 }
 
 /** Parses a text that is CQL (looksLikeCql) or is declared to be. Always answers. */
 export function parseCql(file: SourceFile): ParsedCql {
-  const { statements, dataExtents } = cutStatements(file.text)
+  const { statements, dataExtents } = splitCqlStatements(file.text)
   const conflict = findMergeConflict(file)
-  const parsed = statements.map(extent => readStatement(file, extent))
+  const parsed = statements.map(range => parseCqlStatement(file, range))
   return {
     kind: 'cql',
     file,
     statements: parsed,
-    isRecord: isSchemaRecord(parsed),
+    isSchemaDump: isFullSchemaDump(parsed),
     dataExtents,
     template: isTemplate(file),
     problems: conflict ? [conflict] : [],

@@ -1,91 +1,91 @@
 /** Columns and keys of CREATE TABLE as the forgiving reader takes them. */
-import { spanOf } from '../../source/span.ts'
-import { isSymbol, isWord, peek, takeSymbol, takeTwoWords } from './cursor.ts'
+import { createSpan } from '../../source/span.ts'
+import { consumeSymbol, consumeWordPair, isSymbol, isWord, peek } from './cursor.ts'
 import type { CqlColumn, CqlName, CqlTableStatement } from './file.ts'
 import type { CqlToken } from './lexer.ts'
-import { type CqlReader, takeName } from './reader-names.ts'
+import { type CqlParserState, parseCqlName } from './reader-names.ts'
 
 export type CqlColumns = Pick<CqlTableStatement, 'columns' | 'partitionKey' | 'clusteringKey'>
 
 export const noColumns: CqlColumns = { columns: [], partitionKey: [], clusteringKey: [] }
 
-interface ColumnDraft {
+interface MutableColumns {
   readonly columns: CqlColumn[]
   readonly partitionKey: CqlName[]
   readonly clusteringKey: CqlName[]
 }
 
 /** From the opening parenthesis to its closing one. */
-export function takeColumns(reader: CqlReader): CqlColumns {
-  if (!takeSymbol(reader, '(')) return noColumns
-  const draft: ColumnDraft = { columns: [], partitionKey: [], clusteringKey: [] }
-  while (reader.at < reader.tokens.length && !takeSymbol(reader, ')')) {
-    if (takeSymbol(reader, ',')) continue
-    if (takeTwoWords(reader, 'primary', 'key')) takePrimaryKey(reader, draft)
-    else takeColumn(reader, draft)
+export function parseColumns(parser: CqlParserState): CqlColumns {
+  if (!consumeSymbol(parser, '(')) return noColumns
+  const result: MutableColumns = { columns: [], partitionKey: [], clusteringKey: [] }
+  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+    if (consumeSymbol(parser, ',')) continue
+    if (consumeWordPair(parser, 'primary', 'key')) parsePrimaryKey(parser, result)
+    else parseColumn(parser, result)
   }
-  return draft
+  return result
 }
 
 /** `(a, (b, c), d)` after PRIMARY KEY: the first part is the partition key. */
-function takePrimaryKey(reader: CqlReader, { partitionKey, clusteringKey }: ColumnDraft): void {
-  if (!takeSymbol(reader, '(')) return
-  let first = true
-  while (reader.at < reader.tokens.length && !takeSymbol(reader, ')')) {
-    if (first && takeSymbol(reader, '(')) {
-      takeNames(reader, partitionKey)
-      first = false
+function parsePrimaryKey(parser: CqlParserState, { partitionKey, clusteringKey }: MutableColumns): void {
+  if (!consumeSymbol(parser, '(')) return
+  let isFirst = true
+  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+    if (isFirst && consumeSymbol(parser, '(')) {
+      parseNameList(parser, partitionKey)
+      isFirst = false
       continue
     }
-    const name = takeName(reader)
+    const name = parseCqlName(parser)
     if (name) {
-      const key = first ? partitionKey : clusteringKey
+      const key = isFirst ? partitionKey : clusteringKey
       key.push(name)
-      first = false
-    } else reader.at++
+      isFirst = false
+    } else parser.index++
   }
 }
 
 /** After an opening parenthesis: names to the closing one. */
-function takeNames(reader: CqlReader, names: CqlName[]): void {
-  while (reader.at < reader.tokens.length && !takeSymbol(reader, ')')) {
-    const name = takeName(reader)
+function parseNameList(parser: CqlParserState, names: CqlName[]): void {
+  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+    const name = parseCqlName(parser)
     if (name) names.push(name)
-    else reader.at++
+    else parser.index++
   }
 }
 
 /** What ends a column's type. */
-const afterType: ReadonlySet<string> = new Set(['static', 'primary', 'masked', 'check'])
+const typeTerminators: ReadonlySet<string> = new Set(['static', 'primary', 'masked', 'check'])
 
 /** `name type`, STATIC or PRIMARY KEY and what else stands before the comma. Takes a token at least. */
-function takeColumn(reader: CqlReader, draft: ColumnDraft): void {
-  const name = takeName(reader)
+function parseColumn(parser: CqlParserState, result: MutableColumns): void {
+  const name = parseCqlName(parser)
   if (!name) {
-    reader.at++
+    parser.index++
     return
   }
-  const start = peek(reader)?.start ?? name.span.end
+  const start = peek(parser)?.start ?? name.span.end
   let end = start
   let isStatic = false
   let inType = true
   let depth = 0
-  for (let token = peek(reader); token; token = peek(reader)) {
+  for (let token = peek(parser); token; token = peek(parser)) {
     if (depth === 0 && (isSymbol(token, ',') || isSymbol(token, ')'))) break
-    depth += nesting(token)
-    if (depth === 0 && token.kind === 'word' && afterType.has(token.text)) {
+    depth += getDepthChange(token)
+    if (depth === 0 && token.kind === 'word' && typeTerminators.has(token.text)) {
       inType = false
       if (token.text === 'static') isStatic = true
-      if (token.text === 'primary' && isWord(peek(reader, 1), 'key')) draft.partitionKey.push(name)
+      if (token.text === 'primary' && isWord(peek(parser, 1), 'key')) result.partitionKey.push(name)
     }
     if (inType) end = token.end
-    reader.at++
+    parser.index++
   }
-  draft.columns.push({ name, type: spanOf(reader.file, start, end), isStatic })
+  result.columns.push({ name, type: createSpan(parser.file, start, end), isStatic })
 }
 
 /** How a token changes the depth; in a type, angles are brackets too. */
-function nesting(token: CqlToken): -1 | 0 | 1 {
+function getDepthChange(token: CqlToken): -1 | 0 | 1 {
   if (token.kind !== 'symbol') return 0
   if ('(<{['.includes(token.text)) return 1
   return ')>}]'.includes(token.text) ? -1 : 0

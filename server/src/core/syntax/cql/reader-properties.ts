@@ -1,33 +1,33 @@
 /** `WITH name = value AND …` as the forgiving reader takes it: constants, maps and the order of clustering columns. */
-import { holdsPlaceholder } from '../../source/placeholder.ts'
-import { located, spanOf } from '../../source/span.ts'
-import { isSymbol, isWord, peek, skipGroup, takeSymbol, takeTwoWords, takeWord } from './cursor.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import { createSpan, located } from '../../source/span.ts'
+import { consumeSymbol, consumeWord, consumeWordPair, isSymbol, isWord, peek, skipGroup } from './cursor.ts'
 import type { CqlConstant, CqlMap, CqlMapEntry, CqlName, CqlProperty } from './file.ts'
 import type { CqlToken } from './lexer.ts'
-import { type CqlReader, takeName, tokenSpan } from './reader-names.ts'
-import { isClosing, isOpening } from './token-tree.ts'
+import { type CqlParserState, getTokenSpan, parseCqlName } from './reader-names.ts'
+import { isClosingBracket, isOpeningBracket } from './token-tree.ts'
 
-function constantOf(reader: CqlReader, token: CqlToken): CqlConstant {
+function createConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
   const isString = token.kind === 'string' || token.kind === 'quoted-name'
-  const raw = reader.file.text.slice(token.start, token.end)
+  const raw = parser.file.text.slice(token.start, token.end)
   return {
     kind: 'constant',
     text: isString ? token.text : raw,
     isString,
-    placeholder: token.kind === 'placeholder' || (isString && holdsPlaceholder(token.text)),
-    span: tokenSpan(reader, token),
+    placeholder: token.kind === 'placeholder' || (isString && containsPlaceholder(token.text)),
+    span: getTokenSpan(parser, token),
   }
 }
 
 /** A constant; glued tokens with a placeholder among them (`{{a}}{{b}}`, `$RF$`) are one unknown. */
-function takeConstant(reader: CqlReader): CqlConstant | undefined {
-  const token = peek(reader)
-  return token && token.kind !== 'symbol' ? constantAt(reader, token) : undefined
+function tryParseConstant(parser: CqlParserState): CqlConstant | undefined {
+  const token = peek(parser)
+  return token && token.kind !== 'symbol' ? parseConstant(parser, token) : undefined
 }
 
-function constantAt(reader: CqlReader, token: CqlToken): CqlConstant {
-  reader.at++
-  const next = peek(reader)
+function parseConstant(parser: CqlParserState, token: CqlToken): CqlConstant {
+  parser.index++
+  const next = peek(parser)
   if (
     next &&
     next.start === token.end &&
@@ -35,91 +35,92 @@ function constantAt(reader: CqlReader, token: CqlToken): CqlConstant {
     next.kind !== 'symbol'
   ) {
     let last = next
-    while (peek(reader)?.start === last.end && peek(reader)?.kind !== 'symbol') last = reader.tokens[reader.at++]!
+    while (peek(parser)?.start === last.end && peek(parser)?.kind !== 'symbol') last = parser.tokens[parser.index++]!
     return {
       kind: 'constant',
-      text: reader.file.text.slice(token.start, last.end),
+      text: parser.file.text.slice(token.start, last.end),
       isString: false,
       placeholder: true,
-      span: spanOf(reader.file, token.start, last.end),
+      span: createSpan(parser.file, token.start, last.end),
     }
   }
-  return constantOf(reader, token)
+  return createConstant(parser, token)
 }
 
 /** From its opening bracket, which may be of any kind, to its closing one or to the next property. */
-function takeMap(reader: CqlReader, open: CqlToken): CqlMap {
-  reader.at++
+function parseMap(parser: CqlParserState, open: CqlToken): CqlMap {
+  parser.index++
   const entries: CqlMapEntry[] = []
   let { end } = open
-  for (let token = peek(reader); token; token = peek(reader)) {
+  for (let token = peek(parser); token; token = peek(parser)) {
     end = token.end
     if (token.kind !== 'symbol') {
-      if (isWord(token, 'and', 'with') && isSymbol(peek(reader, 2), '=')) break
-      entries.push(takeEntry(reader, token))
-      end = reader.tokens[reader.at - 1]!.end
-    } else if (isOpening(token)) skipGroup(reader)
+      if (isWord(token, 'and', 'with') && isSymbol(peek(parser, 2), '=')) break
+      entries.push(parseMapEntry(parser, token))
+      end = parser.tokens[parser.index - 1]!.end
+    } else if (isOpeningBracket(token)) skipGroup(parser)
     else {
-      reader.at++
-      if (isClosing(token) || token.text === ';') break
+      parser.index++
+      if (isClosingBracket(token) || token.text === ';') break
     }
   }
-  return { kind: 'map', entries, span: spanOf(reader.file, open.start, end) }
+  return { kind: 'map', entries, span: createSpan(parser.file, open.start, end) }
 }
 
 /** `key: value`; a value in brackets is stepped over. */
-function takeEntry(reader: CqlReader, first: CqlToken): CqlMapEntry {
-  const key = constantAt(reader, first)
+function parseMapEntry(parser: CqlParserState, first: CqlToken): CqlMapEntry {
+  const key = parseConstant(parser, first)
   let value: CqlConstant | undefined
-  if (takeSymbol(reader, ':') || takeSymbol(reader, '=')) {
-    value = takeConstant(reader)
-    const next = peek(reader)
-    if (!value && next && isOpening(next)) skipGroup(reader)
-  } else if (key.isString && peek(reader)?.kind === 'string') value = takeConstant(reader)
-  return { key, value, span: spanOf(reader.file, key.span.start, (value ?? key).span.end) }
+  if (consumeSymbol(parser, ':') || consumeSymbol(parser, '=')) {
+    value = tryParseConstant(parser)
+    const next = peek(parser)
+    if (!value && next && isOpeningBracket(next)) skipGroup(parser)
+  } else if (key.isString && peek(parser)?.kind === 'string') value = tryParseConstant(parser)
+  return { key, value, span: createSpan(parser.file, key.span.start, (value ?? key).span.end) }
 }
 
 /** After CLUSTERING ORDER: `BY (a ASC, b DESC)`. */
-function takeClusteringOrder(reader: CqlReader, order: CqlName[]): void {
-  takeWord(reader, 'by')
-  if (!takeSymbol(reader, '(')) return
-  while (reader.at < reader.tokens.length && !takeSymbol(reader, ')')) {
-    const name = takeName(reader)
+function parseClusteringOrder(parser: CqlParserState, order: CqlName[]): void {
+  consumeWord(parser, 'by')
+  if (!consumeSymbol(parser, '(')) return
+  while (parser.index < parser.tokens.length && !consumeSymbol(parser, ')')) {
+    const name = parseCqlName(parser)
     if (name) {
       order.push(name)
-      takeWord(reader, 'asc', 'desc')
-    } else reader.at++
+      consumeWord(parser, 'asc', 'desc')
+    } else parser.index++
   }
 }
 
 /** To the end of the statement. Columns of CLUSTERING ORDER BY are put to `clusteringOrder`. */
-export function takeProperties(reader: CqlReader, clusteringOrder: CqlName[] = []): readonly CqlProperty[] {
+export function parseCqlProperties(parser: CqlParserState, clusteringOrder: CqlName[] = []): readonly CqlProperty[] {
   const properties: CqlProperty[] = []
   for (;;) {
-    takeWord(reader, 'and', 'with')
-    const first = peek(reader)
+    consumeWord(parser, 'and', 'with')
+    const first = peek(parser)
     if (!first) return properties
-    if (takeTwoWords(reader, 'compact', 'storage')) continue
-    if (takeTwoWords(reader, 'clustering', 'order')) {
-      takeClusteringOrder(reader, clusteringOrder)
+    if (consumeWordPair(parser, 'compact', 'storage')) continue
+    if (consumeWordPair(parser, 'clustering', 'order')) {
+      parseClusteringOrder(parser, clusteringOrder)
       continue
     }
-    const property = takeProperty(reader, first)
+    const property = parseProperty(parser, first)
     if (property) properties.push(property)
   }
 }
 
 /** `name = value`, also with `:` or with nothing before a map. Takes a token at least. */
-function takeProperty(reader: CqlReader, name: CqlToken): CqlProperty | undefined {
-  reader.at++
+function parseProperty(parser: CqlParserState, name: CqlToken): CqlProperty | undefined {
+  parser.index++
   if (name.kind !== 'word' && name.kind !== 'quoted-name' && name.kind !== 'string') return undefined
-  const sign = peek(reader)
-  if (!sign || !(takeSymbol(reader, '=') || takeSymbol(reader, ':') || isSymbol(sign, '{'))) return undefined
-  const opened = peek(reader)
-  const value = opened && isOpening(opened) ? takeMap(reader, opened) : takeConstant(reader)
+  const separator = peek(parser)
+  if (!separator || !(consumeSymbol(parser, '=') || consumeSymbol(parser, ':') || isSymbol(separator, '{')))
+    return undefined
+  const next = peek(parser)
+  const value = next && isOpeningBracket(next) ? parseMap(parser, next) : tryParseConstant(parser)
   return {
-    name: located(name.text, tokenSpan(reader, name)),
+    name: located(name.text, getTokenSpan(parser, name)),
     value,
-    span: spanOf(reader.file, name.start, value?.span.end ?? sign.end),
+    span: createSpan(parser.file, name.start, value?.span.end ?? separator.end),
   }
 }

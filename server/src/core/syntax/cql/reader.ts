@@ -3,10 +3,10 @@
  * names, keys and values. Any tokens have an answer. Whether the server takes the statement is judged elsewhere
  * (verdicts/cql/grammar).
  */
-import { holdsPlaceholder } from '../../source/placeholder.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Located, located, spanOf } from '../../source/span.ts'
-import { isSymbol, isWord, peek, takeWord } from './cursor.ts'
+import { createSpan, type Located, located } from '../../source/span.ts'
+import { consumeWord, isSymbol, isWord, peek } from './cursor.ts'
 import type {
   CqlDropOrUse,
   CqlKeyspaceStatement,
@@ -17,67 +17,70 @@ import type {
   CqlTableStatement,
 } from './file.ts'
 import type { CqlToken } from './lexer.ts'
-import { noColumns, takeColumns } from './reader-columns.ts'
-import { type CqlReader, takeConditional, takeName, takeQualifiedName, tokenSpan } from './reader-names.ts'
-import { takeProperties } from './reader-properties.ts'
-import type { CqlExtent } from './statements.ts'
-import { isClosing, isOpening, tokenTree } from './token-tree.ts'
+import { noColumns, parseColumns } from './reader-columns.ts'
+import { type CqlParserState, consumeIfExists, getTokenSpan, parseCqlName, parseQualifiedName } from './reader-names.ts'
+import { parseCqlProperties } from './reader-properties.ts'
+import type { CqlStatementRange } from './statements.ts'
+import { buildTokenTree, isClosingBracket, isOpeningBracket } from './token-tree.ts'
 
 /** What the statement of an extent says. */
-export function readStatement(file: SourceFile, extent: CqlExtent): CqlStatement {
-  const { kind, from, closed } = extent
-  const place = { span: spanOf(file, extent.start, extent.end), from, closed }
+export function parseCqlStatement(file: SourceFile, range: CqlStatementRange): CqlStatement {
+  const { kind, from, closed } = range
+  const location = { span: createSpan(file, range.start, range.end), from, closed }
   if (kind === 'other' || kind === 'broken' || kind === 'data')
-    return { ...place, placeholder: false, kind: kind === 'other' ? 'other' : 'broken' }
-  const tree = tokenTree(file.text, extent)
-  const reader: CqlReader = { file, tokens: tree.tokens, at: tree.first }
-  const base = { ...place, placeholder: tree.tokens.some((token, i) => i >= tree.first && isUnknown(token)) }
+    return { ...location, placeholder: false, kind: kind === 'other' ? 'other' : 'broken' }
+  const tree = buildTokenTree(file.text, range)
+  const parser: CqlParserState = { file, tokens: tree.tokens, index: tree.firstIndex }
+  const base = { ...location, placeholder: tree.tokens.some((token, i) => i >= tree.firstIndex && isTemplated(token)) }
   switch (kind) {
     case 'create-keyspace':
     case 'alter-keyspace':
-      return { ...base, kind, tree, ...keyspaceStatement(reader) }
+      return { ...base, kind, tree, ...parseKeyspaceStatement(parser) }
     case 'drop-keyspace':
     case 'use':
-      return { ...base, kind, tree, ...dropOrUse(reader, kind) }
+      return { ...base, kind, tree, ...parseDropOrUse(parser, kind) }
     case 'create-role':
     case 'alter-role':
-      return { ...base, kind, ...roleStatement(reader) }
+      return { ...base, kind, ...parseRoleStatement(parser) }
     case 'cqlsh':
-      return { ...base, kind, ...shellCommand(reader) }
+      return { ...base, kind, ...parseShellCommand(parser) }
     default:
-      return { ...base, kind, tree, ...tableStatement(reader, kind) }
+      return { ...base, kind, tree, ...parseTableStatement(parser, kind) }
   }
 }
 
 /** Whether a template fills in the token or a part of it. */
-function isUnknown({ kind, text }: CqlToken): boolean {
-  return kind === 'placeholder' || ((kind === 'string' || kind === 'quoted-name') && holdsPlaceholder(text))
+function isTemplated({ kind, text }: CqlToken): boolean {
+  return kind === 'placeholder' || ((kind === 'string' || kind === 'quoted-name') && containsPlaceholder(text))
 }
 
 /** What a kind of statement says beside what all of them do. */
-type Said<S extends CqlStatement> = Omit<S, 'kind' | 'span' | 'from' | 'closed' | 'placeholder' | 'tree'>
+type StatementFields<S extends CqlStatement> = Omit<S, 'kind' | 'span' | 'from' | 'closed' | 'placeholder' | 'tree'>
 
-function keyspaceStatement(reader: CqlReader): Said<CqlKeyspaceStatement> {
-  reader.at += 2
-  const conditional = takeConditional(reader)
-  const name = isWord(peek(reader), 'with') ? undefined : takeName(reader)
-  takeWord(reader, 'with')
-  return { name, conditional, properties: takeProperties(reader) }
+function parseKeyspaceStatement(parser: CqlParserState): StatementFields<CqlKeyspaceStatement> {
+  parser.index += 2
+  const conditional = consumeIfExists(parser)
+  const name = isWord(peek(parser), 'with') ? undefined : parseCqlName(parser)
+  consumeWord(parser, 'with')
+  return { name, conditional, properties: parseCqlProperties(parser) }
 }
 
-function dropOrUse(reader: CqlReader, kind: CqlDropOrUse['kind']): Said<CqlDropOrUse> {
-  reader.at += kind === 'use' ? 1 : 2
-  const conditional = takeConditional(reader)
-  return { conditional, name: takeName(reader) }
+function parseDropOrUse(parser: CqlParserState, kind: CqlDropOrUse['kind']): StatementFields<CqlDropOrUse> {
+  parser.index += kind === 'use' ? 1 : 2
+  const conditional = consumeIfExists(parser)
+  return { conditional, name: parseCqlName(parser) }
 }
 
-function tableStatement(reader: CqlReader, kind: CqlTableStatement['kind']): Said<CqlTableStatement> {
-  reader.at += kind.endsWith('view') ? 3 : 2
-  const conditional = takeConditional(reader)
-  const names = takeQualifiedName(reader)
-  const columns = kind === 'create-table' ? takeColumns(reader) : noColumns
+function parseTableStatement(
+  parser: CqlParserState,
+  kind: CqlTableStatement['kind'],
+): StatementFields<CqlTableStatement> {
+  parser.index += kind.endsWith('view') ? 3 : 2
+  const conditional = consumeIfExists(parser)
+  const names = parseQualifiedName(parser)
+  const columns = kind === 'create-table' ? parseColumns(parser) : noColumns
   const clusteringOrder: CqlName[] = []
-  const properties = skipToProperties(reader, kind) ? takeProperties(reader, clusteringOrder) : []
+  const properties = skipToProperties(parser, kind) ? parseCqlProperties(parser, clusteringOrder) : []
   return { ...names, conditional, ...columns, clusteringOrder, properties }
 }
 
@@ -85,53 +88,55 @@ function tableStatement(reader: CqlReader, kind: CqlTableStatement['kind']): Sai
  * To after the WITH before the properties; whether there is one. A stray closing bracket makes up for one that is
  * missing later.
  */
-function skipToProperties(reader: CqlReader, kind: CqlTableStatement['kind']): boolean {
+function skipToProperties(parser: CqlParserState, kind: CqlTableStatement['kind']): boolean {
   if (kind.startsWith('drop')) return false
-  if (kind === 'alter-table') return takeWord(reader, 'with')
+  if (kind === 'alter-table') return consumeWord(parser, 'with')
   let depth = 0
-  for (let token = peek(reader); token; token = peek(reader)) {
-    reader.at++
-    if (isOpening(token)) depth++
-    else if (isClosing(token)) depth--
+  for (let token = peek(parser); token; token = peek(parser)) {
+    parser.index++
+    if (isOpeningBracket(token)) depth++
+    else if (isClosingBracket(token)) depth--
     else if (depth <= 0 && isWord(token, 'with')) return true
   }
   return false
 }
 
-function roleStatement(reader: CqlReader): Said<CqlRoleStatement> {
-  reader.at += 2
-  takeConditional(reader)
-  return { name: takeName(reader), datacenters: takeDatacenters(reader) }
+function parseRoleStatement(parser: CqlParserState): StatementFields<CqlRoleStatement> {
+  parser.index += 2
+  consumeIfExists(parser)
+  return { name: parseCqlName(parser), datacenters: parseDatacenters(parser) }
 }
 
-function takeDatacenters(reader: CqlReader): CqlRoleStatement['datacenters'] {
-  while (reader.at < reader.tokens.length) {
-    if (takeWord(reader, 'all') && isWord(peek(reader), 'datacenters')) return 'all'
-    if (takeWord(reader, 'datacenters')) return takeStrings(reader)
-    reader.at++
+function parseDatacenters(parser: CqlParserState): CqlRoleStatement['datacenters'] {
+  while (parser.index < parser.tokens.length) {
+    if (consumeWord(parser, 'all') && isWord(peek(parser), 'datacenters')) return 'all'
+    if (consumeWord(parser, 'datacenters')) return parseStringSet(parser)
+    parser.index++
   }
   return undefined
 }
 
 /** To the closing brace. */
-function takeStrings(reader: CqlReader): readonly Located<string>[] {
+function parseStringSet(parser: CqlParserState): readonly Located<string>[] {
   const strings: Located<string>[] = []
-  for (let token = peek(reader); token && !isSymbol(token, '}'); token = peek(reader)) {
-    if (token.kind === 'string') strings.push(located(token.text, tokenSpan(reader, token)))
-    reader.at++
+  for (let token = peek(parser); token && !isSymbol(token, '}'); token = peek(parser)) {
+    if (token.kind === 'string') strings.push(located(token.text, getTokenSpan(parser, token)))
+    parser.index++
   }
   return strings
 }
 
 /** CONSISTENCY and SERIAL CONSISTENCY with their level, any other command by its first word. */
-function shellCommand(reader: CqlReader): Said<CqlShellCommand> {
-  const first = peek(reader)
+function parseShellCommand(parser: CqlParserState): StatementFields<CqlShellCommand> {
+  const first = peek(parser)
   const serial = isWord(first, 'serial')
-  const level = peek(reader, serial ? 2 : 1)
-  const isConsistency = isWord(first, 'consistency') || (serial && isWord(peek(reader, 1), 'consistency'))
+  const level = peek(parser, serial ? 2 : 1)
+  const isConsistency = isWord(first, 'consistency') || (serial && isWord(peek(parser, 1), 'consistency'))
   return {
     command: serial ? 'serial consistency' : (first?.text ?? ''),
     level:
-      isConsistency && level?.kind === 'word' ? located(level.text.toUpperCase(), tokenSpan(reader, level)) : undefined,
+      isConsistency && level?.kind === 'word'
+        ? located(level.text.toUpperCase(), getTokenSpan(parser, level))
+        : undefined,
   }
 }

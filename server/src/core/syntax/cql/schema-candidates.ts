@@ -16,23 +16,23 @@ export function hasCandidateExtension(path: string): boolean {
   return isSqlOrText(path) || detectLanguage(path) !== undefined
 }
 
-const keyspaceStatement = /(?:create|alter)\s{1,99}keyspace/i
-const keyspaceOrTableOption = /keyspace|gc_grace_seconds|clustering\s{1,99}order|default_time_to_live|compaction/i
-const tableOption =
+const keyspaceStatementPattern = /(?:create|alter)\s{1,99}keyspace/i
+const schemaKeywordPattern = /keyspace|gc_grace_seconds|clustering\s{1,99}order|default_time_to_live|compaction/i
+const tableOptionPattern =
   /\b(?:with|and)\s{1,99}(?:(?:gc_grace_seconds|default_time_to_live)\s{0,99}=|compaction\s{0,99}=\s{0,99}\{|clustering\s{1,99}order\s{1,99}by\b)/i
 
 /** Whether a text sets a table option that no SQL dialect has. */
 export function hasCqlTableOption(text: string): boolean {
-  return tableOption.test(text)
+  return tableOptionPattern.test(text)
 }
 
 export function mentionsKeyspaceStatement(text: string): boolean {
-  return keyspaceStatement.test(text)
+  return keyspaceStatementPattern.test(text)
 }
 
 /** Whether a candidate is worth parsing. */
 export function mentionsSchema(path: string, text: string): boolean {
   const prefix = text.slice(0, candidatePrefixLength)
-  if (!isSqlOrText(path)) return keyspaceStatement.test(prefix)
-  return keyspaceOrTableOption.test(prefix) && (keyspaceStatement.test(prefix) || tableOption.test(prefix))
+  if (!isSqlOrText(path)) return keyspaceStatementPattern.test(prefix)
+  return schemaKeywordPattern.test(prefix) && (keyspaceStatementPattern.test(prefix) || tableOptionPattern.test(prefix))
 }

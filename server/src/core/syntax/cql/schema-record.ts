@@ -5,21 +5,23 @@
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { type CqlKeyspaceStatement, type CqlStatement, isTableStatement } from './file.ts'
 
-const otherInternalKeyspace =
+const otherInternalKeyspacePattern =
   /^(?:system_(?:distributed_everywhere|replicated_keys|backups|accord\w*)|dse_\w+|dsefs|cfs|cfs_archive|solr_admin|OpsCenter|HiveMetaStore)$/
 
 /** Whether Cassandra, DataStax Enterprise or ScyllaDB creates the keyspace itself. */
 export function isInternalKeyspace(name: string): boolean {
-  return Object.hasOwn(systemKeyspaces, name) || otherInternalKeyspace.test(name)
+  return Object.hasOwn(systemKeyspaces, name) || otherInternalKeyspacePattern.test(name)
 }
 
-export function isSchemaRecord(statements: readonly CqlStatement[]): boolean {
+export function isFullSchemaDump(statements: readonly CqlStatement[]): boolean {
   const described = statements.filter(isDescribedInternalKeyspace)
-  const [only] = described
-  if (!only || described.length > 1) return only !== undefined
+  const [first] = described
+  if (!first || described.length > 1) return first !== undefined
   // A single `CREATE KEYSPACE system_auth` is more likely a mistake in a script, unless its tables are there too.
-  const hasTables = statements.some(other => isTableStatement(other) && other.keyspace?.text === only.name?.text)
-  return hasTables || /(?:Local|Everywhere)Strategy/.test(only.span.file.text.slice(only.span.start, only.span.end))
+  const hasTables = statements.some(
+    statement => isTableStatement(statement) && statement.keyspace?.text === first.name?.text,
+  )
+  return hasTables || /(?:Local|Everywhere)Strategy/.test(first.span.file.text.slice(first.span.start, first.span.end))
 }
 
 /** DESCRIBE always prints `durable_writes`, and never IF NOT EXISTS. */

@@ -3,11 +3,11 @@
  * files hold another SQL dialect or prose: some statement must be possible only in CQL, and everything must look like a
  * statement.
  */
-import { bareWords } from './recognition.ts'
+import { stripCommentsAndStrings } from './recognition.ts'
 import { hasCqlTableOption } from './schema-candidates.ts'
-import { type CqlExtent, cutStatements } from './statements.ts'
+import { type CqlStatementRange, splitCqlStatements } from './statements.ts'
 
-const statementStarts: readonly RegExp[] = [
+const statementStartPatterns: readonly RegExp[] = [
   /^(?:create|alter)\s+keyspace\s+(?:if\s+(?:not\s+)?exists\s+)?(?:\{\{[^{}]{1,99}\}\}|\S{1,99})\s+(?:with|replication)\b/i,
   /^create\s+(?:table|columnfamily|type)\s+(?:if\s+not\s+exists\s+)?[^\s(]{1,200}\s*\(/i,
   /^alter\s+(?:table|columnfamily|type)\s+(?:if\s+exists\s+)?\S{1,200}\s+(?:with|add|drop|rename|alter)\b/i,
@@ -17,41 +17,41 @@ const statementStarts: readonly RegExp[] = [
   /^(?:grant|revoke|list|desc|describe|begin\s+(?:unlogged\s+|counter\s+)?batch)\b/i,
 ]
 
-const otherDialect =
+const otherDialectPattern =
   /\b(?:varchar2?|n?char|numeric)\s{0,9}\(\s{0,9}\d|\bforeign\s{1,9}key\b|\bauto_?increment\b|\bserial\s{1,9}primary\b|\bengine\s{0,9}=/i
 
 /** Keyspace options of ScyllaDB, Amazon Keyspaces and DataStax Enterprise, which Apache Cassandra rejects. */
-const otherProductOption = /\b(?:tablets|tags|graph_engine)\s{0,9}=|\bSingleRegionStrategy\b/i
+const otherProductOptionPattern = /\b(?:tablets|tags|graph_engine)\s{0,9}=|\bSingleRegionStrategy\b/i
 
 export function isForOtherProduct(keyspaceStatement: string): boolean {
-  return otherProductOption.test(keyspaceStatement)
+  return otherProductOptionPattern.test(keyspaceStatement)
 }
 
 /** A statement inside another one means prose or a missing semicolon; so does a prompt or a heading. */
-const notesLine = /^[ \t]*(?:#|cqlsh\b|```|(?:create|alter)[ \t]+(?:keyspace|table)\b)/im
+const proseLinePattern = /^[ \t]*(?:#|cqlsh\b|```|(?:create|alter)[ \t]+(?:keyspace|table)\b)/im
 
 export function isCqlScript(text: string): boolean {
-  const { statements, dataExtents } = cutStatements(text)
-  const isProvenCql = statements.some(extent => provesCql(text, extent))
-  if (!isProvenCql || !statements.every(extent => looksLikeStatement(text, extent))) return false
+  const { statements, dataExtents } = splitCqlStatements(text)
+  const isProvenCql = statements.some(range => provesCql(text, range))
+  if (!isProvenCql || !statements.every(range => looksLikeStatement(text, range))) return false
   // Prose that starts with "Update" or "Select" is cut as a data statement and hides the statement that follows it.
   for (let i = 0; i < dataExtents.length; i += 3)
     if (/^[ \t]*create[ \t]+keyspace\b/im.test(text.slice(dataExtents[i + 1], dataExtents[i + 2]))) return false
-  return !otherDialect.test(bareWords(text))
+  return !otherDialectPattern.test(stripCommentsAndStrings(text))
 }
 
-function provesCql(text: string, { kind, start, end }: CqlExtent): boolean {
+function provesCql(text: string, { kind, start, end }: CqlStatementRange): boolean {
   const statement = text.slice(start, end)
   if (kind === 'create-table' || kind === 'alter-table') return hasCqlTableOption(statement)
   const isKeyspaceDefinition = kind === 'create-keyspace' || kind === 'alter-keyspace'
   return isKeyspaceDefinition && /\b(?:replication|durable_writes)\b/i.test(statement)
 }
 
-function looksLikeStatement(text: string, { kind, from, start, end }: CqlExtent): boolean {
+function looksLikeStatement(text: string, { kind, from, start, end }: CqlStatementRange): boolean {
   if (/^[ \t]*#/m.test(text.slice(from, start))) return false
   if (kind === 'cqlsh') return true
   const statement = text.slice(start, end)
   if (kind.endsWith('keyspace') && isForOtherProduct(statement)) return false
-  const beginning = statement.slice(0, 400)
-  return statementStarts.some(pattern => pattern.test(beginning)) && !notesLine.test(statement.slice(1))
+  const prefix = statement.slice(0, 400)
+  return statementStartPatterns.some(pattern => pattern.test(prefix)) && !proseLinePattern.test(statement.slice(1))
 }

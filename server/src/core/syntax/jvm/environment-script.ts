@@ -2,32 +2,32 @@
  * cassandra-env.sh, read without running it: variables set to literals, flags added to JVM_OPTS, and under which
  * conditions.
  */
-import { hasTemplateSuffix, holdsControlStructure, holdsPlaceholder } from '../../source/placeholder.ts'
+import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { spanOf } from '../../source/span.ts'
-import { textBefore } from '../../strings/text-ends.ts'
+import { createSpan } from '../../source/span.ts'
+import { substringBefore } from '../../strings/text-ends.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { type ShellOperator, tokenizeShell } from '../shell/shell-lexer.ts'
 import type { ShellWord } from '../shell/shell-words.ts'
-import { depthAfter } from '../yaml/template-depth.ts'
+import { advanceTemplateDepth } from '../yaml/template-depth.ts'
 import type { JvmOptionLine, ParsedEnvironmentScript, ScriptAssignment } from './jvm-options.ts'
 
 /** What is known of whether a part of the script runs. */
-type Runs = 'always' | 'maybe' | 'never'
+type Execution = 'always' | 'maybe' | 'never'
 
 type ExpandableText = Pick<ShellWord, 'text' | 'expands'>
 
 interface Block {
   readonly kind: 'if' | 'other' | 'parenthesis'
   /** Whether this part runs, seen from the whole script. */
-  runs: Runs
-  readonly outer: Runs
+  runs: Execution
+  readonly outer: Execution
   /** Whether an earlier branch of the same `if` is taken. */
-  taken: Runs
+  branchTaken: Execution
 }
 
 /** What the reading of a script carries along. */
-interface Script {
+interface ScriptState {
   readonly file: SourceFile
   readonly assignments: ScriptAssignment[]
   readonly flags: JvmOptionLine[]
@@ -51,20 +51,20 @@ interface Script {
  */
 export function parseEnvironmentScript(file: SourceFile): ParsedEnvironmentScript {
   const conflict = findMergeConflict(file)
-  const script = emptyScript(file)
-  if (!conflict) follow(script)
+  const script = createScriptState(file)
+  if (!conflict) interpret(script)
   return {
     kind: 'cassandra-env',
     file,
     assignments: script.assignments,
     flags: script.flags,
     calls: script.calls,
-    template: hasTemplateSuffix(file.path) || (!conflict && isSteered(file.text)),
+    template: hasTemplateSuffix(file.path) || (!conflict && hasTemplateControl(file.text)),
     problems: conflict ? [conflict] : [],
   }
 }
 
-function emptyScript(file: SourceFile): Script {
+function createScriptState(file: SourceFile): ScriptState {
   return {
     file,
     assignments: [],
@@ -72,7 +72,7 @@ function emptyScript(file: SourceFile): Script {
     calls: [],
     variables: new Map(),
     blocks: [],
-    isTemplated: linesUnderTemplateControl(file.text),
+    isTemplated: createTemplateLookup(file.text),
     condition: undefined,
     command: [],
     chained: false,
@@ -80,44 +80,44 @@ function emptyScript(file: SourceFile): Script {
 }
 
 /** Whether a template steers what is no comment. */
-function isSteered(text: string): boolean {
-  return holdsControlStructure(text.replace(/^[ \t]*#(?!\}).*$/gm, ''))
+function hasTemplateControl(text: string): boolean {
+  return containsControlStructure(text.replace(/^[ \t]*#(?!\}).*$/gm, ''))
 }
 
-function follow(script: Script): void {
+function interpret(script: ScriptState): void {
   for (const token of tokenizeShell(script.file.text, 'template')) {
-    if (token.kind === 'operator') takeOperator(script, token)
-    else if (token.kind === 'word') takeWord(script, token)
+    if (token.kind === 'operator') handleOperator(script, token)
+    else if (token.kind === 'word') handleWord(script, token)
   }
   endCommand(script)
 }
 
-function takeOperator(script: Script, token: ShellOperator): void {
-  const joins = token.text === '&&' || token.text === '||'
-  if (script.condition && joins) {
+function handleOperator(script: ScriptState, token: ShellOperator): void {
+  const isLogical = token.text === '&&' || token.text === '||'
+  if (script.condition && isLogical) {
     script.condition.push({ text: token.text, expands: false })
     return
   }
   // `name (`: a function's definition, or an array; neither is a call.
   if (token.text === '(') script.command = []
   endCommand(script)
-  script.chained = joins || token.text === '|'
-  if (token.text === '(') openUncertain(script, 'parenthesis')
+  script.chained = isLogical || token.text === '|'
+  if (token.text === '(') openConditional(script, 'parenthesis')
   if (token.text === ')' && script.blocks.at(-1)?.kind === 'parenthesis') script.blocks.pop()
 }
 
-function takeWord(script: Script, token: ShellWord): void {
+function handleWord(script: ScriptState, token: ShellWord): void {
   const keyword = token.startsWithQuote ? '' : token.text
   if (script.condition && keyword !== 'then') script.condition.push(token)
   else if (script.command.length > 0) script.command.push(token)
-  else takeFirstWord(script, token, keyword)
+  else handleFirstWord(script, token, keyword)
 }
 
 /** A word where a keyword may stand. */
-function takeFirstWord(script: Script, token: ShellWord, keyword: string): void {
+function handleFirstWord(script: ScriptState, token: ShellWord, keyword: string): void {
   switch (keyword) {
     case 'if':
-      script.blocks.push({ kind: 'if', runs: runsHere(script), outer: runsHere(script), taken: 'never' })
+      script.blocks.push({ kind: 'if', runs: getExecution(script), outer: getExecution(script), branchTaken: 'never' })
       script.condition = []
       break
     case 'elif':
@@ -137,13 +137,13 @@ function takeFirstWord(script: Script, token: ShellWord, keyword: string): void 
       script.condition = undefined
       break
     case '{':
-      openUncertain(script, 'other')
+      openConditional(script, 'other')
       break
     case 'for':
     case 'while':
     case 'until':
     case 'case':
-      openUncertain(script, 'other')
+      openConditional(script, 'other')
       script.command.push(token)
       break
     case 'do':
@@ -155,94 +155,100 @@ function takeFirstWord(script: Script, token: ShellWord, keyword: string): void 
   }
 }
 
-function runsHere(script: Script): Runs {
+function getExecution(script: ScriptState): Execution {
   return script.blocks.at(-1)?.runs ?? 'always'
 }
 
 /** A block that may run, if what is around it does. */
-function openUncertain(script: Script, kind: Block['kind']): void {
-  const outer = runsHere(script)
-  script.blocks.push({ kind, runs: both(outer, 'maybe'), outer, taken: 'never' })
+function openConditional(script: ScriptState, kind: Block['kind']): void {
+  const outer = getExecution(script)
+  script.blocks.push({ kind, runs: and(outer, 'maybe'), outer, branchTaken: 'never' })
 }
 
-function enterThen(script: Script): void {
+function enterThen(script: ScriptState): void {
   const block = script.blocks.at(-1)
   if (block?.kind === 'if' && script.condition) {
-    const holds = evaluate(script.condition, script.variables)
-    block.runs = both(block.outer, both(holds, opposite(block.taken)))
-    block.taken = either(block.taken, holds)
+    const result = evaluateCondition(script.condition, script.variables)
+    block.runs = and(block.outer, and(result, not(block.branchTaken)))
+    block.branchTaken = or(block.branchTaken, result)
   }
   script.condition = undefined
 }
 
-function enterElse(script: Script): void {
+function enterElse(script: ScriptState): void {
   const block = script.blocks.at(-1)
-  if (block) block.runs = both(block.outer, opposite(block.taken))
+  if (block) block.runs = and(block.outer, not(block.branchTaken))
 }
 
-function both(a: Runs, b: Runs): Runs {
+function and(a: Execution, b: Execution): Execution {
   if (a === 'never' || b === 'never') return 'never'
   return a === 'always' && b === 'always' ? 'always' : 'maybe'
 }
 
-function either(a: Runs, b: Runs): Runs {
-  return opposite(both(opposite(a), opposite(b)))
+function or(a: Execution, b: Execution): Execution {
+  return not(and(not(a), not(b)))
 }
 
-function opposite(runs: Runs): Runs {
+function not(runs: Execution): Execution {
   if (runs === 'maybe') return 'maybe'
   return runs === 'always' ? 'never' : 'always'
 }
 
-function endCommand(script: Script): void {
-  const runs = runsHere(script)
+function endCommand(script: ScriptState): void {
+  const runs = getExecution(script)
   if (script.command.length > 0 && !script.condition && runs !== 'never')
-    readCommand(script, runs === 'always' && !script.chained)
+    recordCommand(script, runs === 'always' && !script.chained)
   script.command = []
 }
 
 /** Assignments up to the first word that is none: that one, when it is the command's first, is a call. */
-function readCommand(script: Script, certain: boolean): void {
+function recordCommand(script: ScriptState, unconditional: boolean): void {
   for (const [index, word] of script.command.entries()) {
     if (index === 0 && /^(?:export|local|readonly|declare)$/.test(word.text)) continue
-    const assigned = /^([A-Za-z_]\w*)\+?=/.exec(word.text)
-    if (!assigned) {
-      if (index === 0) script.calls.push({ name: word.text, span: spanOf(script.file, word.start, word.end) })
+    const match = /^([A-Za-z_]\w*)\+?=/.exec(word.text)
+    if (!match) {
+      if (index === 0) script.calls.push({ name: word.text, span: createSpan(script.file, word.start, word.end) })
       return
     }
-    const assignment = assignmentOf(script, word, assigned, certain)
+    const assignment = parseAssignment(script, word, match, unconditional)
     script.assignments.push(assignment)
-    script.variables.set(assignment.name, assignment.placeholder || !assignment.certain ? undefined : assignment.value)
-    if (assignment.name === 'JVM_OPTS' || assignment.name === 'JVM_EXTRA_OPTS') takeFlags(script, assignment)
+    script.variables.set(
+      assignment.name,
+      assignment.placeholder || !assignment.unconditional ? undefined : assignment.value,
+    )
+    if (assignment.name === 'JVM_OPTS' || assignment.name === 'JVM_EXTRA_OPTS') recordFlags(script, assignment)
   }
 }
 
 /** `NAME=value` or `NAME+=value`; `assigned` is what stands before the value. */
-function assignmentOf(
-  { file, isTemplated }: Script,
+function parseAssignment(
+  { file, isTemplated }: ScriptState,
   word: ShellWord,
-  assigned: RegExpExecArray,
-  certain: boolean,
+  match: RegExpExecArray,
+  unconditional: boolean,
 ): ScriptAssignment {
-  const value = word.text.slice(assigned[0].length)
-  const start = Math.min(word.start + assigned[0].length, word.end)
+  const value = word.text.slice(match[0].length)
+  const start = Math.min(word.start + match[0].length, word.end)
   const quote = /^["']/.test(file.text.charAt(start)) && start + 1 < word.end ? 1 : 0
   return {
-    name: assigned[1]!,
+    name: match[1]!,
     value,
-    span: spanOf(file, word.start, word.end),
-    valueSpan: spanOf(file, start + quote, Math.max(start + quote, word.end - quote)),
+    span: createSpan(file, word.start, word.end),
+    valueSpan: createSpan(file, start + quote, Math.max(start + quote, word.end - quote)),
     // Without quotes a template's placeholder is cut at its first blank.
-    placeholder: word.expands || holdsPlaceholder(value) || value.includes('{{') || value.includes('<%'),
-    certain: certain && !isTemplated(word.start),
+    placeholder: word.expands || containsPlaceholder(value) || value.includes('{{') || value.includes('<%'),
+    unconditional: unconditional && !isTemplated(word.start),
   }
 }
 
 /** `[ "$A" = "b" ]`, `[ "x$A" != "x" ]` with variables that the script has set; anything else is "maybe". */
-function evaluate(words: readonly ExpandableText[], variables: ReadonlyMap<string, string | undefined>): Runs {
+function evaluateCondition(
+  words: readonly ExpandableText[],
+  variables: ReadonlyMap<string, string | undefined>,
+): Execution {
   if (words.length !== 5 || !/^\[\[?$/.test(words[0]!.text) || !/^\]\]?$/.test(words[4]!.text)) return 'maybe'
-  const left = expand(words[1]!, variables)
-  const right = expand(words[3]!, variables)
+  const left = expandVariables(words[1]!, variables)
+  const right = expandVariables(words[3]!, variables)
   if (left === undefined || right === undefined) return 'maybe'
   const equal = left === right
   switch (words[2]!.text) {
@@ -260,65 +266,66 @@ function evaluate(words: readonly ExpandableText[], variables: ReadonlyMap<strin
  * A word with its variables filled in; a variable that the script never sets is taken as unset when it is one that only
  * operators set.
  */
-function expand(word: ExpandableText, variables: ReadonlyMap<string, string | undefined>): string | undefined {
+function expandVariables(word: ExpandableText, variables: ReadonlyMap<string, string | undefined>): string | undefined {
   if (!word.expands) return word.text
   if (/[`]|\$[({]/.test(word.text.replace(/\$\{[A-Za-z_]\w*\}/g, ''))) return undefined
-  let known = true
+  let isKnown = true
   const text = word.text.replace(/\$\{?([A-Za-z_]\w*)\}?/g, (_, name: string) => {
     if (variables.has(name)) {
       const value = variables.get(name)
-      if (value === undefined) known = false
+      if (value === undefined) isKnown = false
       return value ?? ''
     }
-    if (name !== 'LOCAL_JMX') known = false
+    if (name !== 'LOCAL_JMX') isKnown = false
     return ''
   })
-  return known ? text : undefined
+  return isKnown ? text : undefined
 }
 
 /** What Java gets as one word each: quoted blanks and those of a template's placeholder do not end it. */
-function* flagWords(text: string): Generator<{ readonly start: number; readonly written: string }> {
+function* splitArguments(text: string): Generator<{ readonly start: number; readonly raw: string }> {
   for (let start = 0; start < text.length; ) {
     let end = start
-    for (let next = afterPart(text, end); next > end; next = afterPart(text, end)) end = next
-    if (end > start) yield { start, written: text.slice(start, end) }
+    for (let next = skipWordPart(text, end); next > end; next = skipWordPart(text, end)) end = next
+    if (end > start) yield { start, raw: text.slice(start, end) }
     start = Math.max(end, start + 1)
   }
 }
 
-const longestPlaceholder = 1000
+const maxPlaceholderLength = 1000
 
 /** After the placeholder, the quoted text or the character that stands there; the same place where a word ends. */
-function afterPart(text: string, at: number): number {
-  const sign = text[at]
-  if (sign === undefined || /\s/.test(sign)) return at
-  if (sign === '\\') return Math.min(at + 2, text.length)
-  if (sign === '"' || sign === "'") return text.indexOf(sign, at + 1) + 1 || at
-  const closing = { '{{': '}}', '<%': '%>' }[text.slice(at, at + 2)]
-  const inside = closing === undefined ? '' : textBefore(text.slice(at + 2, at + 2 + longestPlaceholder), '\n')
+function skipWordPart(text: string, offset: number): number {
+  const character = text[offset]
+  if (character === undefined || /\s/.test(character)) return offset
+  if (character === '\\') return Math.min(offset + 2, text.length)
+  if (character === '"' || character === "'") return text.indexOf(character, offset + 1) + 1 || offset
+  const closing = { '{{': '}}', '<%': '%>' }[text.slice(offset, offset + 2)]
+  const inside =
+    closing === undefined ? '' : substringBefore(text.slice(offset + 2, offset + 2 + maxPlaceholderLength), '\n')
   const close = closing === undefined ? -1 : inside.indexOf(closing)
-  return close < 0 ? at + 1 : at + 2 + close + 2
+  return close < 0 ? offset + 1 : offset + 2 + close + 2
 }
 
 /** The flags that an assignment adds. */
-function takeFlags({ file, variables, flags }: Script, assignment: ScriptAssignment): void {
+function recordFlags({ file, variables, flags }: ScriptState, assignment: ScriptAssignment): void {
   const source = file.text.slice(assignment.valueSpan.start, assignment.valueSpan.end)
-  for (const word of flagWords(source)) {
-    const { written } = word
-    if (!written.startsWith('-')) continue
+  for (const word of splitArguments(source)) {
+    const { raw } = word
+    if (!raw.startsWith('-')) continue
     const start = assignment.valueSpan.start + word.start
-    const text = expand({ text: written, expands: written.includes('$') }, variables)
+    const text = expandVariables({ text: raw, expands: raw.includes('$') }, variables)
     flags.push({
-      text: text ?? written,
-      span: spanOf(file, start, start + written.length),
-      placeholder: text === undefined || holdsPlaceholder(text),
-      taken: true,
-      certain: assignment.certain,
+      text: text ?? raw,
+      span: createSpan(file, start, start + raw.length),
+      placeholder: text === undefined || containsPlaceholder(text),
+      passedToJvm: true,
+      unconditional: assignment.unconditional,
     })
   }
 }
 
-function linesUnderTemplateControl(text: string): (offset: number) => boolean {
+function createTemplateLookup(text: string): (offset: number) => boolean {
   if (!/\{%|<%|\{\{/.test(text)) return () => false
   const starts: number[] = []
   const ends: number[] = []
@@ -327,15 +334,15 @@ function linesUnderTemplateControl(text: string): (offset: number) => boolean {
   while (start < text.length) {
     const next = text.indexOf('\n', start)
     const end = next < 0 ? text.length : next + 1
-    const after = depthAfter(text.slice(start, end), depth)
-    if (depth > 0 || after > 0) {
+    const nextDepth = advanceTemplateDepth(text.slice(start, end), depth)
+    if (depth > 0 || nextDepth > 0) {
       if (ends.at(-1) === start) ends[ends.length - 1] = end
       else {
         starts.push(start)
         ends.push(end)
       }
     }
-    depth = after
+    depth = nextDepth
     start = end
   }
   return offset => {

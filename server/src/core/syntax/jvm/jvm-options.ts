@@ -1,15 +1,15 @@
 /** jvm*.options: the lines that become flags of Java, with places. What each flag means is jvm-facts' matter. */
 import {
+  containsControlStructure,
+  containsPlaceholder,
   hasTemplateSuffix,
-  holdsControlStructure,
-  holdsPlaceholder,
-  withoutTemplateSuffix,
+  stripTemplateSuffix,
 } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
-import { depthAfter } from '../yaml/template-depth.ts'
-import { speaksOfCassandra } from './recognition.ts'
+import { advanceTemplateDepth } from '../yaml/template-depth.ts'
+import { isCassandraJvmOptions } from './recognition.ts'
 
 export interface JvmOptionLine {
   /** Trimmed text of the line, without comment lines. */
@@ -17,9 +17,9 @@ export interface JvmOptionLine {
   readonly span: Span
   readonly placeholder: boolean
   /** Begins with `-` in its first column: `grep "^-"` in the start scripts takes no other. */
-  readonly taken: boolean
+  readonly passedToJvm: boolean
   /** Not inside a condition that cannot be read. */
-  readonly certain: boolean
+  readonly unconditional: boolean
 }
 
 export interface ParsedJvmOptions {
@@ -31,7 +31,7 @@ export interface ParsedJvmOptions {
   readonly audience: 'server' | 'clients'
   readonly lines: readonly JvmOptionLine[]
   /** Its name, its folder or a word in it says that it is Cassandra's; else only a node beside it does. */
-  readonly isCertain: boolean
+  readonly belongsToCassandra: boolean
   readonly template: boolean
   readonly problems: readonly MergeConflict[]
 }
@@ -46,7 +46,7 @@ export interface ScriptAssignment {
   /** Holds a variable, a command or a template's placeholder: the value is unknown. */
   readonly placeholder: boolean
   /** Not inside a condition or function that cannot be decided. */
-  readonly certain: boolean
+  readonly unconditional: boolean
 }
 
 export interface ParsedEnvironmentScript {
@@ -66,35 +66,35 @@ export interface ParsedEnvironmentScript {
 
 /** Every line that is neither blank nor a comment, taken by the start script or not. */
 export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
-  const name = baseName(withoutTemplateSuffix(file.path))
+  const name = baseName(stripTemplateSuffix(file.path))
   const version = /^jvm(\d+)/.exec(name)?.[1]
   const conflict = findMergeConflict(file)
   const lines: JvmOptionLine[] = []
   let depth = 0
-  let steered = false
-  for (const [start, end] of conflict ? [] : linesOf(file.text)) {
+  let hasControlStructure = false
+  for (const [start, end] of conflict ? [] : splitLineRanges(file.text)) {
     const raw = file.text.slice(start, end)
     const text = raw.trim()
     if (text === '' || text.startsWith('#')) continue
-    const after = depthAfter(text, depth)
-    const inside = depth > 0 || after > 0
-    depth = after
+    const nextDepth = advanceTemplateDepth(text, depth)
+    const isConditional = depth > 0 || nextDepth > 0
+    depth = nextDepth
     if (
       text.startsWith('{%') ||
       text.startsWith('<%') ||
       /^%\s*(?:if|for|end)/.test(text) ||
-      holdsControlStructure(text)
+      containsControlStructure(text)
     ) {
-      steered = true
+      hasControlStructure = true
       continue
     }
-    const lead = raw.length - raw.trimStart().length
+    const indent = raw.length - raw.trimStart().length
     lines.push({
       text,
-      span: { file, start: start + lead, end: start + lead + text.length },
-      placeholder: holdsPlaceholder(text),
-      taken: raw.startsWith('-'),
-      certain: !inside,
+      span: { file, start: start + indent, end: start + indent + text.length },
+      placeholder: containsPlaceholder(text),
+      passedToJvm: raw.startsWith('-'),
+      unconditional: !isConditional,
     })
   }
   return {
@@ -103,13 +103,13 @@ export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
     java: version === undefined ? undefined : Number(version),
     audience: /clients/.test(name) ? 'clients' : 'server',
     lines,
-    isCertain: speaksOfCassandra(file),
-    template: hasTemplateSuffix(file.path) || steered,
+    belongsToCassandra: isCassandraJvmOptions(file),
+    template: hasTemplateSuffix(file.path) || hasControlStructure,
     problems: conflict ? [conflict] : [],
   }
 }
 
-function* linesOf(text: string): Generator<[number, number]> {
+function* splitLineRanges(text: string): Generator<[number, number]> {
   let start = 0
   while (start < text.length) {
     const next = text.indexOf('\n', start)

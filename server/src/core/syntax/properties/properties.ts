@@ -1,7 +1,7 @@
 /** cassandra-rackdc.properties and cassandra-topology.properties as java.util.Properties reads them, with places. */
 
-import { isInOpenBranch } from '../../source/open-branches.ts'
-import { hasTemplateSuffix, holdsControlStructure, holdsPlaceholder } from '../../source/placeholder.ts'
+import { isInUnresolvedBranch } from '../../source/open-branches.ts'
+import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
@@ -39,7 +39,7 @@ export interface ParsedProperties {
 }
 
 /** The entry that counts for a key: the last one. Keys are case-sensitive. */
-export function entryFor(parsed: ParsedProperties | undefined, key: string): PropertyEntry | undefined {
+export function findPropertyEntry(parsed: ParsedProperties | undefined, key: string): PropertyEntry | undefined {
   return parsed?.entries.findLast(entry => entry.key === key)
 }
 
@@ -53,14 +53,14 @@ export function parseProperties(file: SourceFile, kind: 'rackdc' | 'topology'): 
   const problems: (PropertiesProblem | MergeConflict)[] = conflict ? [conflict] : []
   const uncommented: string[] = []
   let keysMayBeElsewhere = false
-  const isOpen = isInOpenBranch(file)
-  for (const line of conflict ? [] : logicalLines(file.text)) {
+  const isUndecided = isInUnresolvedBranch(file)
+  for (const line of conflict ? [] : readLogicalLines(file.text)) {
     const raw = file.text.slice(line.start, line.end)
-    const placeholder = holdsPlaceholder(raw) || holdsControlStructure(raw) || isOpen(line.start)
+    const placeholder = containsPlaceholder(raw) || containsControlStructure(raw) || isUndecided(line.start)
     uncommented.push(raw)
-    const cut = keyAndValue(line.text)
-    const key = unescaped(line.text.slice(0, cut.keyEnd))
-    const value = unescaped(line.text.slice(cut.valueStart))
+    const split = splitKeyAndValue(line.text)
+    const key = decodeEscapes(line.text.slice(0, split.keyEnd))
+    const value = decodeEscapes(line.text.slice(split.valueStart))
     if (key === undefined || value === undefined) {
       problems.push({
         kind: 'properties-escape',
@@ -68,24 +68,27 @@ export function parseProperties(file: SourceFile, kind: 'rackdc' | 'topology'): 
       })
       break
     }
-    if (placeholder && (holdsPlaceholder(line.text.slice(0, cut.keyEnd)) || /^(?:\{[{%#]|<%|%|\$)/.test(line.text)))
+    if (
+      placeholder &&
+      (containsPlaceholder(line.text.slice(0, split.keyEnd)) || /^(?:\{[{%#]|<%|%|\$)/.test(line.text))
+    )
       keysMayBeElsewhere = true
     entries.push({
       key,
       value,
-      keySpan: { file, start: line.sourceOf(0), end: line.sourceAfter(cut.keyEnd) },
-      valueSpan: valueSpan(file, line, cut.valueStart),
+      keySpan: { file, start: line.toSourceOffset(0), end: line.toSourceEnd(split.keyEnd) },
+      valueSpan: getValueSpan(file, line, split.valueStart),
       span: { file, start: line.start, end: line.end },
       placeholder,
     })
   }
-  const steered = holdsControlStructure(uncommented.join('\n'))
+  const hasControlStructure = containsControlStructure(uncommented.join('\n'))
   return {
     kind,
     file,
     entries,
-    keysMayBeElsewhere: keysMayBeElsewhere || steered,
-    template: hasTemplateSuffix(file.path) || steered,
+    keysMayBeElsewhere: keysMayBeElsewhere || hasControlStructure,
+    template: hasTemplateSuffix(file.path) || hasControlStructure,
     problems,
   }
 }
@@ -96,68 +99,71 @@ interface LogicalLine {
   readonly start: number
   readonly end: number
   /** Offset in the file of the character at an index of `text`. */
-  sourceOf(index: number): number
+  toSourceOffset(index: number): number
   /** Offset in the file after the character before an index of `text`. */
-  sourceAfter(index: number): number
+  toSourceEnd(index: number): number
 }
 
-function* logicalLines(text: string): Generator<LogicalLine> {
-  let at = 0
-  while (at < text.length) {
-    at = skipBlanksAndBreaks(text, at)
-    if (at >= text.length) return
-    if (text[at] === '#' || text[at] === '!') at = endOfNaturalLine(text, at)
+function* readLogicalLines(text: string): Generator<LogicalLine> {
+  let offset = 0
+  while (offset < text.length) {
+    offset = skipWhitespace(text, offset)
+    if (offset >= text.length) return
+    if (text[offset] === '#' || text[offset] === '!') offset = findNaturalLineEnd(text, offset)
     else {
-      const { pieces, end } = piecesFrom(text, at)
-      if (pieces.length > 0) yield lineOf(text, pieces)
-      at = end
+      const { segments, end } = readSegments(text, offset)
+      if (segments.length > 0) yield createLogicalLine(text, segments)
+      offset = end
     }
   }
 }
 
 /** What one natural line gives to a logical one. */
-interface Piece {
+interface LineSegment {
   readonly from: number
   readonly to: number
 }
 
 /** The logical line that starts at an offset, and where the text after it starts; no pieces when nothing counts. */
-function piecesFrom(text: string, start: number): { readonly pieces: readonly Piece[]; readonly end: number } {
-  const pieces: Piece[] = []
-  let at = start
+function readSegments(
+  text: string,
+  start: number,
+): { readonly segments: readonly LineSegment[]; readonly end: number } {
+  const segments: LineSegment[] = []
+  let offset = start
   let length = 0
   for (;;) {
-    const lineEnd = endOfNaturalLine(text, at)
-    const continued = endsInOddBackslashes(text, at, lineEnd)
+    const lineEnd = findNaturalLineEnd(text, offset)
+    const continued = endsInOddBackslashes(text, offset, lineEnd)
     const to = continued ? lineEnd - 1 : lineEnd
-    pieces.push({ from: at, to })
-    length += to - at
-    if (!continued) return { pieces, end: lineEnd }
-    at = skipBlanks(text, afterBreak(text, lineEnd))
+    segments.push({ from: offset, to })
+    length += to - offset
+    if (!continued) return { segments, end: lineEnd }
+    offset = skipSpaces(text, skipLineBreak(text, lineEnd))
     // Nothing counted so far: the next line is a fresh one, and may be a comment.
-    if (length === 0) return { pieces: [], end: at }
-    if (at >= text.length) return { pieces, end: at }
+    if (length === 0) return { segments: [], end: offset }
+    if (offset >= text.length) return { segments, end: offset }
   }
 }
 
-function lineOf(text: string, pieces: readonly Piece[]): LogicalLine {
-  const first = pieces[0]!
-  const last = pieces.findLast(piece => piece.to > piece.from) ?? first
-  if (pieces.length === 1)
+function createLogicalLine(text: string, segments: readonly LineSegment[]): LogicalLine {
+  const first = segments[0]!
+  const last = segments.findLast(segment => segment.to > segment.from) ?? first
+  if (segments.length === 1)
     return {
       text: text.slice(first.from, first.to),
       start: first.from,
       end: first.to,
-      sourceOf: index => first.from + index,
-      sourceAfter: index => first.from + index,
+      toSourceOffset: index => first.from + index,
+      toSourceEnd: index => first.from + index,
     }
   const starts: number[] = []
   let length = 0
-  for (const piece of pieces) {
+  for (const segment of segments) {
     starts.push(length)
-    length += piece.to - piece.from
+    length += segment.to - segment.from
   }
-  const sourceOf = (index: number): number => {
+  const mapIndex = (index: number): number => {
     let low = 0
     let high = starts.length - 1
     while (low < high) {
@@ -165,44 +171,44 @@ function lineOf(text: string, pieces: readonly Piece[]): LogicalLine {
       if (starts[middle]! <= index) low = middle
       else high = middle - 1
     }
-    return pieces[low]!.from + (index - starts[low]!)
+    return segments[low]!.from + (index - starts[low]!)
   }
   return {
-    text: pieces.map(piece => text.slice(piece.from, piece.to)).join(''),
+    text: segments.map(segment => text.slice(segment.from, segment.to)).join(''),
     start: first.from,
     end: last.to,
-    sourceOf: index => (index >= length ? last.to : sourceOf(index)),
-    sourceAfter: index => (index <= 0 ? first.from : sourceOf(index - 1) + 1),
+    toSourceOffset: index => (index >= length ? last.to : mapIndex(index)),
+    toSourceEnd: index => (index <= 0 ? first.from : mapIndex(index - 1) + 1),
   }
 }
 
-function valueSpan(file: SourceFile, line: LogicalLine, valueStart: number): Span {
-  const start = Math.min(line.sourceOf(valueStart), line.end)
+function getValueSpan(file: SourceFile, line: LogicalLine, valueStart: number): Span {
+  const start = Math.min(line.toSourceOffset(valueStart), line.end)
   return { file, start, end: Math.max(start, line.end) }
 }
 
-function keyAndValue(line: string): { readonly keyEnd: number; readonly valueStart: number } {
+function splitKeyAndValue(line: string): { readonly keyEnd: number; readonly valueStart: number } {
   let keyEnd = 0
   let escaped = false
   for (; keyEnd < line.length; keyEnd++) {
     const character = line[keyEnd]!
-    if (!escaped && (character === '=' || character === ':' || isBlank(character))) break
+    if (!escaped && (character === '=' || character === ':' || isSpace(character))) break
     escaped = character === '\\' && !escaped
   }
   let valueStart = keyEnd
-  let separated = false
+  let hasSeparator = false
   for (; valueStart < line.length; valueStart++) {
     const character = line[valueStart]!
-    if (isBlank(character)) continue
-    if (separated || (character !== '=' && character !== ':')) break
-    separated = true
+    if (isSpace(character)) continue
+    if (hasSeparator || (character !== '=' && character !== ':')) break
+    hasSeparator = true
   }
   return { keyEnd, valueStart }
 }
 
 /** Undefined on a malformed `\u`. */
-function unescaped(raw: string): string | undefined {
-  const text = asLatin1(raw)
+function decodeEscapes(raw: string): string | undefined {
+  const text = decodeAsLatin1(raw)
   if (!text.includes('\\')) return text
   let result = ''
   for (let i = 0; i < text.length; i++) {
@@ -217,31 +223,31 @@ function unescaped(raw: string): string | undefined {
       if (!/^[0-9A-Fa-f]{4}$/.test(digits)) return undefined
       result += String.fromCharCode(Number.parseInt(digits, 16))
       i += 4
-    } else result += named[escaped] ?? escaped
+    } else result += namedEscapes[escaped] ?? escaped
   }
   return result
 }
 
-const named: Readonly<Record<string, string>> = { t: '\t', r: '\r', n: '\n', f: '\f' }
+const namedEscapes: Readonly<Record<string, string>> = { t: '\t', r: '\r', n: '\n', f: '\f' }
 
 /** What a reader of ISO-8859-1 makes of a text stored in UTF-8. */
-function asLatin1(text: string): string {
+function decodeAsLatin1(text: string): string {
   if (!/[^\0-\x7f]/.test(text)) return text
   const parts: string[] = []
-  let plain = 0
+  let asciiStart = 0
   for (let i = 0; i < text.length; i++) {
     const code = text.codePointAt(i)!
     if (code < 0x80) continue
-    parts.push(text.slice(plain, i), utf8(code >= 0xd800 && code < 0xe000 ? 0xfffd : code))
+    parts.push(text.slice(asciiStart, i), encodeUtf8(code >= 0xd800 && code < 0xe000 ? 0xfffd : code))
     if (code > 0xffff) i++
-    plain = i + 1
+    asciiStart = i + 1
   }
-  parts.push(text.slice(plain))
+  parts.push(text.slice(asciiStart))
   return parts.join('')
 }
 
 /** The bytes of a code point above ASCII, as characters. */
-function utf8(code: number): string {
+function encodeUtf8(code: number): string {
   const last = 0x80 | (code & 63)
   if (code < 0x800) return String.fromCharCode(0xc0 | (code >> 6), last)
   const middle = 0x80 | ((code >> 6) & 63)
@@ -249,30 +255,30 @@ function utf8(code: number): string {
   return String.fromCharCode(0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), middle, last)
 }
 
-function isBlank(character: string): boolean {
+function isSpace(character: string): boolean {
   return character === ' ' || character === '\t' || character === '\f'
 }
 
-function skipBlanks(text: string, from: number): number {
-  let at = from
-  while (at < text.length && isBlank(text[at]!)) at++
-  return at
+function skipSpaces(text: string, from: number): number {
+  let offset = from
+  while (offset < text.length && isSpace(text[offset]!)) offset++
+  return offset
 }
 
-function skipBlanksAndBreaks(text: string, from: number): number {
-  let at = from
-  while (at < text.length && (isBlank(text[at]!) || text[at] === '\n' || text[at] === '\r')) at++
-  return at
+function skipWhitespace(text: string, from: number): number {
+  let offset = from
+  while (offset < text.length && (isSpace(text[offset]!) || text[offset] === '\n' || text[offset] === '\r')) offset++
+  return offset
 }
 
-function endOfNaturalLine(text: string, from: number): number {
-  let at = from
-  while (at < text.length && text[at] !== '\n' && text[at] !== '\r') at++
-  return at
+function findNaturalLineEnd(text: string, from: number): number {
+  let offset = from
+  while (offset < text.length && text[offset] !== '\n' && text[offset] !== '\r') offset++
+  return offset
 }
 
-function afterBreak(text: string, at: number): number {
-  return text[at] === '\r' && text[at + 1] === '\n' ? at + 2 : Math.min(at + 1, text.length)
+function skipLineBreak(text: string, offset: number): number {
+  return text[offset] === '\r' && text[offset + 1] === '\n' ? offset + 2 : Math.min(offset + 1, text.length)
 }
 
 function endsInOddBackslashes(text: string, from: number, to: number): boolean {

@@ -1,24 +1,24 @@
 /** Groups shell tokens into simple commands, each with its input. Conditions and loops are not evaluated. */
-import type { PlacedText } from '../../source/placed-text.ts'
+import type { MappedText } from '../../source/placed-text.ts'
 import { type ShellRedirection, tokenizeShell } from './shell-lexer.ts'
 import { joinSegments, unescapeHereDocument } from './shell-words.ts'
 
 export interface ShellCommand {
-  readonly words: readonly PlacedText[]
+  readonly words: readonly MappedText[]
   /** The previous command in the pipeline. */
   readonly pipedFrom?: ShellCommand
   /** The here-document or here-string. */
-  readonly input?: PlacedText
+  readonly input?: MappedText
   /** The file after `<`. */
-  readonly inputFile?: PlacedText
+  readonly inputFile?: MappedText
 }
 
-type CommandBuilder = { -readonly [K in keyof ShellCommand]: ShellCommand[K] } & { words: PlacedText[] }
+type CommandBuilder = { -readonly [K in keyof ShellCommand]: ShellCommand[K] } & { words: MappedText[] }
 
 const keywords = new Set(['if', 'then', 'elif', 'else', 'while', 'until', 'do', '!', '{', 'time', 'exec', 'fi', 'done'])
 
 /** Accepts any text and runs in linear time. */
-export function parseShellCommands(script: PlacedText): readonly ShellCommand[] {
+export function parseShellCommands(script: MappedText): readonly ShellCommand[] {
   const commands: ShellCommand[] = []
   let command: CommandBuilder = { words: [] }
   // A here-document's body follows the line of its command, so all tokens are read first.
@@ -40,7 +40,7 @@ export function parseShellCommands(script: PlacedText): readonly ShellCommand[] 
   return command.words.length > 0 ? [...commands, command] : commands
 }
 
-function redirectInput(command: CommandBuilder, { text, target, body }: ShellRedirection, script: PlacedText): void {
+function redirectInput(command: CommandBuilder, { text, target, body }: ShellRedirection, script: MappedText): void {
   if (!target) return
   if (text === '<') command.inputFile = joinSegments(script, target.segments)
   if (text === '<<<') command.input = joinSegments(script, target.segments)

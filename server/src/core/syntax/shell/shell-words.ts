@@ -2,7 +2,7 @@
  * The word scanner of the shell lexer. It removes quotes and escapes. Expansions stay as written, so that callers can
  * treat them as unknown values.
  */
-import { cut, joined, made, type PlacedText, placeOf } from '../../source/placed-text.ts'
+import { computedText, concatMapped, findMappedSpan, type MappedText, sliceMapped } from '../../source/placed-text.ts'
 
 /**
  * - `shell`: a POSIX shell or Bash script.
@@ -69,17 +69,17 @@ export function scanWord(source: string, start: number, dialect: ShellDialect): 
 }
 
 /** Joins segments and keeps their source locations. Backquoted commands become `$(…)`, a known placeholder. */
-export function joinSegments(script: PlacedText, segments: readonly Segment[]): PlacedText {
-  return joined(
+export function joinSegments(script: MappedText, segments: readonly Segment[]): MappedText {
+  return concatMapped(
     segments.map(({ start, end, isBackquoted }) => {
-      const part = cut(script, start, end)
-      return isBackquoted ? made('$(…)', placeOf(part)!) : part
+      const part = sliceMapped(script, start, end)
+      return isBackquoted ? computedText('$(…)', findMappedSpan(part)!) : part
     }),
   )
 }
 
 /** Removes the escapes from the body of a here-document whose delimiter is not quoted. */
-export function unescapeHereDocument(body: PlacedText): PlacedText {
+export function unescapeHereDocument(body: MappedText): MappedText {
   return joinSegments(body, splitAtEscapes(body.text, { start: 0, end: body.text.length }, escapeInHereDocument))
 }
 

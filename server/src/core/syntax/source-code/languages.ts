@@ -44,11 +44,11 @@ export function detectStringSyntax(
   prefix: string,
 ): StringSyntax | undefined {
   const character = text[offset]!
-  if (character === '`') return backtickSyntax(language)
+  if (character === '`') return getBacktickSyntax(language)
   const hasSingleQuotedStrings = language === 'python' || language === 'javascript'
   if (character !== '"' && !(character === "'" && hasSingleQuotedStrings)) return undefined
   const isTriple = language !== 'go' && language !== 'javascript' && text.startsWith(character.repeat(3), offset)
-  const plain: StringSyntax = {
+  const base: StringSyntax = {
     quote: isTriple ? character.repeat(3) : character,
     isMultiline: isTriple,
     escapes: 'backslash',
@@ -56,41 +56,41 @@ export function detectStringSyntax(
   }
   switch (language) {
     case 'python':
-      return pythonSyntax(plain, prefix)
+      return getPythonSyntax(base, prefix)
     case 'kotlin':
-      return { ...plain, escapes: isTriple ? 'none' : 'backslash', interpolation: '$' }
+      return { ...base, escapes: isTriple ? 'none' : 'backslash', interpolation: '$' }
     case 'scala':
-      return scalaSyntax(plain, prefix)
+      return getScalaSyntax(base, prefix)
     case 'csharp':
-      return csharpSyntax(plain, prefix)
+      return getCsharpSyntax(base, prefix)
     default:
-      return plain
+      return base
   }
 }
 
-function backtickSyntax(language: Language): StringSyntax | undefined {
+function getBacktickSyntax(language: Language): StringSyntax | undefined {
   if (language === 'go') return { quote: '`', isMultiline: true, escapes: 'none', interpolation: undefined }
   if (language === 'javascript') return { quote: '`', isMultiline: true, escapes: 'backslash', interpolation: '${' }
   return undefined
 }
 
-function pythonSyntax(plain: StringSyntax, prefix: string): StringSyntax {
+function getPythonSyntax(base: StringSyntax, prefix: string): StringSyntax {
   const flags = /^[rbuf]{1,2}$/i.test(prefix) ? prefix.toLowerCase() : ''
   return {
-    ...plain,
+    ...base,
     escapes: flags.includes('r') ? 'raw-backslash' : 'backslash',
     interpolation: flags.includes('f') ? '{' : undefined,
   }
 }
 
-function scalaSyntax(plain: StringSyntax, prefix: string): StringSyntax {
-  const isRaw = prefix === 'raw' || (plain.isMultiline && prefix === '')
-  return { ...plain, escapes: isRaw ? 'none' : 'backslash', interpolation: prefix === '' ? undefined : '$' }
+function getScalaSyntax(base: StringSyntax, prefix: string): StringSyntax {
+  const isRaw = prefix === 'raw' || (base.isMultiline && prefix === '')
+  return { ...base, escapes: isRaw ? 'none' : 'backslash', interpolation: prefix === '' ? undefined : '$' }
 }
 
-function csharpSyntax(plain: StringSyntax, prefix: string): StringSyntax {
+function getCsharpSyntax(base: StringSyntax, prefix: string): StringSyntax {
   const singleBrace = prefix.includes('$') ? '{' : undefined
   const interpolation = prefix.includes('$$') ? '{{' : singleBrace
   if (prefix.includes('@')) return { quote: '"', isMultiline: true, escapes: 'doubled-quote', interpolation }
-  return { ...plain, escapes: plain.isMultiline ? 'none' : 'backslash', interpolation }
+  return { ...base, escapes: base.isMultiline ? 'none' : 'backslash', interpolation }
 }

@@ -46,7 +46,7 @@ export function tokenizeSource(text: string, language: Language): readonly Sourc
 }
 
 const wordPattern = /[\w$@\u0080-\ufefe]+/y
-const characterLiteral = /'(?:[^\\\n]|\\.\w{0,4})'/y
+const characterLiteralPattern = /'(?:[^\\\n]|\\.\w{0,4})'/y
 
 function matchLength(pattern: RegExp, { text, offset }: Lexer): number {
   pattern.lastIndex = offset
@@ -64,7 +64,8 @@ function scanToken(lexer: Lexer, previous: SourceToken | undefined): SourceToken
     const parts = scanString(lexer, syntax)
     return { kind: 'string', text: '', parts, start, end: lexer.offset, startsLine }
   }
-  if (word === '') lexer.offset += matchLength(characterLiteral, lexer) || regexLiteralLength(lexer, previous) || 1
+  if (word === '')
+    lexer.offset += matchLength(characterLiteralPattern, lexer) || measureRegexLiteral(lexer, previous) || 1
   const end = lexer.offset
   return { kind: word === '' ? 'symbol' : 'word', text: text.slice(start, end), parts: noParts, start, end, startsLine }
 }
@@ -107,7 +108,7 @@ function skipBlockComment(lexer: Lexer): void {
 const maxRegexLength = 300
 
 /** The length of the JavaScript regular expression that starts here, or 0. Its quotes do not open a string. */
-function regexLiteralLength({ text, offset, language }: Lexer, previous: SourceToken | undefined): number {
+function measureRegexLiteral({ text, offset, language }: Lexer, previous: SourceToken | undefined): number {
   if (language !== 'javascript' || text[offset] !== '/') return 0
   if (previous && !/^(?:[(,=:[!&|?{;>]|return)$/.test(previous.text)) return 0
   let isInClass = false
@@ -147,7 +148,7 @@ function isStringEnd({ text, offset }: Lexer, { quote, isMultiline, escapes }: S
   return !(isQuoteInValue && text[offset + quote.length] === '"')
 }
 
-const escapeSequence = /\\(?:\r\n|u[\da-fA-F]{4}|x[\da-fA-F]{2}|[\s\S])/y
+const escapeSequencePattern = /\\(?:\r\n|u[\da-fA-F]{4}|x[\da-fA-F]{2}|[\s\S])/y
 const escapeValues: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', s: ' ', '\n': '', '\r': '' }
 
 function scanEscape(lexer: Lexer, { escapes, interpolation }: StringSyntax): StringPart | undefined {
@@ -165,13 +166,13 @@ function scanEscape(lexer: Lexer, { escapes, interpolation }: StringSyntax): Str
   if (!isEscapedByDoubling || text[start + 1] !== character) return undefined
   lexer.offset += 2
   // The character that is adjacent to the contents of a map is kept, so that the map is one range of the source.
-  const kept = character === '{' ? start + 1 : start
-  return { kind: 'text', start: kept, end: kept + 1 }
+  const keptOffset = character === '{' ? start + 1 : start
+  return { kind: 'text', start: keptOffset, end: keptOffset + 1 }
 }
 
 function scanEscapeSequence(lexer: Lexer): StringPart {
   const { text, offset: start } = lexer
-  lexer.offset += matchLength(escapeSequence, lexer) || 1
+  lexer.offset += matchLength(escapeSequencePattern, lexer) || 1
   const end = lexer.offset
   const isCharacterCode = end - start > 3
   const value = isCharacterCode
@@ -180,7 +181,7 @@ function scanEscapeSequence(lexer: Lexer): StringPart {
   return value === undefined ? { kind: 'text', start: start + 1, end } : { kind: 'escape', start, end, value }
 }
 
-const dollarName = /\$[A-Za-z_]\w*/y
+const dollarNamePattern = /\$[A-Za-z_]\w*/y
 
 function scanInterpolation(lexer: Lexer, { interpolation }: StringSyntax): StringPart | undefined {
   if (interpolation === undefined || lexer.depth >= maxDepth) return undefined
@@ -189,7 +190,7 @@ function scanInterpolation(lexer: Lexer, { interpolation }: StringSyntax): Strin
   // In `{{{name}}` of C#, the first brace is text.
   const opensExpression = text.startsWith(opening, start) && !(opening === '{{' && text[start + 2] === '{')
   if (opensExpression) skipExpression(lexer, opening)
-  else if (interpolation === '$') lexer.offset += matchLength(dollarName, lexer)
+  else if (interpolation === '$') lexer.offset += matchLength(dollarNamePattern, lexer)
   return lexer.offset > start ? { kind: 'expression', start, end: Math.min(lexer.offset, text.length) } : undefined
 }
 

@@ -3,15 +3,15 @@ import { baseName, type SourceFile } from '../../source/source-file.ts'
 
 export type SourceRole = 'application' | 'test' | 'vendored' | 'generated'
 
-const testFolder =
+const testFolderPattern =
   /^(?:tests?|testing|specs?|e2e|cypress|__tests?__|__mocks__|__fixtures__|fixtures|test[-_]?(?:data|utils?|kit|helpers?))$/i
-const testProject = /(?:\.|unit[-_]?|integration[-_]?|e2e[-_]?|acceptance[-_]?|functional[-_]?)tests?$/i
-const testSourceSet = /^(?:it|test\w*|\w+Tests?)$/
-const vendorFolder =
+const testProjectPattern = /(?:\.|unit[-_]?|integration[-_]?|e2e[-_]?|acceptance[-_]?|functional[-_]?)tests?$/i
+const testSourceSetPattern = /^(?:it|test\w*|\w+Tests?)$/
+const vendorFolderPattern =
   /^(?:_?vendor|vendored|third[-_]?party|node_modules|bower_components|(?:site|dist)-packages|\.?venv)$/
-const outputFolder = /^(?:dist|target|obj|generated|generated-sources|__generated__|\.next|\.nuxt)$/
+const outputFolderPattern = /^(?:dist|target|obj|generated|generated-sources|__generated__|\.next|\.nuxt)$/
 
-const testNames: readonly RegExp[] = [
+const testNamePatterns: readonly RegExp[] = [
   /^(?:test_.*|tests?|conftest)\.py$/,
   /_tests?\.(?:py|go)$/,
   /(?:Tests?|TestCase|TestBase|[a-z]IT|ITCase)\.(?:java|kt|scala|cs)$/,
@@ -19,9 +19,9 @@ const testNames: readonly RegExp[] = [
   /^Test[A-Z]\w*\.(?:java|kt|scala|cs)$/,
   /(?:^|[._-])(?:test|spec|cy)\.[cm]?[jt]sx?$/,
 ]
-const generatedName =
+const generatedNamePattern =
   /(?:[.-](?:min|bundle)\.[cm]?js|\.d\.[cm]?ts|\.pb\.go|_pb2\.py|\.(?:g|[Dd]esigner|generated)\.cs)$/
-const generatedHeader = /@generated\b|<auto-?generated|\bCode generated\b|\bDO NOT EDIT\b/
+const generatedHeaderPattern = /@generated\b|<auto-?generated|\bCode generated\b|\bDO NOT EDIT\b/
 const headerLength = 2000
 /** Minifiers write few, very long lines. */
 const minMinifiedLineLength = 1000
@@ -30,22 +30,24 @@ const minMinifiedLineLength = 1000
 export function classifySource({ path, text }: SourceFile, base: string): SourceRole {
   const name = baseName(path)
   const folders = listLayoutFolders(base === '' ? path : path.slice(base.length + 1))
-  if (folders.some(folder => vendorFolder.test(folder))) return 'vendored'
+  if (folders.some(folder => vendorFolderPattern.test(folder))) return 'vendored'
   const isInTestFolder = folders.some(
     (folder, i) =>
-      testFolder.test(folder) || testProject.test(folder) || (folders[i - 1] === 'src' && testSourceSet.test(folder)),
+      testFolderPattern.test(folder) ||
+      testProjectPattern.test(folder) ||
+      (folders[i - 1] === 'src' && testSourceSetPattern.test(folder)),
   )
-  if (isInTestFolder || testNames.some(pattern => pattern.test(name))) return 'test'
+  if (isInTestFolder || testNamePatterns.some(pattern => pattern.test(name))) return 'test'
   const isGenerated =
-    folders.some(folder => outputFolder.test(folder)) ||
-    generatedName.test(name) ||
-    generatedHeader.test(text.slice(0, headerLength)) ||
+    folders.some(folder => outputFolderPattern.test(folder)) ||
+    generatedNamePattern.test(name) ||
+    generatedHeaderPattern.test(text.slice(0, headerLength)) ||
     (name.endsWith('js') && text.length / text.split('\n').length > minMinifiedLineLength)
   return isGenerated ? 'generated' : 'application'
 }
 
 export function isVendored(path: string): boolean {
-  return listLayoutFolders(path).some(folder => vendorFolder.test(folder))
+  return listLayoutFolders(path).some(folder => vendorFolderPattern.test(folder))
 }
 
 /** Folders below `src/main` are Java packages, which may have any name. */

@@ -53,7 +53,7 @@ function matchBrackets(tokens: readonly SourceToken[]): Pick<Parser, 'closing' |
   return { closing, enclosing }
 }
 
-const textOfToken = ({ tokens }: Parser, index: number): string => tokens[index]?.text ?? ''
+const getTokenText = ({ tokens }: Parser, index: number): string => tokens[index]?.text ?? ''
 
 function parseExpression(parser: Parser, first: number): StringExpression {
   const { tokens, language, enclosing } = parser
@@ -95,7 +95,8 @@ function parseOperand(parser: Parser): void {
     for (const part of first.parts) parser.parts.push(part)
     parser.index++
     // `"a {}".format(x) + "b"` continues after the call.
-    if (/^(?:format|formatted|stripMargin|trimIndent)$/.test(textOfToken(parser, parser.index + 1))) skipPostfix(parser)
+    if (/^(?:format|formatted|stripMargin|trimIndent)$/.test(getTokenText(parser, parser.index + 1)))
+      skipPostfix(parser)
     return
   }
   skipTokenOrGroup(parser)
@@ -113,7 +114,7 @@ function skipTokenOrGroup(parser: Parser): void {
 function skipPostfix(parser: Parser): void {
   const { tokens } = parser
   for (let token = tokens[parser.index]; token; token = tokens[parser.index]) {
-    const isNullCheck = token.text === '!' || (token.text === '?' && textOfToken(parser, parser.index + 1) === '.')
+    const isNullCheck = token.text === '!' || (token.text === '?' && getTokenText(parser, parser.index + 1) === '.')
     const isCallOrSubscript = (token.text === '(' || token.text === '[') && !token.startsLine
     if (token.text === '.' && tokens[parser.index + 1]?.kind === 'word') parser.index += 2
     else if (isNullCheck || isCallOrSubscript) skipTokenOrGroup(parser)
@@ -126,8 +127,8 @@ function isJoinedList(parser: Parser, first: number): boolean {
   const open = parser.enclosing[first]!
   const close = parser.closing.get(open)
   if (close === undefined) return false
-  const isArgumentList = textOfToken(parser, open) === '(' && /^join$/i.test(textOfToken(parser, open - 1))
-  const neighbors = [open - 2, close + 2].map(index => textOfToken(parser, index))
+  const isArgumentList = getTokenText(parser, open) === '(' && /^join$/i.test(getTokenText(parser, open - 1))
+  const neighbors = [open - 2, close + 2].map(index => getTokenText(parser, index))
   return isArgumentList || neighbors.some(word => /^(?:join|mkString|joinToString)$/.test(word))
 }
 
@@ -149,38 +150,38 @@ function readNameBefore(parser: Parser, last: number): string | undefined {
   const { tokens } = parser
   if (tokens[last]?.kind !== 'word') return undefined
   let name = tokens[last].text
-  for (let i = last; i > last - maxNameTokens && textOfToken(parser, i - 1) === '.'; i -= 2) {
+  for (let i = last; i > last - maxNameTokens && getTokenText(parser, i - 1) === '.'; i -= 2) {
     if (tokens[i - 2]?.kind !== 'word') break
     name = `${tokens[i - 2]!.text}.${name}`
   }
   return name
 }
 
-const formattingFunction = /(?:^|\.)(?:format|Format|Sprintf|sprintf|dedent|_)$/
+const formatFunctionPattern = /(?:^|\.)(?:format|Format|Sprintf|sprintf|dedent|_)$/
 const maxWrappers = 3
 
 function findCallee(parser: Parser, first: number): string | undefined {
   // Python 2 has a print statement.
-  if (textOfToken(parser, first - 1) === 'print') return 'print'
+  if (getTokenText(parser, first - 1) === 'print') return 'print'
   let open = parser.enclosing[first]!
-  for (let wrappers = 0; wrappers <= maxWrappers && textOfToken(parser, open) === '('; wrappers++) {
+  for (let wrappers = 0; wrappers <= maxWrappers && getTokenText(parser, open) === '('; wrappers++) {
     const name = readNameBefore(parser, open - 1)
-    if (name !== undefined && !formattingFunction.test(name)) return name
+    if (name !== undefined && !formatFunctionPattern.test(name)) return name
     open = parser.enclosing[open]!
   }
   return undefined
 }
 
-const appendMethod = /^(?:append|appendLine|appendFormat|concat|WriteString)$/i
+const appendMethodPattern = /^(?:append|appendLine|appendFormat|concat|WriteString)$/i
 
 /** The variable that holds the string: `query` in `query = "…"`, `query += "…"` and `query.append("…")`. */
 function findTarget(parser: Parser, first: number): string | undefined {
   for (let i = first - 1; i > first - maxNameTokens && i > 0; i--) {
-    const text = textOfToken(parser, i)
+    const text = getTokenText(parser, i)
     if (text === ';' || text === ',' || text === '{' || text === '}') break
-    const isAppendToVariable = appendMethod.test(text) && parser.tokens[i - 2]?.kind === 'word'
-    if (isAppendToVariable) return textOfToken(parser, i - 2)
-    if (text === '=') return textOfToken(parser, parser.tokens[i - 1]!.kind === 'word' ? i - 1 : i - 2)
+    const isAppendToVariable = appendMethodPattern.test(text) && parser.tokens[i - 2]?.kind === 'word'
+    if (isAppendToVariable) return getTokenText(parser, i - 2)
+    if (text === '=') return getTokenText(parser, parser.tokens[i - 1]!.kind === 'word' ? i - 1 : i - 2)
   }
   return undefined
 }
@@ -207,15 +208,17 @@ interface Append {
 }
 
 function findNextAppend(parser: Parser, target: string | undefined, callee: string): Append | undefined {
-  const at = (index: number): string => textOfToken(parser, index)
+  const text = (index: number): string => getTokenText(parser, index)
   let i = parser.index
-  if (at(i) === ',' && /appendFormat$/i.test(callee)) i = parser.closing.get(parser.enclosing[i]!) ?? i
-  if (at(i) === ')') i++
-  if (at(i) === ';') i++
-  const isTarget = target !== undefined && at(i) === target
+  if (text(i) === ',' && /appendFormat$/i.test(callee)) i = parser.closing.get(parser.enclosing[i]!) ?? i
+  if (text(i) === ')') i++
+  if (text(i) === ';') i++
+  const isTarget = target !== undefined && text(i) === target
   if (isTarget) i++
-  if (at(i) === '.' && appendMethod.test(at(i + 1)) && at(i + 2) === '(') return { operand: i + 3, method: at(i + 1) }
-  if (isTarget && at(i) === '+' && at(i + 1) === '=') return { operand: i + 2, method: '' }
-  if (isTarget && at(i) === '=' && at(i + 1) === target && at(i + 2) === '+') return { operand: i + 3, method: '' }
+  if (text(i) === '.' && appendMethodPattern.test(text(i + 1)) && text(i + 2) === '(')
+    return { operand: i + 3, method: text(i + 1) }
+  if (isTarget && text(i) === '+' && text(i + 1) === '=') return { operand: i + 2, method: '' }
+  if (isTarget && text(i) === '=' && text(i + 1) === target && text(i + 2) === '+')
+    return { operand: i + 3, method: '' }
   return undefined
 }

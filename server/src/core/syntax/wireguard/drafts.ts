@@ -3,44 +3,44 @@
 import { hasHostBits } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Span, spanOf, textAt } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type {
-  SecretPlace,
+  SecretLocation,
   WireGuardEndpoint,
+  WireGuardError,
+  WireGuardErrorKind,
   WireGuardHook,
   WireGuardInterface,
   WireGuardPeer,
-  WireGuardRefusal,
-  WireGuardRefusalKind,
+  WireGuardPrefix,
   WireGuardSetting,
   WireGuardWarning,
-  WrittenPrefix,
 } from './file.ts'
-import { isWhiteSpace, withoutWhiteSpace } from './lines.ts'
-import { PlacedEndpoint } from './placed-endpoint.ts'
+import { isWhitespace, removeWhitespace } from './lines.ts'
+import { LazyEndpoint } from './placed-endpoint.ts'
 import {
-  isKey,
-  readAllowedIp,
-  readEndpoint,
-  readFwMark,
-  readInterfaceAddress,
-  readKeepalive,
-  readService,
+  isWireGuardKey,
+  parseAllowedIp,
+  parseEndpoint,
+  parseFwMark,
+  parseInterfaceAddress,
+  parseKeepalive,
+  parseServicePort,
 } from './values.ts'
 
-const whyUnfilled = 'the value is still to be filled in'
-const whyRefused = 'wg refuses the value'
+const placeholderReason = 'the value is still to be filled in'
+const rejectedReason = 'wg refuses the value'
 
-export interface InterfaceDraft {
+export interface InterfaceBuilder {
   readonly kind: 'interface'
   readonly file: SourceFile
   readonly headers: Span[]
   end: number
-  privateKey: Fact<SecretPlace>
+  privateKey: Fact<SecretLocation>
   listenPort: Fact<number>
   fwMark: Fact<number>
-  readonly addresses: WrittenPrefix[]
-  readonly refusedAddresses: { text: string; span: Span }[]
+  readonly addresses: WireGuardPrefix[]
+  readonly invalidAddresses: { text: string; span: Span }[]
   addressesUnknown: boolean
   readonly dns: { value: string; isAddress: boolean; span: Span }[]
   mtu: Fact<number>
@@ -50,15 +50,15 @@ export interface InterfaceDraft {
   readonly settings: WireGuardSetting[]
 }
 
-export interface PeerDraft {
+export interface PeerBuilder {
   readonly kind: 'peer'
   readonly header: Span
   block: Span
   end: number
   publicKey: Fact<string>
   publicKeySpan: Span | undefined
-  presharedKey: Fact<SecretPlace>
-  readonly allowedIps: WrittenPrefix[]
+  presharedKey: Fact<SecretLocation>
+  readonly allowedIps: WireGuardPrefix[]
   allowedIpsUnknown: boolean
   endpoint: Fact<WireGuardEndpoint>
   keepalive: Fact<number>
@@ -67,12 +67,12 @@ export interface PeerDraft {
 }
 
 /** Where a setting's refusals and warnings go. */
-export interface Notes {
-  readonly refusals: WireGuardRefusal[]
+export interface WireGuardDiagnostics {
+  readonly errors: WireGuardError[]
   readonly warnings: WireGuardWarning[]
 }
 
-export function newInterface(file: SourceFile): InterfaceDraft {
+export function createInterfaceBuilder(file: SourceFile): InterfaceBuilder {
   return {
     kind: 'interface',
     file,
@@ -82,7 +82,7 @@ export function newInterface(file: SourceFile): InterfaceDraft {
     listenPort: absent,
     fwMark: absent,
     addresses: [],
-    refusedAddresses: [],
+    invalidAddresses: [],
     addressesUnknown: false,
     dns: [],
     mtu: absent,
@@ -93,7 +93,7 @@ export function newInterface(file: SourceFile): InterfaceDraft {
   }
 }
 
-export function newPeer(header: Span, name: string | undefined): PeerDraft {
+export function createPeerBuilder(header: Span, name: string | undefined): PeerBuilder {
   return {
     kind: 'peer',
     header,
@@ -111,232 +111,251 @@ export function newPeer(header: Span, name: string | undefined): PeerDraft {
   }
 }
 
-export function finishInterface(draft: InterfaceDraft): WireGuardInterface {
-  const first = draft.headers[0]
-  const second = draft.headers[1]
-  const mine = draft.settings.filter(setting => !second || setting.lineSpan.start < second.start)
-  const end = mine[mine.length - 1]?.lineSpan.end ?? first?.end ?? 0
-  const { kind: _, file, end: __, ...rest } = draft
-  return { ...rest, insertAt: spanOf(file, end, end) }
+export function finishInterface(builder: InterfaceBuilder): WireGuardInterface {
+  const first = builder.headers[0]
+  const second = builder.headers[1]
+  const firstSettings = builder.settings.filter(setting => !second || setting.lineSpan.start < second.start)
+  const end = firstSettings[firstSettings.length - 1]?.lineSpan.end ?? first?.end ?? 0
+  const { kind: _, file, end: __, ...rest } = builder
+  return { ...rest, insertAt: createSpan(file, end, end) }
 }
 
 /** The draft itself, with its block closed. */
-export function finishPeer(draft: PeerDraft): WireGuardPeer {
-  draft.block = spanOf(draft.header.file, draft.header.start, draft.end)
-  return draft
+export function finishPeer(builder: PeerBuilder): WireGuardPeer {
+  builder.block = createSpan(builder.header.file, builder.header.start, builder.end)
+  return builder
 }
 
 /** Puts a setting that its tool takes into its section, and notes what the tool says of the value. */
-export function takeSetting(setting: WireGuardSetting, draft: InterfaceDraft | PeerDraft, notes: Notes): void {
-  draft.settings.push(setting)
-  draft.end = setting.lineSpan.end
-  if (draft.kind === 'peer') takeForPeer(setting, draft, notes)
-  else takeForInterface(setting, draft, notes)
+export function applySetting(
+  setting: WireGuardSetting,
+  builder: InterfaceBuilder | PeerBuilder,
+  diagnostics: WireGuardDiagnostics,
+): void {
+  builder.settings.push(setting)
+  builder.end = setting.lineSpan.end
+  if (builder.kind === 'peer') applyPeerSetting(setting, builder, diagnostics)
+  else applyInterfaceSetting(setting, builder, diagnostics)
 }
 
-function takeForPeer(setting: WireGuardSetting, peer: PeerDraft, notes: Notes): void {
+function applyPeerSetting(setting: WireGuardSetting, peer: PeerBuilder, diagnostics: WireGuardDiagnostics): void {
   switch (setting.key) {
     case 'PublicKey':
-      peer.publicKey = fact(setting, notes, 'key-format', text => (isKey(text) ? text : undefined))
+      peer.publicKey = parseFact(setting, diagnostics, 'key-format', text => (isWireGuardKey(text) ? text : undefined))
       peer.publicKeySpan = setting.valueSpan
       break
     case 'PresharedKey':
-      peer.presharedKey = secret(setting, notes)
+      peer.presharedKey = parseSecret(setting, diagnostics)
       break
     case 'Endpoint':
-      peer.endpoint = endpointOf(setting, notes)
+      peer.endpoint = parseEndpointFact(setting, diagnostics)
       break
     case 'PersistentKeepalive':
-      peer.keepalive = fact(setting, notes, 'keepalive', readKeepalive)
+      peer.keepalive = parseFact(setting, diagnostics, 'keepalive', parseKeepalive)
       break
     case 'AllowedIPs':
-      takeAllowedIps(setting, peer, notes)
+      applyAllowedIps(setting, peer, diagnostics)
       break
   }
 }
 
-function takeForInterface(setting: WireGuardSetting, draft: InterfaceDraft, notes: Notes): void {
+function applyInterfaceSetting(
+  setting: WireGuardSetting,
+  builder: InterfaceBuilder,
+  diagnostics: WireGuardDiagnostics,
+): void {
   switch (setting.key) {
     case 'PrivateKey':
-      draft.privateKey = secret(setting, notes)
+      builder.privateKey = parseSecret(setting, diagnostics)
       break
     case 'ListenPort':
-      draft.listenPort = fact(setting, notes, 'listen-port', text => readService(text)?.port)
+      builder.listenPort = parseFact(setting, diagnostics, 'listen-port', text => parseServicePort(text)?.port)
       break
     case 'FwMark':
-      draft.fwMark = fact(setting, notes, 'fwmark', readFwMark)
+      builder.fwMark = parseFact(setting, diagnostics, 'fwmark', parseFwMark)
       break
     case 'Address':
-      takeAddresses(setting, draft)
+      applyAddresses(setting, builder)
       break
     case 'DNS':
-      for (const { text, span } of listItems(setting, /[^\s,]+/g))
-        draft.dns.push({ value: text, isAddress: /^[0-9.]+$/.test(text) || text.includes(':'), span })
+      for (const { text, span } of splitList(setting, /[^\s,]+/g))
+        builder.dns.push({ value: text, isAddress: /^[0-9.]+$/.test(text) || text.includes(':'), span })
       break
     case 'MTU':
-      draft.mtu = setting.empty ? absent : factOf(setting, readInteger(setting.value))
+      builder.mtu = setting.empty ? absent : toFact(setting, parseInteger(setting.value))
       break
     case 'Table':
-      draft.table = setting.empty ? absent : factOf(setting, setting.value)
+      builder.table = setting.empty ? absent : toFact(setting, setting.value)
       break
     case 'SaveConfig':
-      takeSaveConfig(setting, draft, notes)
+      applySaveConfig(setting, builder, diagnostics)
       break
     case 'PreUp':
     case 'PostUp':
     case 'PreDown':
     case 'PostDown':
       if (!setting.empty)
-        draft.hooks.push({ key: setting.key, command: setting.value, wholeCommand: restOfLine(setting), setting })
+        builder.hooks.push({ key: setting.key, command: setting.value, fullCommand: getRestOfLine(setting), setting })
       break
   }
 }
 
 /** wg-quick stops at a bad one before wg sees any line. */
-function takeSaveConfig(setting: WireGuardSetting, draft: InterfaceDraft, notes: Notes): void {
-  const value = readTrueOrFalse(setting.value)
-  draft.saveConfig = factOf(setting, value)
+function applySaveConfig(
+  setting: WireGuardSetting,
+  builder: InterfaceBuilder,
+  diagnostics: WireGuardDiagnostics,
+): void {
+  const value = parseBoolean(setting.value)
+  builder.saveConfig = toFact(setting, value)
   if (value !== undefined || setting.placeholder) return
-  const refusal: WireGuardRefusal = {
+  const error: WireGuardError = {
     kind: 'save-config',
-    span: spanOrLine(setting),
-    by: 'wg-quick',
+    span: getErrorSpan(setting),
+    tool: 'wg-quick',
     word: setting.key,
     value: setting.value,
   }
-  const firstOfWg = notes.refusals.findIndex(({ by }) => by === 'wg')
-  notes.refusals.splice(firstOfWg < 0 ? notes.refusals.length : firstOfWg, 0, refusal)
+  const firstWgIndex = diagnostics.errors.findIndex(({ tool }) => tool === 'wg')
+  diagnostics.errors.splice(firstWgIndex < 0 ? diagnostics.errors.length : firstWgIndex, 0, error)
 }
 
-function readTrueOrFalse(text: string): boolean | undefined {
+function parseBoolean(text: string): boolean | undefined {
   if (/^true$/i.test(text)) return true
   return /^false$/i.test(text) ? false : undefined
 }
 
-const spanOrLine = (setting: WireGuardSetting) => (setting.empty ? setting.lineSpan : setting.valueSpan)
+const getErrorSpan = (setting: WireGuardSetting) => (setting.empty ? setting.lineSpan : setting.valueSpan)
 
-function factOf<T>(setting: WireGuardSetting, value: T | undefined): Fact<T> {
-  if (setting.placeholder) return unknown(whyUnfilled, setting.valueSpan)
-  return value === undefined ? unknown(whyRefused, setting.valueSpan) : known(value, setting.valueSpan)
+function toFact<T>(setting: WireGuardSetting, value: T | undefined): Fact<T> {
+  if (setting.placeholder) return unknown(placeholderReason, setting.valueSpan)
+  return value === undefined ? unknown(rejectedReason, setting.valueSpan) : known(value, setting.valueSpan)
 }
 
-function fact<T>(
+function parseFact<T>(
   setting: WireGuardSetting,
-  notes: Notes,
-  kind: WireGuardRefusalKind,
-  read: (text: string) => T | undefined,
+  diagnostics: WireGuardDiagnostics,
+  kind: WireGuardErrorKind,
+  parse: (text: string) => T | undefined,
 ): Fact<T> {
-  const value = setting.placeholder ? undefined : read(setting.value)
-  if (value === undefined && !setting.placeholder) notes.refusals.push(refusalOf(setting, kind))
-  return factOf(setting, value)
+  const value = setting.placeholder ? undefined : parse(setting.value)
+  if (value === undefined && !setting.placeholder) diagnostics.errors.push(createError(setting, kind))
+  return toFact(setting, value)
 }
 
-function refusalOf(
+function createError(
   setting: WireGuardSetting,
-  kind: WireGuardRefusalKind,
+  kind: WireGuardErrorKind,
   part?: { readonly text: string; readonly span: Span },
-): WireGuardRefusal {
+): WireGuardError {
   const value = part ? part.text : setting.value
-  const refusal = { kind, span: part ? part.span : setting.valueSpan, by: 'wg', word: setting.key } as const
-  return kind === 'key-format' || /[A-Za-z0-9+/]{40}/.test(value) ? refusal : { ...refusal, value }
+  const error = { kind, span: part ? part.span : setting.valueSpan, tool: 'wg', word: setting.key } as const
+  return kind === 'key-format' || /[A-Za-z0-9+/]{40}/.test(value) ? error : { ...error, value }
 }
 
-function secret(setting: WireGuardSetting, notes: Notes): Fact<SecretPlace> {
-  const text = withoutWhiteSpace(textAt(setting.valueSpan))
-  if (setting.placeholder) return unknown(whyUnfilled, setting.valueSpan)
-  if (!isKey(text)) {
-    notes.refusals.push(refusalOf(setting, 'key-format'))
-    return unknown(whyRefused, setting.valueSpan)
+function parseSecret(setting: WireGuardSetting, diagnostics: WireGuardDiagnostics): Fact<SecretLocation> {
+  const text = removeWhitespace(getSpanText(setting.valueSpan))
+  if (setting.placeholder) return unknown(placeholderReason, setting.valueSpan)
+  if (!isWireGuardKey(text)) {
+    diagnostics.errors.push(createError(setting, 'key-format'))
+    return unknown(rejectedReason, setting.valueSpan)
   }
-  return known({ span: setting.valueSpan, zero: /^A{43}=$/.test(text) }, setting.valueSpan)
+  return known({ span: setting.valueSpan, isZero: /^A{43}=$/.test(text) }, setting.valueSpan)
 }
 
-function endpointOf(setting: WireGuardSetting, notes: Notes): Fact<WireGuardEndpoint> {
-  if (setting.placeholder) return unknown(whyUnfilled, setting.valueSpan)
-  const read = readEndpoint(setting.value)
-  if (!read.ok) {
-    notes.refusals.push(refusalOf(setting, read.error))
-    return unknown(whyRefused, setting.valueSpan)
+function parseEndpointFact(setting: WireGuardSetting, diagnostics: WireGuardDiagnostics): Fact<WireGuardEndpoint> {
+  if (setting.placeholder) return unknown(placeholderReason, setting.valueSpan)
+  const parsed = parseEndpoint(setting.value)
+  if (!parsed.ok) {
+    diagnostics.errors.push(createError(setting, parsed.error))
+    return unknown(rejectedReason, setting.valueSpan)
   }
-  return known(new PlacedEndpoint(setting, read.value), setting.valueSpan)
+  return known(new LazyEndpoint(setting, parsed.value), setting.valueSpan)
 }
 
-function takeAllowedIps(setting: WireGuardSetting, peer: PeerDraft, notes: Notes): void {
+function applyAllowedIps(setting: WireGuardSetting, peer: PeerBuilder, diagnostics: WireGuardDiagnostics): void {
   const { file, start, end } = setting.valueSpan
   // Searched in the value alone: to search the whole file for a comma that does not come would cost lines × length.
   const value = file.text.slice(start, end)
   for (let from = start; from <= end; ) {
     const comma = value.indexOf(',', from - start)
     const to = comma < 0 ? end : start + comma
-    takeAllowedIp(setting, trimmedSpan(file, from, to), peer, notes)
+    applyAllowedIp(setting, trimSpan(file, from, to), peer, diagnostics)
     from = to + 1
   }
 }
 
 /** The place of an entry without the white space around it. */
-function trimmedSpan(file: SourceFile, from: number, to: number): Span {
+function trimSpan(file: SourceFile, from: number, to: number): Span {
   const { text } = file
   let start = from
   let end = to
-  while (start < end && isWhiteSpace(text.charCodeAt(start))) start++
-  while (end > start && isWhiteSpace(text.charCodeAt(end - 1))) end--
-  return spanOf(file, start, end)
+  while (start < end && isWhitespace(text.charCodeAt(start))) start++
+  while (end > start && isWhitespace(text.charCodeAt(end - 1))) end--
+  return createSpan(file, start, end)
 }
 
-function takeAllowedIp(setting: WireGuardSetting, span: Span, peer: PeerDraft, notes: Notes): void {
-  const text = withoutWhiteSpace(textAt(span))
-  const read = readAllowedIp(text)
-  if (!read.ok) {
+function applyAllowedIp(
+  setting: WireGuardSetting,
+  span: Span,
+  peer: PeerBuilder,
+  diagnostics: WireGuardDiagnostics,
+): void {
+  const text = removeWhitespace(getSpanText(span))
+  const parsed = parseAllowedIp(text)
+  if (!parsed.ok) {
     peer.allowedIpsUnknown = true
     if (!setting.placeholder)
-      notes.refusals.push(refusalOf(setting, read.error, { text, span: text === '' ? setting.valueSpan : span }))
+      diagnostics.errors.push(
+        createError(setting, parsed.error, { text, span: text === '' ? setting.valueSpan : span }),
+      )
     return
   }
-  const prefix: WrittenPrefix = {
-    family: read.value.family,
-    bits: read.value.bits,
-    length: read.value.length,
-    hasLength: read.value.hasLength,
-    sign: read.value.sign,
+  const prefix: WireGuardPrefix = {
+    family: parsed.value.family,
+    bits: parsed.value.bits,
+    length: parsed.value.length,
+    hasLength: parsed.value.hasLength,
+    sign: parsed.value.sign,
     text,
     span,
   }
-  if (read.value.sign)
-    notes.refusals.push({ ...refusalOf(setting, 'allowed-sign', { text, span }), acceptedFrom: '1.0.20250521' })
+  if (parsed.value.sign)
+    diagnostics.errors.push({ ...createError(setting, 'allowed-sign', { text, span }), acceptedFrom: '1.0.20250521' })
   else peer.allowedIps.push(prefix)
-  if (hasHostBits(prefix)) notes.warnings.push({ kind: 'host-bits', prefix })
+  if (hasHostBits(prefix)) diagnostics.warnings.push({ kind: 'host-bits', prefix })
 }
 
-function takeAddresses(setting: WireGuardSetting, draft: InterfaceDraft): void {
-  if (setting.placeholder) draft.addressesUnknown = true
-  for (const { text, span } of listItems(setting, /[^\s,]+/g)) {
-    const read = readInterfaceAddress(text)
-    if (read) draft.addresses.push({ ...read, text, span })
+function applyAddresses(setting: WireGuardSetting, builder: InterfaceBuilder): void {
+  if (setting.placeholder) builder.addressesUnknown = true
+  for (const { text, span } of splitList(setting, /[^\s,]+/g)) {
+    const parsed = parseInterfaceAddress(text)
+    if (parsed) builder.addresses.push({ ...parsed, text, span })
     else {
-      draft.addressesUnknown = true
-      if (!setting.placeholder) draft.refusedAddresses.push({ text, span })
+      builder.addressesUnknown = true
+      if (!setting.placeholder) builder.invalidAddresses.push({ text, span })
     }
   }
 }
 
-function listItems(setting: WireGuardSetting, pattern: RegExp): { readonly text: string; readonly span: Span }[] {
+function splitList(setting: WireGuardSetting, pattern: RegExp): { readonly text: string; readonly span: Span }[] {
   const { file, start } = setting.valueSpan
   const items: { text: string; span: Span }[] = []
-  for (const match of textAt(setting.valueSpan).matchAll(pattern))
+  for (const match of getSpanText(setting.valueSpan).matchAll(pattern))
     items.push({
       text: match[0].replaceAll('\0', ''),
-      span: spanOf(file, start + match.index, start + match.index + match[0].length),
+      span: createSpan(file, start + match.index, start + match.index + match[0].length),
     })
   return items
 }
 
 /** As ip(8) reads a number: decimal, octal or hexadecimal. */
-function readInteger(text: string): number | undefined {
+function parseInteger(text: string): number | undefined {
   if (!/^(?:0x[0-9a-f]{1,12}|0[0-7]{0,14}|-?[1-9][0-9]{0,14})$/i.test(text)) return undefined
   return /^0[0-7]/.test(text) ? Number.parseInt(text, 8) : Number(text)
 }
 
-function restOfLine(setting: WireGuardSetting): string {
+function getRestOfLine(setting: WireGuardSetting): string {
   const { file, start } = setting.valueSpan
   const end = file.text.indexOf('\n', start)
   return file.text.slice(start, end < 0 ? file.text.length : end).trim()

@@ -55,7 +55,7 @@ export interface WireGuardSetting {
 }
 
 /** A prefix: the address as written (host bits kept) and its length. */
-export interface WrittenPrefix extends IpAddress {
+export interface WireGuardPrefix extends IpAddress {
   readonly length: number
   /** As written, without white space. */
   readonly text: string
@@ -86,10 +86,10 @@ export interface WireGuardEndpoint {
 }
 
 /** A key whose text stays in the file. */
-export interface SecretPlace {
+export interface SecretLocation {
   readonly span: Span
   /** All zero: wg takes it for "none". */
-  readonly zero: boolean
+  readonly isZero: boolean
 }
 
 export interface WireGuardPeer {
@@ -100,9 +100,9 @@ export interface WireGuardPeer {
   /** Base64; the last one counts. */
   readonly publicKey: Fact<string>
   readonly publicKeySpan: Span | undefined
-  readonly presharedKey: Fact<SecretPlace>
+  readonly presharedKey: Fact<SecretLocation>
   /** Those that wg can read, in order. */
-  readonly allowedIps: readonly WrittenPrefix[]
+  readonly allowedIps: readonly WireGuardPrefix[]
   /** A placeholder or an unreadable entry stands among them: "is not covered" is unknown. */
   readonly allowedIpsUnknown: boolean
   readonly endpoint: Fact<WireGuardEndpoint>
@@ -118,7 +118,7 @@ export interface WireGuardHook {
   /** As tools before 1.0.20260223 run it: cut at the first `#`. */
   readonly command: string
   /** As newer tools run it. */
-  readonly wholeCommand: string
+  readonly fullCommand: string
   readonly setting: WireGuardSetting
 }
 
@@ -128,16 +128,16 @@ export interface WireGuardInterface {
   readonly headers: readonly Span[]
   /** End of the last line of the first section: where a new line goes. */
   readonly insertAt: Span
-  readonly privateKey: Fact<SecretPlace>
+  readonly privateKey: Fact<SecretLocation>
   /** What wg uses, truncated to 16 bits; 0 is random. */
   readonly listenPort: Fact<number>
   readonly fwMark: Fact<number>
   /** Addresses with their prefixes, as ip(8) reads them. */
-  readonly addresses: readonly WrittenPrefix[]
+  readonly addresses: readonly WireGuardPrefix[]
   /** A placeholder or an unreadable entry stands among them. */
   readonly addressesUnknown: boolean
   /** Entries that ip(8) refuses when the interface comes up. */
-  readonly refusedAddresses: readonly { readonly text: string; readonly span: Span }[]
+  readonly invalidAddresses: readonly { readonly text: string; readonly span: Span }[]
   readonly dns: readonly { readonly value: string; readonly isAddress: boolean; readonly span: Span }[]
   /** Absent when not set or set to nothing; unknown when no number or a placeholder. */
   readonly mtu: Fact<number>
@@ -149,7 +149,7 @@ export interface WireGuardInterface {
 }
 
 /** Why the tools refuse a line or a value. What it means and what to do are the rules' matter. */
-export type WireGuardRefusalKind =
+export type WireGuardErrorKind =
   | 'unknown-section'
   | 'no-section'
   | 'unknown-key'
@@ -175,11 +175,11 @@ export type WireGuardRefusalKind =
   | 'save-config'
   | 'merge-conflict'
 
-export interface WireGuardRefusal {
-  readonly kind: WireGuardRefusalKind
+export interface WireGuardError {
+  readonly kind: WireGuardErrorKind
   readonly span: Span
   /** Of `wg-quick strip` (a bad SaveConfig), else of `wg setconf`. */
-  readonly by: 'wg-quick' | 'wg'
+  readonly tool: 'wg-quick' | 'wg'
   /** The key of the line as the tools read it, or the section's or line's own word; never a secret. */
   readonly word: string
   /** The value as read; missing for secrets. */
@@ -191,7 +191,7 @@ export interface WireGuardRefusal {
 /** What wg says and goes on: so far only host bits in AllowedIPs. */
 export interface WireGuardWarning {
   readonly kind: 'host-bits'
-  readonly prefix: WrittenPrefix
+  readonly prefix: WireGuardPrefix
 }
 
 export interface ParsedWireGuard {
@@ -222,7 +222,7 @@ export interface ParsedWireGuard {
     readonly readByWgQuick: boolean
   }[]
   /** In the order in which the tools meet them; they stop at the first. */
-  readonly refusals: readonly WireGuardRefusal[]
+  readonly errors: readonly WireGuardError[]
   readonly warnings: readonly WireGuardWarning[]
   /** Lines of more than 4,096 characters. */
   readonly longLines: readonly { readonly span: Span; readonly key: WireGuardKey | undefined }[]

@@ -1,21 +1,14 @@
 /** The lines of a WireGuard file: which tool takes each one, which key it sets, and why nobody does. */
 
-import { isInOpenBranch } from '../../source/open-branches.ts'
-import { holdsPlaceholder } from '../../source/placeholder.ts'
+import { isInUnresolvedBranch } from '../../source/open-branches.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Span, spanOf } from '../../source/span.ts'
-import type {
-  WgKey,
-  WgQuickKey,
-  WireGuardKey,
-  WireGuardRefusalKind,
-  WireGuardSection,
-  WireGuardSetting,
-} from './file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import type { WgKey, WgQuickKey, WireGuardErrorKind, WireGuardKey, WireGuardSection, WireGuardSetting } from './file.ts'
 
 const interfaceKeys: readonly WgKey[] = ['PrivateKey', 'ListenPort', 'FwMark']
 const peerKeys: readonly WgKey[] = ['PublicKey', 'PresharedKey', 'AllowedIPs', 'Endpoint', 'PersistentKeepalive']
-const quickKeys: readonly WgQuickKey[] = [
+const wgQuickKeys: readonly WgQuickKey[] = [
   'Address',
   'DNS',
   'MTU',
@@ -30,19 +23,19 @@ const quickKeys: readonly WgQuickKey[] = [
 interface KnownKey {
   readonly key: WireGuardKey
   /** The section in which it counts. */
-  readonly home: 'interface' | 'peer'
+  readonly section: 'interface' | 'peer'
   /** wg-quick reads it. */
-  readonly quick: boolean
+  readonly wgQuick: boolean
 }
 
 const knownKeys = new Map<string, KnownKey>([
-  ...interfaceKeys.map(key => [key.toLowerCase(), { key, home: 'interface', quick: false }] as const),
-  ...peerKeys.map(key => [key.toLowerCase(), { key, home: 'peer', quick: false }] as const),
-  ...quickKeys.map(key => [key.toLowerCase(), { key, home: 'interface', quick: true }] as const),
+  ...interfaceKeys.map(key => [key.toLowerCase(), { key, section: 'interface', wgQuick: false }] as const),
+  ...peerKeys.map(key => [key.toLowerCase(), { key, section: 'peer', wgQuick: false }] as const),
+  ...wgQuickKeys.map(key => [key.toLowerCase(), { key, section: 'interface', wgQuick: true }] as const),
 ])
 
 /** Almost every line is spelled like this. */
-const usualSpellings = new Map([...knownKeys.values()].map(known => [known.key as string, known]))
+const canonicalKeys = new Map([...knownKeys.values()].map(knownKey => [knownKey.key as string, knownKey]))
 
 export interface HeaderLine {
   readonly kind: 'header'
@@ -55,52 +48,52 @@ export interface SettingLine {
   readonly setting: WireGuardSetting
   readonly readBy: 'wg-quick' | 'wg'
 }
-export interface RefusedLine {
+export interface RejectedLine {
   readonly kind: 'refused'
-  readonly why: WireGuardRefusalKind
+  readonly reason: WireGuardErrorKind
   readonly span: Span
   readonly word: string
   /** The setting that it would be, in its place and with its spelling. */
   readonly setting: WireGuardSetting | undefined
 }
-export type WireGuardLine = HeaderLine | SettingLine | RefusedLine
+export type WireGuardLine = HeaderLine | SettingLine | RejectedLine
 
 export interface LineState {
   /** The section as wg sees it. */
   section: WireGuardSection
   /** wg-quick looks for its own keys: it saw `[Interface]` spelled without inner blanks. */
-  readonly quick: boolean
+  readonly wgQuickActive: boolean
 }
 
-const whiteSpace = /[\t-\r \0]/
-const whiteSpaces = /[\t-\r \0]+/g
+const whitespacePattern = /[\t-\r \0]/
+const whitespaceRunPattern = /[\t-\r \0]+/g
 /** What getline, bash's `read` and wg's isspace pass over; bash drops NUL bytes altogether. */
-export function withoutWhiteSpace(text: string): string {
-  return whiteSpace.test(text) ? text.replace(whiteSpaces, '') : text
+export function removeWhitespace(text: string): string {
+  return whitespacePattern.test(text) ? text.replace(whitespaceRunPattern, '') : text
 }
-export function isWhiteSpace(code: number): boolean {
+export function isWhitespace(code: number): boolean {
   return code === 32 || (code >= 9 && code <= 13) || code === 0
 }
 
 /** Lower case of ASCII letters alone, as the C locale does it. */
-const lower = (text: string) => (/^[\0-\x7f]*$/.test(text) ? text.toLowerCase() : text)
+const toAsciiLower = (text: string) => (/^[\0-\x7f]*$/.test(text) ? text.toLowerCase() : text)
 
-const mayBePlaceholder = /[{$<@%[]|__|\.\.|xxx|x\.x|your|change|replace|insert|example_/i
-const words =
+const placeholderHintPattern = /[{$<@%[]|__|\.\.|xxx|x\.x|your|change|replace|insert|example_/i
+const placeholderPattern =
   /<[^<>\n]*>|^\[[A-Za-z]\w*(?: [\w.-]+){1,8}\]|^\.{2,}$|(?:^|[:.,\s])x{3,}(?:[:.,/\s]|$)|(?:^|\b)x\.x\.x\.x\b|^\(?(?:YOUR|REPLACE|CHANGE|INSERT)[_ -]?[A-Z_ -]*\)?(?:$|[:/])/i
 
 /**
  * Whether a value waits for a person or a template to fill it in. Addresses, ports and keys are told apart first, as
  * they are many.
  */
-export function isOpenValue(value: string): boolean {
+export function isPlaceholderValue(value: string): boolean {
   if (value.length === 44 && value.endsWith('=')) return false
   if (!value.includes('..') && /^[0-9a-fA-F.:,/ \t]*$/.test(value)) return false
-  return mayBePlaceholder.test(value) && (holdsPlaceholder(value) || words.test(value))
+  return placeholderHintPattern.test(value) && (containsPlaceholder(value) || placeholderPattern.test(value))
 }
 
 /** Where one line of the file has its parts. */
-export interface LinePlaces {
+export interface LineOffsets {
   /** The first character that is no white space. */
   readonly start: number
   /** Behind the last character before the comment. */
@@ -112,7 +105,7 @@ export interface LinePlaces {
 }
 
 /** The part of a line before its comment, cut at the first equals sign. */
-interface WrittenLine {
+interface SplitLine {
   readonly file: SourceFile
   readonly start: number
   readonly keyEnd: number
@@ -121,105 +114,110 @@ interface WrittenLine {
   readonly end: number
 }
 
-function writtenLine(file: SourceFile, { start, end }: LinePlaces): WrittenLine {
+function splitLine(file: SourceFile, { start, end }: LineOffsets): SplitLine {
   const { text } = file
   let equals = start
   while (equals < end && text.charCodeAt(equals) !== 61) equals++
   let keyEnd = equals
-  while (keyEnd > start && isWhiteSpace(text.charCodeAt(keyEnd - 1))) keyEnd--
+  while (keyEnd > start && isWhitespace(text.charCodeAt(keyEnd - 1))) keyEnd--
   return { file, start, keyEnd, equals: equals < end ? equals : -1, end }
 }
 
 /** Reads one line that is neither empty nor a comment. */
-export function readLine(file: SourceFile, places: LinePlaces, state: LineState): WireGuardLine {
-  const line = writtenLine(file, places)
+export function parseWireGuardLine(file: SourceFile, offsets: LineOffsets, state: LineState): WireGuardLine {
+  const line = splitLine(file, offsets)
   const hasEquals = line.equals >= 0
-  const written = file.text.slice(line.start, line.keyEnd)
-  const section = hasEquals ? undefined : sectionOf(written)
-  if (section) return { kind: 'header', section, span: spanOf(file, line.start, line.end) }
+  const keyText = file.text.slice(line.start, line.keyEnd)
+  const section = hasEquals ? undefined : parseSectionHeader(keyText)
+  if (section) return { kind: 'header', section, span: createSpan(file, line.start, line.end) }
 
-  const usual = usualSpellings.get(written)
-  const exact = usual ?? knownKeys.get(lower(written.includes('\0') ? written.replaceAll('\0', '') : written))
-  if (state.quick && exact?.quick)
-    return { kind: 'setting', readBy: 'wg-quick', setting: new PlacedSetting(line, exact.key, state.section) }
+  const canonical = canonicalKeys.get(keyText)
+  const exact =
+    canonical ?? knownKeys.get(toAsciiLower(keyText.includes('\0') ? keyText.replaceAll('\0', '') : keyText))
+  if (state.wgQuickActive && exact?.wgQuick)
+    return { kind: 'setting', readBy: 'wg-quick', setting: new LazySetting(line, exact.key, state.section) }
 
-  const known = hasEquals ? (usual ?? knownKeys.get(lower(withoutWhiteSpace(written)))) : undefined
-  if (known) return lineForWg(line, known, state)
+  const knownKey = hasEquals ? (canonical ?? knownKeys.get(toAsciiLower(removeWhitespace(keyText)))) : undefined
+  if (knownKey) return parseWgLine(line, knownKey, state)
   return {
     kind: 'refused',
-    why: whyUnknown(file.text.slice(line.start, line.end), hasEquals),
-    span: spanOf(file, line.start, line.end),
-    word: wordOf(written),
+    reason: classifyUnknownLine(file.text.slice(line.start, line.end), hasEquals),
+    span: createSpan(file, line.start, line.end),
+    word: getLineLabel(keyText),
     setting: undefined,
   }
 }
 
 /** The section that a line opens, as wg sees it: without any white space. */
-function sectionOf(written: string): HeaderLine['section'] | undefined {
-  if (written.charCodeAt(0) !== 91) return undefined
-  const header = lower(withoutWhiteSpace(written))
+function parseSectionHeader(keyText: string): HeaderLine['section'] | undefined {
+  if (keyText.charCodeAt(0) !== 91) return undefined
+  const header = toAsciiLower(removeWhitespace(keyText))
   if (header === '[interface]') return 'interface'
   return header === '[peer]' ? 'peer' : undefined
 }
 
 /** A line with a known key that wg-quick leaves to wg. */
-function lineForWg(line: WrittenLine, known: KnownKey, state: LineState): SettingLine | RefusedLine {
-  const setting = new PlacedSetting(line, known.key, state.section)
-  const why = whyRefused(setting, known, state)
-  if (why === undefined) return { kind: 'setting', readBy: 'wg', setting }
-  return { kind: 'refused', why, span: spanOf(line.file, line.start, line.end), word: known.key, setting }
+function parseWgLine(line: SplitLine, knownKey: KnownKey, state: LineState): SettingLine | RejectedLine {
+  const setting = new LazySetting(line, knownKey.key, state.section)
+  const reason = findRejectionReason(setting, knownKey, state)
+  if (reason === undefined) return { kind: 'setting', readBy: 'wg', setting }
+  return { kind: 'refused', reason, span: createSpan(line.file, line.start, line.end), word: knownKey.key, setting }
 }
 
-function whyRefused(setting: WireGuardSetting, known: KnownKey, state: LineState): WireGuardRefusalKind | undefined {
+function findRejectionReason(
+  setting: WireGuardSetting,
+  knownKey: KnownKey,
+  state: LineState,
+): WireGuardErrorKind | undefined {
   if (state.section === 'none' || state.section === 'other') return 'no-section'
-  if (known.home !== state.section) return 'other-section'
-  if (known.quick) return state.quick ? 'spaced-key' : 'spaced-section'
+  if (knownKey.section !== state.section) return 'other-section'
+  if (knownKey.wgQuick) return state.wgQuickActive ? 'spaced-key' : 'spaced-section'
   return setting.empty ? 'empty-value' : undefined
 }
 
 /** A setting whose places are made when somebody asks: a mesh of 200 hosts has 200,000 of them. */
-class PlacedSetting implements WireGuardSetting {
+class LazySetting implements WireGuardSetting {
   readonly key: WireGuardKey
   readonly section: WireGuardSection
   readonly value: string
   readonly empty: boolean
   readonly placeholder: boolean
-  readonly #line: WrittenLine
+  readonly #line: SplitLine
   readonly #valueStart: number
 
-  constructor(line: WrittenLine, key: WireGuardKey, section: WireGuardSection) {
+  constructor(line: SplitLine, key: WireGuardKey, section: WireGuardSection) {
     const { file, equals, end } = line
     // wg-quick takes a line without an equals sign as a whole.
     let valueStart = equals < 0 ? line.start : equals + 1
-    while (valueStart < end && isWhiteSpace(file.text.charCodeAt(valueStart))) valueStart++
+    while (valueStart < end && isWhitespace(file.text.charCodeAt(valueStart))) valueStart++
     const raw = file.text.slice(valueStart, end)
     this.key = key
     this.section = section
-    this.value = valueAsRead(key, raw)
+    this.value = normalizeValue(key, raw)
     this.empty = valueStart === end && equals >= 0
-    this.placeholder = isOpenValue(raw) || isInOpenBranch(file)(valueStart)
+    this.placeholder = isPlaceholderValue(raw) || isInUnresolvedBranch(file)(valueStart)
     this.#line = line
     this.#valueStart = valueStart
   }
 
   get keySpan(): Span {
-    return spanOf(this.#line.file, this.#line.start, this.#line.keyEnd)
+    return createSpan(this.#line.file, this.#line.start, this.#line.keyEnd)
   }
   get valueSpan(): Span {
-    return spanOf(this.#line.file, this.#valueStart, this.#line.end)
+    return createSpan(this.#line.file, this.#valueStart, this.#line.end)
   }
   get lineSpan(): Span {
-    return spanOf(this.#line.file, this.#line.start, this.#line.end)
+    return createSpan(this.#line.file, this.#line.start, this.#line.end)
   }
 }
 
 /** A secret is not kept; wg-quick keeps blanks inside of a value, wg none at all. */
-function valueAsRead(key: WireGuardKey, raw: string): string {
+function normalizeValue(key: WireGuardKey, raw: string): string {
   if (key === 'PrivateKey' || key === 'PresharedKey') return ''
-  return quickKeys.includes(key as WgQuickKey) ? raw.replaceAll('\0', '') : withoutWhiteSpace(raw)
+  return wgQuickKeys.includes(key as WgQuickKey) ? raw.replaceAll('\0', '') : removeWhitespace(raw)
 }
 
-function whyUnknown(line: string, hasEquals: boolean): WireGuardRefusalKind {
+function classifyUnknownLine(line: string, hasEquals: boolean): WireGuardErrorKind {
   if (/^(?:;|\/\/|--|!|')/.test(line)) return 'wrong-comment'
   if (/[\ufeff\u00a0\u2000-\u200f\u2028-\u202f\u205f\u2060\u3000]/.test(line)) return 'invisible-character'
   if (line.startsWith('[')) return 'unknown-section'
@@ -227,7 +225,7 @@ function whyUnknown(line: string, hasEquals: boolean): WireGuardRefusalKind {
 }
 
 /** What an operator would call the line: its first word or its header; nothing that might be a key. */
-function wordOf(written: string): string {
-  const word = /^\[[^\]=]{0,30}\]|^\S+/.exec(written)?.[0] ?? ''
+function getLineLabel(keyText: string): string {
+  const word = /^\[[^\]=]{0,30}\]|^\S+/.exec(keyText)?.[0] ?? ''
   return word.length > 32 || /[A-Za-z0-9+/]{22}/.test(word) ? '' : word
 }

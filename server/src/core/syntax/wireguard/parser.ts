@@ -3,105 +3,112 @@
  * wg removes every white space from what is left, matches keys without case, and stops at the first line it does not
  * know. This parser goes on and lists them all.
  */
-import { hasTemplateSuffix, holdsControlStructure } from '../../source/placeholder.ts'
+import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { type Located, located, type Span, spanOf, textAt } from '../../source/span.ts'
+import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import {
+  applySetting,
+  createInterfaceBuilder,
+  createPeerBuilder,
   finishInterface,
   finishPeer,
-  type InterfaceDraft,
-  newInterface,
-  newPeer,
-  type PeerDraft,
-  takeSetting,
+  type InterfaceBuilder,
+  type PeerBuilder,
 } from './drafts.ts'
 import type {
   ParsedWireGuard,
+  WireGuardError,
   WireGuardPeer,
-  WireGuardRefusal,
   WireGuardSection,
   WireGuardSetting,
   WireGuardWarning,
 } from './file.ts'
-import { type HeaderLine, isOpenValue, isWhiteSpace, type LinePlaces, type RefusedLine, readLine } from './lines.ts'
-import { nameInComment } from './peer-name.ts'
+import {
+  type HeaderLine,
+  isPlaceholderValue,
+  isWhitespace,
+  type LineOffsets,
+  parseWireGuardLine,
+  type RejectedLine,
+} from './lines.ts'
+import { extractPeerName } from './peer-name.ts'
 
 /** A secret that was only commented out. */
-const nameOfKey = /(?:private|pre-?shared) ?key/gi
-const keyBehindName = /[ \t]{0,20}[:=][ \t]{0,20}[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=/iy
+const secretNamePattern = /(?:private|pre-?shared) ?key/gi
+const secretValuePattern = /[ \t]{0,20}[:=][ \t]{0,20}[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=/iy
 
 /** What AmneziaWG adds to [Interface]: junk packets, padding, headers and imitated packets. */
-const amneziaKey = /^(?:Jc|Jmin|Jmax|S[1-4]|H[1-4]|I[1-5]|J[1-3]|Itime)$/i
+const amneziaKeyPattern = /^(?:Jc|Jmin|Jmax|S[1-4]|H[1-4]|I[1-5]|J[1-3]|Itime)$/i
 
 /** From here on wg-quick's own parsing is felt. */
-const longLine = 4096
+const longLineThreshold = 4096
 
-interface Reading {
+interface ParserState {
   readonly file: SourceFile
-  readonly state: { section: WireGuardSection; quick: boolean }
-  readonly interface: InterfaceDraft
-  readonly peers: PeerDraft[]
+  readonly state: { section: WireGuardSection; wgQuickActive: boolean }
+  readonly interface: InterfaceBuilder
+  readonly peers: PeerBuilder[]
   readonly settings: WireGuardSetting[]
   readonly headers: { section: WireGuardSection; span: Span; readByWgQuick: boolean }[]
-  readonly refusals: WireGuardRefusal[]
+  readonly errors: WireGuardError[]
   readonly warnings: WireGuardWarning[]
   readonly longLines: ParsedWireGuard['longLines'][number][]
   readonly commentedKeys: Span[]
   readonly amneziaKeys: Located<string>[]
   /** The last comment of those that stand directly above. */
-  comment: string | undefined
+  pendingName: string | undefined
 }
 
 /** Total: any text gives a result; what the tools refuse stands in `refusals`. */
 export function parseWireGuard(file: SourceFile): ParsedWireGuard {
-  const reading: Reading = {
+  const parser: ParserState = {
     file,
-    state: { section: 'none', quick: false },
-    interface: newInterface(file),
+    state: { section: 'none', wgQuickActive: false },
+    interface: createInterfaceBuilder(file),
     peers: [],
     settings: [],
     headers: [],
-    refusals: [],
+    errors: [],
     warnings: [],
     longLines: [],
     commentedKeys: [],
     amneziaKeys: [],
-    comment: undefined,
+    pendingName: undefined,
   }
   const conflict = findMergeConflict(file)
-  const steered = hasTemplateSuffix(file.path) || isSteered(file.text)
-  if (conflict) reading.refusals.push({ kind: 'merge-conflict', span: conflict.span, by: 'wg', word: '' })
-  else readLines(reading, steered)
-  const elsewhere = conflict !== undefined || isSteered(file.text)
-  const peers = reading.peers.map(finishPeer)
-  const parsed = finishInterface(reading.interface)
-  if (!elsewhere)
+  const isTemplate = hasTemplateSuffix(file.path) || hasTemplateControl(file.text)
+  if (conflict) parser.errors.push({ kind: 'merge-conflict', span: conflict.span, tool: 'wg', word: '' })
+  else parseLines(parser, isTemplate)
+  const isIncomplete = conflict !== undefined || hasTemplateControl(file.text)
+  const peers = parser.peers.map(finishPeer)
+  const iface = finishInterface(parser.interface)
+  if (!isIncomplete)
     for (const peer of peers)
       if (lacksPublicKey(peer))
-        reading.refusals.push({ kind: 'peer-without-public-key', span: peer.header, by: 'wg', word: '[Peer]' })
+        parser.errors.push({ kind: 'peer-without-public-key', span: peer.header, tool: 'wg', word: '[Peer]' })
   return {
     kind: 'wireguard',
     file,
-    template: steered || parsed.settings.some(setting => setting.key === 'Address' && setting.placeholder),
-    linesMayBeElsewhere: elsewhere,
-    isPeersOnly: parsed.headers.length === 0 && parsed.settings.length === 0 && peers.length > 0,
-    amneziaKeys: reading.amneziaKeys,
-    interface: parsed,
+    template: isTemplate || iface.settings.some(setting => setting.key === 'Address' && setting.placeholder),
+    linesMayBeElsewhere: isIncomplete,
+    isPeersOnly: iface.headers.length === 0 && iface.settings.length === 0 && peers.length > 0,
+    amneziaKeys: parser.amneziaKeys,
+    interface: iface,
     peers,
-    settings: reading.settings,
-    headers: reading.headers,
-    refusals: reading.refusals,
-    warnings: reading.warnings,
-    longLines: reading.longLines,
-    commentedKeys: reading.commentedKeys,
+    settings: parser.settings,
+    headers: parser.headers,
+    errors: parser.errors,
+    warnings: parser.warnings,
+    longLines: parser.longLines,
+    commentedKeys: parser.commentedKeys,
     problems: conflict ? [conflict] : [],
   }
 }
 
 /** Control structures of a template language, also lines that begin with `%% `. */
-function isSteered(text: string): boolean {
-  return holdsControlStructure(text) || /^%%[ \t]+[a-z]/m.test(text)
+function hasTemplateControl(text: string): boolean {
+  return containsControlStructure(text) || /^%%[ \t]+[a-z]/m.test(text)
 }
 
 /** wg asks at the end; a refused PublicKey has stopped it before. */
@@ -109,32 +116,32 @@ function lacksPublicKey(peer: WireGuardPeer): boolean {
   return peer.publicKey.kind === 'absent' && !peer.settings.some(setting => setting.key === 'PublicKey')
 }
 
-function readLines(reading: Reading, steered: boolean): void {
-  const { text } = reading.file
-  let openBlock: string | undefined
+function parseLines(parser: ParserState, isTemplate: boolean): void {
+  const { text } = parser.file
+  let pendingDelimiter: string | undefined
   for (let lineStart = 0; lineStart < text.length; ) {
-    const line = lineAt(text, lineStart)
+    const line = scanLine(text, lineStart)
     const { start, lineEnd } = line
-    if (openBlock !== undefined) {
-      if (text.slice(start, lineEnd).includes(openBlock)) openBlock = undefined
-    } else if (steered && isTemplateLine(text.slice(start, lineEnd))) {
-      openBlock = unclosed(text.slice(start, lineEnd))
-    } else if (line.end > start) takeLine(reading, line)
-    else if (line.comment < lineEnd) takeComment(reading, line)
-    if (lineEnd - lineStart > longLine) noteLongLine(reading, line)
+    if (pendingDelimiter !== undefined) {
+      if (text.slice(start, lineEnd).includes(pendingDelimiter)) pendingDelimiter = undefined
+    } else if (isTemplate && isTemplateLine(text.slice(start, lineEnd))) {
+      pendingDelimiter = findMissingDelimiter(text.slice(start, lineEnd))
+    } else if (line.end > start) handleLine(parser, line)
+    else if (line.comment < lineEnd) handleComment(parser, line)
+    if (lineEnd - lineStart > longLineThreshold) recordLongLine(parser, line)
     lineStart = lineEnd + 1
   }
 }
 
-function lineAt(text: string, lineStart: number): LinePlaces {
-  const found = text.indexOf('\n', lineStart)
-  const lineEnd = found < 0 ? text.length : found
+function scanLine(text: string, lineStart: number): LineOffsets {
+  const newline = text.indexOf('\n', lineStart)
+  const lineEnd = newline < 0 ? text.length : newline
   let start = lineStart
-  while (start < lineEnd && isWhiteSpace(text.charCodeAt(start))) start++
+  while (start < lineEnd && isWhitespace(text.charCodeAt(start))) start++
   let comment = start
   while (comment < lineEnd && text.charCodeAt(comment) !== 35) comment++
   let end = comment
-  while (end > start && isWhiteSpace(text.charCodeAt(end - 1))) end--
+  while (end > start && isWhitespace(text.charCodeAt(end - 1))) end--
   return { start, end, comment, lineEnd }
 }
 
@@ -143,7 +150,7 @@ function isTemplateLine(line: string): boolean {
   return /^(?:\{[%#{]|<%|%%?(?:\s|[a-z]))/.test(line) && !/^\{\{.*\}\}\s*=/.test(line)
 }
 
-function unclosed(line: string): string | undefined {
+function findMissingDelimiter(line: string): string | undefined {
   for (const [open, close] of [
     ['{%', '%}'],
     ['{#', '#}'],
@@ -154,79 +161,84 @@ function unclosed(line: string): string | undefined {
 }
 
 /** As much of a comment as is looked at. */
-function commentOf({ file }: Reading, line: LinePlaces): string {
+function getCommentText({ file }: ParserState, line: LineOffsets): string {
   return file.text.slice(line.comment, Math.min(line.lineEnd, line.comment + 200))
 }
 
-function takeComment(reading: Reading, line: LinePlaces): void {
-  const comment = commentOf(reading, line)
-  for (const { 0: name, index } of comment.matchAll(nameOfKey)) {
-    keyBehindName.lastIndex = index + name.length
-    if (!keyBehindName.test(comment)) continue
-    reading.commentedKeys.push(spanOf(reading.file, line.comment + index, line.comment + keyBehindName.lastIndex))
+function handleComment(parser: ParserState, line: LineOffsets): void {
+  const comment = getCommentText(parser, line)
+  for (const { 0: name, index } of comment.matchAll(secretNamePattern)) {
+    secretValuePattern.lastIndex = index + name.length
+    if (!secretValuePattern.test(comment)) continue
+    parser.commentedKeys.push(
+      createSpan(parser.file, line.comment + index, line.comment + secretValuePattern.lastIndex),
+    )
     break
   }
-  const peer = reading.peers[reading.peers.length - 1]
-  if (peer && reading.state.section === 'peer' && peer.settings.length === 0) peer.name ??= nameInComment(comment)
-  else reading.comment = nameInComment(comment) ?? reading.comment
+  const peer = parser.peers[parser.peers.length - 1]
+  if (peer && parser.state.section === 'peer' && peer.settings.length === 0) peer.name ??= extractPeerName(comment)
+  else parser.pendingName = extractPeerName(comment) ?? parser.pendingName
 }
 
-function takeLine(reading: Reading, places: LinePlaces): void {
-  const line = readLine(reading.file, places, reading.state)
+function handleLine(parser: ParserState, offsets: LineOffsets): void {
+  const line = parseWireGuardLine(parser.file, offsets, parser.state)
   if (line.kind === 'header') {
-    takeHeader(reading, line, places)
+    handleHeader(parser, line, offsets)
     return
   }
   if (line.kind === 'refused') {
-    takeRefused(reading, line, reading.file.text.slice(places.start, places.end))
+    handleRejectedLine(parser, line, parser.file.text.slice(offsets.start, offsets.end))
     return
   }
-  reading.comment = undefined
-  reading.settings.push(line.setting)
-  takeSetting(line.setting, sectionDraft(reading), reading)
+  parser.pendingName = undefined
+  parser.settings.push(line.setting)
+  applySetting(line.setting, getCurrentBuilder(parser), parser)
 }
 
-function takeHeader(reading: Reading, { section, span }: HeaderLine, line: LinePlaces): void {
-  const { state } = reading
-  state.quick = section === 'interface' && /^\[interface\]$/i.test(textAt(span).replaceAll('\0', ''))
+function handleHeader(parser: ParserState, { section, span }: HeaderLine, line: LineOffsets): void {
+  const { state } = parser
+  state.wgQuickActive = section === 'interface' && /^\[interface\]$/i.test(getSpanText(span).replaceAll('\0', ''))
   state.section = section
-  reading.headers.push({ section, span, readByWgQuick: state.quick })
-  if (section === 'interface') reading.interface.headers.push(span)
+  parser.headers.push({ section, span, readByWgQuick: state.wgQuickActive })
+  if (section === 'interface') parser.interface.headers.push(span)
   else {
-    const inline = line.comment < line.lineEnd ? nameInComment(commentOf(reading, line)) : undefined
-    reading.peers.push(newPeer(span, inline ?? reading.comment))
+    const inlineName = line.comment < line.lineEnd ? extractPeerName(getCommentText(parser, line)) : undefined
+    parser.peers.push(createPeerBuilder(span, inlineName ?? parser.pendingName))
   }
-  reading.comment = undefined
+  parser.pendingName = undefined
 }
 
 /** What the section that is being read gathers. */
-function sectionDraft(reading: Reading): InterfaceDraft | PeerDraft {
-  const peer = reading.state.section === 'peer' ? reading.peers[reading.peers.length - 1] : undefined
-  return peer ?? reading.interface
+function getCurrentBuilder(parser: ParserState): InterfaceBuilder | PeerBuilder {
+  const peer = parser.state.section === 'peer' ? parser.peers[parser.peers.length - 1] : undefined
+  return peer ?? parser.interface
 }
 
-function takeRefused(reading: Reading, line: RefusedLine, text: string): void {
-  const { state } = reading
+function handleRejectedLine(parser: ParserState, line: RejectedLine, text: string): void {
+  const { state } = parser
   if (text.startsWith('[')) {
-    state.quick = false
+    state.wgQuickActive = false
     state.section = 'other'
     if (/^\[sops\]$/i.test(text)) return
   } else if (state.section === 'other') return
   if (line.setting) {
-    reading.settings.push(line.setting)
-    if (line.why === 'empty-value') sectionDraft(reading).settings.push(line.setting)
+    parser.settings.push(line.setting)
+    if (line.reason === 'empty-value') getCurrentBuilder(parser).settings.push(line.setting)
   }
-  if (line.why === 'unknown-key' && amneziaKey.test(line.word)) {
-    reading.amneziaKeys.push(located(line.word, line.span))
+  if (line.reason === 'unknown-key' && amneziaKeyPattern.test(line.word)) {
+    parser.amneziaKeys.push(located(line.word, line.span))
     return
   }
-  if (/^\.{2,}$/.test(text) || (line.setting ? line.setting.placeholder : isOpenValue(text) && !text.startsWith('[')))
+  if (
+    /^\.{2,}$/.test(text) ||
+    (line.setting ? line.setting.placeholder : isPlaceholderValue(text) && !text.startsWith('['))
+  )
     return
-  reading.refusals.push({ kind: line.why, span: line.span, by: 'wg', word: line.word })
+  parser.errors.push({ kind: line.reason, span: line.span, tool: 'wg', word: line.word })
 }
 
-function noteLongLine(reading: Reading, { start, end, lineEnd }: LinePlaces): void {
-  const last = reading.settings[reading.settings.length - 1]
+function recordLongLine(parser: ParserState, { start, end, lineEnd }: LineOffsets): void {
+  const last = parser.settings[parser.settings.length - 1]
   const key = last && last.lineSpan.start >= start && last.lineSpan.end <= lineEnd ? last.key : undefined
-  reading.longLines.push({ span: spanOf(reading.file, start, Math.max(start, key ? end : lineEnd)), key })
+  parser.longLines.push({ span: createSpan(parser.file, start, Math.max(start, key ? end : lineEnd)), key })
 }

@@ -1,11 +1,11 @@
 /** The value of an Endpoint with the places of its parts: a mesh of 200 hosts has 40,000 of them, and few are asked. */
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { WireGuardEndpoint, WireGuardSetting } from './file.ts'
-import { isWhiteSpace } from './lines.ts'
+import { isWhitespace } from './lines.ts'
 import type { HostAndPort } from './values.ts'
 
 /** An endpoint whose places are made when somebody asks. */
-export class PlacedEndpoint implements WireGuardEndpoint {
+export class LazyEndpoint implements WireGuardEndpoint {
   readonly host: string
   readonly address: WireGuardEndpoint['address']
   readonly form: WireGuardEndpoint['form']
@@ -16,40 +16,40 @@ export class PlacedEndpoint implements WireGuardEndpoint {
   readonly #hostStart: number
   readonly #portStart: number
 
-  constructor(setting: WireGuardSetting, read: HostAndPort) {
-    this.host = read.host
-    this.address = read.address
-    this.form = read.form
-    this.port = read.port
-    this.portText = read.portText
-    this.portKind = read.portKind
+  constructor(setting: WireGuardSetting, parsed: HostAndPort) {
+    this.host = parsed.host
+    this.address = parsed.address
+    this.form = parsed.form
+    this.port = parsed.port
+    this.portText = parsed.portText
+    this.portKind = parsed.portKind
     this.#setting = setting
-    this.#hostStart = read.hostStart
-    this.#portStart = read.portStart
+    this.#hostStart = parsed.hostStart
+    this.#portStart = parsed.portStart
   }
 
   get span(): Span {
     return this.#setting.valueSpan
   }
   get hostSpan(): Span {
-    return placeOf(this.#setting, this.#hostStart, this.host.length)
+    return getPartSpan(this.#setting, this.#hostStart, this.host.length)
   }
   get portSpan(): Span {
-    return placeOf(this.#setting, this.#portStart, this.portText.length)
+    return getPartSpan(this.#setting, this.#portStart, this.portText.length)
   }
 }
 
 /** The place of a part of the value, counted without white space. */
-function placeOf(setting: WireGuardSetting, from: number, length: number): Span {
+function getPartSpan(setting: WireGuardSetting, from: number, length: number): Span {
   const { file, start, end } = setting.valueSpan
-  if (end - start === setting.value.length) return spanOf(file, start + from, start + from + length)
-  let at = start
-  const skip = () => {
-    while (at < end && isWhiteSpace(file.text.charCodeAt(at))) at++
+  if (end - start === setting.value.length) return createSpan(file, start + from, start + from + length)
+  let offset = start
+  const skipWhitespace = () => {
+    while (offset < end && isWhitespace(file.text.charCodeAt(offset))) offset++
   }
-  for (let i = 0; i < from; i++, at++) skip()
-  skip()
-  const begin = at
-  for (let i = 0; i < length; i++, at++) skip()
-  return spanOf(file, begin, Math.min(at, end))
+  for (let i = 0; i < from; i++, offset++) skipWhitespace()
+  skipWhitespace()
+  const partStart = offset
+  for (let i = 0; i < length; i++, offset++) skipWhitespace()
+  return createSpan(file, partStart, Math.min(offset, end))
 }

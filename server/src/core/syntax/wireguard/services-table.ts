@@ -2,7 +2,7 @@
  * Names of /etc/services that stand for a UDP port (Debian 12, netbase): getaddrinfo takes them where wg wants a port.
  */
 
-const lines = `
+const servicesText = `
 7 echo
 9 discard sink null
 13 daytime
@@ -102,7 +102,7 @@ const lines = `
 
 /** Service name or alias → port; names are compared exactly. */
 export const udpServices: ReadonlyMap<string, number> = new Map(
-  lines
+  servicesText
     .trim()
     .split('\n')
     .flatMap(line => {

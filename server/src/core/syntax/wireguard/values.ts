@@ -4,16 +4,16 @@
  */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { readIpv4, readIpv6 } from '../../ip/ip-literal.ts'
+import { parseIpv4, parseIpv6 } from '../../ip/ip-literal.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
-import { keyPattern } from '../../source/hidden-secret.ts'
-import type { WireGuardRefusalKind } from './file.ts'
+import { wireguardKeyPattern } from '../../source/hidden-secret.ts'
+import type { WireGuardErrorKind } from './file.ts'
 import { udpServices } from './services-table.ts'
 
-const digits = /^[0-9]+$/
+const digitsPattern = /^[0-9]+$/
 
 /** inet_aton: one to four parts, decimal, octal (`010`) or hexadecimal (`0x0a`); the last part fills what is left. */
-function readShortIpv4(text: string): bigint | undefined {
+function parseInetAton(text: string): bigint | undefined {
   const parts = text.split('.')
   if (parts.length > 4) return undefined
   const values: number[] = []
@@ -33,27 +33,31 @@ function readShortIpv4(text: string): bigint | undefined {
 }
 
 /** An address of an AllowedIPs entry: a colon decides the family. */
-function readIpLiteral(text: string): IpAddress | undefined {
+function parseIpLiteral(text: string): IpAddress | undefined {
   const family = text.includes(':') ? 6 : 4
-  const bits = family === 6 ? readIpv6(text, 'inet_pton') : readIpv4(text, 'inet_pton')
+  const bits = family === 6 ? parseIpv6(text, 'inet_pton') : parseIpv4(text, 'inet_pton')
   return bits === undefined ? undefined : { family, bits }
 }
 
 /** The canonical spelling of a key is 43 characters of base64 and `=`, its last two bits zero. */
-export function isKey(text: string): boolean {
-  return text.length === 44 && keyPattern.test(text)
+export function isWireGuardKey(text: string): boolean {
+  return text.length === 44 && wireguardKeyPattern.test(text)
 }
 
 /**
  * A service as getaddrinfo reads it: strtoul into an int, which is cut to 16 bits; else a name of /etc/services for
  * UDP.
  */
-export function readService(text: string): { readonly port: number; readonly kind: 'number' | 'service' } | undefined {
-  const number = /^([+-]?)([0-9]+)$/.exec(text)
-  if (number) {
-    const size = BigInt(number[2]!.slice(0, 25))
+export function parseServicePort(
+  text: string,
+): { readonly port: number; readonly kind: 'number' | 'service' } | undefined {
+  const match = /^([+-]?)([0-9]+)$/.exec(text)
+  if (match) {
+    const magnitude = BigInt(match[2]!.slice(0, 25))
     const wrapped =
-      size > 0xffffffffffffffffn ? 0xffffffffffffffffn : BigInt.asUintN(64, number[1] === '-' ? -size : size)
+      magnitude > 0xffffffffffffffffn
+        ? 0xffffffffffffffffn
+        : BigInt.asUintN(64, match[1] === '-' ? -magnitude : magnitude)
     const int = BigInt.asIntN(32, wrapped)
     if (int >= 0n) return { port: Number(int & 0xffffn), kind: 'number' }
   }
@@ -61,7 +65,7 @@ export function readService(text: string): { readonly port: number; readonly kin
   return port === undefined ? undefined : { port, kind: 'service' }
 }
 
-export function readFwMark(text: string): number | undefined {
+export function parseFwMark(text: string): number | undefined {
   if (/^off$/i.test(text)) return 0
   const hexadecimal = /^0x0*([0-9a-fA-F]{1,8})$/.exec(text)
   if (hexadecimal) return Number.parseInt(hexadecimal[1]!, 16)
@@ -70,9 +74,9 @@ export function readFwMark(text: string): number | undefined {
   return value >= 0 && value <= 0xffffffff ? value : undefined
 }
 
-export function readKeepalive(text: string): number | undefined {
+export function parseKeepalive(text: string): number | undefined {
   if (/^off$/i.test(text)) return 0
-  if (!digits.test(text)) return undefined
+  if (!digitsPattern.test(text)) return undefined
   const value = Number(text)
   return value <= 65535 ? value : undefined
 }
@@ -92,7 +96,7 @@ export interface HostAndPort {
  * An Endpoint without white space, or why wg refuses it. A name that may exist is accepted: whether it resolves is
  * known only on the machine.
  */
-export function readEndpoint(text: string): Result<HostAndPort, WireGuardRefusalKind> {
+export function parseEndpoint(text: string): Result<HostAndPort, WireGuardErrorKind> {
   let host: string
   let portStart: number
   const bracketed = text.startsWith('[')
@@ -109,11 +113,11 @@ export function readEndpoint(text: string): Result<HostAndPort, WireGuardRefusal
     portStart = colon + 1
   }
   const portText = text.slice(portStart)
-  const service = portText === '*' ? { port: 0, kind: 'any' as const } : readService(portText)
+  const service = portText === '*' ? { port: 0, kind: 'any' as const } : parseServicePort(portText)
   if (!service) return err('endpoint-port')
-  const found = readHost(host, bracketed)
-  if (!found) return err('endpoint-host')
-  const { address, form } = found
+  const parsedHost = parseHost(host, bracketed)
+  if (!parsedHost) return err('endpoint-host')
+  const { address, form } = parsedHost
   return ok({
     host,
     hostStart: bracketed ? 1 : 0,
@@ -126,25 +130,25 @@ export function readEndpoint(text: string): Result<HostAndPort, WireGuardRefusal
   })
 }
 
-function readHost(host: string, bracketed: boolean): Pick<HostAndPort, 'address' | 'form'> | undefined {
+function parseHost(host: string, bracketed: boolean): Pick<HostAndPort, 'address' | 'form'> | undefined {
   if (host === '*') return { address: { family: 6, bits: 1n }, form: 'any' }
-  const plain = readIpv4(host, 'inet_pton')
-  if (plain !== undefined) return { address: { family: 4, bits: plain }, form: 'ipv4' }
-  const short = readShortIpv4(host)
-  if (short !== undefined) return { address: { family: 4, bits: short }, form: 'short-ipv4' }
+  const ipv4 = parseIpv4(host, 'inet_pton')
+  if (ipv4 !== undefined) return { address: { family: 4, bits: ipv4 }, form: 'ipv4' }
+  const shortIpv4 = parseInetAton(host)
+  if (shortIpv4 !== undefined) return { address: { family: 4, bits: shortIpv4 }, form: 'short-ipv4' }
   if (host.includes(':')) {
     const percent = host.indexOf('%')
-    const bits = readIpv6(percent < 0 ? host : host.slice(0, percent), 'inet_pton')
+    const bits = parseIpv6(percent < 0 ? host : host.slice(0, percent), 'inet_pton')
     if (bits === undefined) return undefined
-    if (percent >= 0 && !zoneMayExist(host.slice(percent + 1), bits)) return undefined
+    if (percent >= 0 && !isPossibleZone(host.slice(percent + 1), bits)) return undefined
     return { address: { family: 6, bits }, form: bracketed ? 'ipv6' : 'bare-ipv6' }
   }
-  return nameMayExist(host) ? { address: undefined, form: 'name' } : undefined
+  return isPossibleHostName(host) ? { address: undefined, form: 'name' } : undefined
 }
 
 /** A zone is a number, or, for link-local addresses, an interface of the machine. */
-function zoneMayExist(zone: string, bits: bigint): boolean {
-  if (digits.test(zone)) return Number(zone) <= 0xffffffff
+function isPossibleZone(zone: string, bits: bigint): boolean {
+  if (digitsPattern.test(zone)) return Number(zone) <= 0xffffffff
   const linkLocal = bits >> 118n === 0x3fan || (bits >> 120n === 0xffn && [1n, 2n].includes((bits >> 112n) & 0xfn))
   return linkLocal && zone !== ''
 }
@@ -153,33 +157,33 @@ function zoneMayExist(zone: string, bits: bigint): boolean {
  * Whether the resolver would ask for this name at all, and whether anybody can own it: no name ends in a label of
  * digits, and what has two labels of digits and no alphabetic end was meant as an IPv4 address.
  */
-function nameMayExist(name: string): boolean {
+function isPossibleHostName(name: string): boolean {
   if (name.length > 253 || !/^[A-Za-z0-9_.][A-Za-z0-9_.-]*$/.test(name)) return false
   const labels = (name.endsWith('.') ? name.slice(0, -1) : name).split('.')
   if (labels.some(label => label === '' || label.length > 63)) return false
   const last = labels[labels.length - 1]!
   if (/^(?:[0-9]+|0[xX][0-9a-fA-F]*)$/.test(last)) return false
-  return labels.filter(label => digits.test(label)).length < 2 || /^(?:[A-Za-z]{2,}|xn--.*)$/i.test(last)
+  return labels.filter(label => digitsPattern.test(label)).length < 2 || /^(?:[A-Za-z]{2,}|xn--.*)$/i.test(last)
 }
 
-export interface ReadPrefix extends IpAddress {
+export interface ParsedPrefix extends IpAddress {
   readonly length: number
   readonly hasLength: boolean
   readonly sign: '+' | '-' | undefined
 }
 
 /** One entry of AllowedIPs, or why wg refuses it. The address keeps its host bits. */
-export function readAllowedIp(text: string): Result<ReadPrefix, WireGuardRefusalKind> {
+export function parseAllowedIp(text: string): Result<ParsedPrefix, WireGuardErrorKind> {
   const sign = text[0] === '+' || text[0] === '-' ? text[0] : undefined
   const entry = sign ? text.slice(1) : text
   const slash = entry.indexOf('/')
-  const address = readIpLiteral(slash < 0 ? entry : entry.slice(0, slash))
+  const address = parseIpLiteral(slash < 0 ? entry : entry.slice(0, slash))
   if (!address) return err('allowed-address')
-  const longest = address.family === 4 ? 32 : 128
+  const maxLength = address.family === 4 ? 32 : 128
   const { bits } = address
-  if (slash < 0) return ok({ family: address.family, bits, length: longest, hasLength: false, sign })
+  if (slash < 0) return ok({ family: address.family, bits, length: maxLength, hasLength: false, sign })
   const mask = entry.slice(slash + 1)
-  if (!digits.test(mask) || Number(mask) > longest) return err('allowed-length')
+  if (!digitsPattern.test(mask) || Number(mask) > maxLength) return err('allowed-length')
   return ok({ family: address.family, bits, length: Number(mask), hasLength: true, sign })
 }
 
@@ -187,42 +191,42 @@ export function readAllowedIp(text: string): Result<ReadPrefix, WireGuardRefusal
  * One Address as ip(8) reads it: fewer than four octets are filled with zeros, a mask may be dotted; undefined when it
  * refuses.
  */
-export function readInterfaceAddress(text: string): ReadPrefix | undefined {
+export function parseInterfaceAddress(text: string): ParsedPrefix | undefined {
   const slash = text.indexOf('/')
-  const written = slash < 0 ? text : text.slice(0, slash)
+  const addressText = slash < 0 ? text : text.slice(0, slash)
   const mask = slash < 0 ? undefined : text.slice(slash + 1)
   const family = text.includes(':') ? 6 : 4
-  const bits = family === 6 ? readIpv6(written, 'inet_pton') : readLeftAlignedIpv4(written)
+  const bits = family === 6 ? parseIpv6(addressText, 'inet_pton') : parseLeftAlignedIpv4(addressText)
   if (bits === undefined) return undefined
-  const longest = family === 4 ? 32 : 128
-  if (mask === undefined) return { family, bits, length: longest, hasLength: false, sign: undefined }
-  const length = maskLength(mask, family)
-  return length === undefined || length > longest
+  const maxLength = family === 4 ? 32 : 128
+  if (mask === undefined) return { family, bits, length: maxLength, hasLength: false, sign: undefined }
+  const length = parseMaskLength(mask, family)
+  return length === undefined || length > maxLength
     ? undefined
     : { family, bits, length, hasLength: true, sign: undefined }
 }
 
 /** A mask as a number of bits, for IPv4 also as a dotted address. */
-function maskLength(mask: string, family: 4 | 6): number | undefined {
-  if (digits.test(mask)) return Number(mask)
-  return family === 4 ? dottedMaskLength(mask) : undefined
+function parseMaskLength(mask: string, family: 4 | 6): number | undefined {
+  if (digitsPattern.test(mask)) return Number(mask)
+  return family === 4 ? parseDottedMask(mask) : undefined
 }
 
-function readLeftAlignedIpv4(text: string): bigint | undefined {
+function parseLeftAlignedIpv4(text: string): bigint | undefined {
   const parts = text.split('.')
   if (parts.length > 4) return undefined
   let value = 0
   for (const part of parts) {
-    const octet = readShortIpv4(part)
+    const octet = parseInetAton(part)
     if (octet === undefined || octet > 255n) return undefined
     value = value * 256 + Number(octet)
   }
   return BigInt(value * 256 ** (4 - parts.length))
 }
 
-function dottedMaskLength(text: string): number | undefined {
-  const bits = readIpv4(text, 'inet_pton')
+function parseDottedMask(text: string): number | undefined {
+  const bits = parseIpv4(text, 'inet_pton')
   if (bits === undefined) return undefined
-  const host = 0xffffffffn - bits
-  return (host & (host + 1n)) === 0n ? 32 - host.toString(2).replace(/^0$/, '').length : undefined
+  const hostMask = 0xffffffffn - bits
+  return (hostMask & (hostMask + 1n)) === 0n ? 32 - hostMask.toString(2).replace(/^0$/, '').length : undefined
 }

@@ -2,15 +2,15 @@
  * Whether a YAML text is a cassandra.yaml. Other programs have files of that name, too: Kubernetes, Ansible, compose,
  * CloudFormation.
  */
-import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { linesAccepting, topKeys } from '../../catalog/settings-catalogue.ts'
+import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { listSeriesWithSetting, listTopLevelSettings } from '../../catalog/settings-catalogue.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
-import { editDistance } from '../../strings/nearest-name.ts'
+import { computeEditDistance } from '../../strings/nearest-name.ts'
 
-const words = (text: string): readonly string[] => text.trim().split(/\s+/)
+const splitWords = (text: string): readonly string[] => text.trim().split(/\s+/)
 
 /** How names of settings begin that no other program has; `_` and more follow. */
-const families = words(`
+const distinctivePrefixes = splitWords(`
   back_pressure batch_size batchlog cdc column_index commitlog compaction concurrent counter_cache credentials
   dynamic_snitch hints index_summary internode key_cache memtable native_transport permissions prepared_statements
   repair_session roles row_cache slow_query_log sstable_preemptive stream_throughput streaming tombstone
@@ -18,7 +18,7 @@ const families = words(`
 `)
 
 /** Whole names of settings that no other program has. */
-const names = words(`
+const distinctiveNames = splitWords(`
   cluster_name num_tokens initial_token partitioner endpoint_snitch initial_location_provider seed_provider
   listen_address listen_interface broadcast_address rpc_address rpc_interface broadcast_rpc_address
   storage_port ssl_storage_port start_native_transport phi_convict_threshold
@@ -31,25 +31,26 @@ const names = words(`
 `)
 
 /** A key at the beginning of a line, or a class of Cassandra's. */
-const keyOrClass = /\bclass_name:[ \t]*["']?org\.apache\.cassandra\.|^([a-z_]+)[ \t]*:/gm
+const keyOrClassPattern = /\bclass_name:[ \t]*["']?org\.apache\.cassandra\.|^([a-z_]+)[ \t]*:/gm
 
-const isTelling = (key: string) =>
-  names.includes(key) || families.some(family => key.startsWith(`${family}_`) && key.length > family.length + 1)
+const isDistinctiveKey = (key: string) =>
+  distinctiveNames.includes(key) ||
+  distinctivePrefixes.some(prefix => key.startsWith(`${prefix}_`) && key.length > prefix.length + 1)
 
 /**
  * At least two signs that only Cassandra has; of a file of exactly that name also what can be no other program's.
  * Linear in the text.
  */
 export function looksLikeCassandraYaml(file: SourceFile): boolean {
-  const text = fromTheMargin(file.text)
-  if (countSigns(text) > 1) return findOtherOwner(file) === undefined
+  const text = dedent(file.text)
+  if (countMarkers(text) > 1) return findOtherOwner(file) === undefined
   if (!/^cassandra\.ya?ml$/.test(baseName(file.path))) return false
   // A diff's signs, left behind in front of a setting.
-  const own = `\n${text}`.replaceAll('\n- ', '\n').slice(1)
-  return isNobodyElses(own, countSigns(own))
+  const cleaned = `\n${text}`.replaceAll('\n- ', '\n').slice(1)
+  return isCassandraByElimination(cleaned, countMarkers(cleaned))
 }
 
-const exporterKey =
+const exporterKeyPattern =
   /^(?:lowercaseOutput(?:Name|LabelNames)|(?:whitelist|blacklist|include|exclude)ObjectNames|hostPort|jmxUrl):|^[ \t]*- pattern:/m
 
 /**
@@ -58,83 +59,83 @@ const exporterKey =
  */
 function isJmxExporterConfiguration({ path, text }: SourceFile): boolean {
   const mayBeExporter = text.includes('pattern:') || text.includes('lowercaseOutput') || text.includes('ObjectNames')
-  if (!mayBeExporter || !exporterKey.test(text)) return false
+  if (!mayBeExporter || !exporterKeyPattern.test(text)) return false
   const isComplete = ['seed_provider', 'partitioner', 'commitlog_sync'].every(key => text.includes(`\n${key}:`))
   return !isComplete || path.endsWith('.yml') || /jmx|exporter|prometheus/i.test(path.split('/').slice(-2).join('/'))
 }
 
-const ansibleVariablesPath = /(?:^|\/)(?:group_vars|host_vars|roles\/[^/]+\/(?:vars|defaults))\//
+const ansibleVariablesPattern = /(?:^|\/)(?:group_vars|host_vars|roles\/[^/]+\/(?:vars|defaults))\//
 
 function findOtherOwner(file: SourceFile): 'ansible' | 'jmx-exporter' | undefined {
-  if (ansibleVariablesPath.test(file.path)) return 'ansible'
+  if (ansibleVariablesPattern.test(file.path)) return 'ansible'
   return isJmxExporterConfiguration(file) ? 'jmx-exporter' : undefined
 }
 
 /** The program that reads a file which has the name and some settings of a cassandra.yaml, if that is not Cassandra. */
 export function findOwnerOfLookalike(file: SourceFile): ReturnType<typeof findOtherOwner> {
-  return countSigns(fromTheMargin(file.text)) > 1 ? findOtherOwner(file) : undefined
+  return countMarkers(dedent(file.text)) > 1 ? findOtherOwner(file) : undefined
 }
 
 /** As it reads without the indentation of its first line, which all of it may have: cut out of a manifest. */
-function fromTheMargin(text: string): string {
+function dedent(text: string): string {
   // What SnakeYAML, too, takes for ends of lines.
-  const lines = text.includes('\x85') ? text.replaceAll('\x85', '\n') : text
-  const [first] = contentLines(lines)
+  const normalized = text.includes('\x85') ? text.replaceAll('\x85', '\n') : text
+  const [first] = readContentLines(normalized)
   const indentation = first === undefined ? '' : first.slice(0, first.search(/[^ \t]/))
-  return indentation === '' ? lines : `\n${lines}`.replaceAll(`\n${indentation}`, '\n').slice(1)
+  return indentation === '' ? normalized : `\n${normalized}`.replaceAll(`\n${indentation}`, '\n').slice(1)
 }
 
 /** Different signs, counted to two. */
-function countSigns(text: string): number {
+function countMarkers(text: string): number {
   const seen = new Set<string>()
-  for (const [sign, key] of text.matchAll(keyOrClass))
-    if ((key === undefined || isTelling(key)) && seen.add(sign).size === 2) break
+  for (const [marker, key] of text.matchAll(keyOrClassPattern))
+    if ((key === undefined || isDistinctiveKey(key)) && seen.add(marker).size === 2) break
   return seen.size
 }
 
 /** What no YAML may hold: bytes that are no text. */
-const controlCharacter = /[\0-\x08\x0b\x0c\x0e-\x1f]/
+const controlCharacterPattern = /[\0-\x08\x0b\x0c\x0e-\x1f]/
 /** A manifest of another program that is commented out. */
-const othersInComments =
+const commentedManifestPattern =
   /^[ \t]*#[# \t-]*(?:apiVersion|kind|services|hosts|Resources|AWSTemplateFormatVersion|openapi|swagger)[ \t]*:/m
 /** Begins a list, a flow, a text, a tag, a placeholder: whose it is, the line does not say. */
-const opensSomething = /^[-[\]{}$%!&*?|>@`<"'_]/
+const indicatorPattern = /^[-[\]{}$%!&*?|>@`<"'_]/
 
 /**
  * Cassandra would be handed this although it shows no two of its settings: comments only, bytes, words without `key:`,
  * or a torso whose keys are all its own. What other programs call so is a readable mapping or list, or a template.
  */
-function isNobodyElses(text: string, signs: number): boolean {
-  if (controlCharacter.test(text)) return true
+function isCassandraByElimination(text: string, markerCount: number): boolean {
+  if (controlCharacterPattern.test(text)) return true
   if (/\{\{|\{%|<%/.test(text)) return false
-  const roots: string[] = []
-  let lines = 0
-  for (const line of contentLines(text)) {
-    lines++
-    if (opensSomething.test(line)) return false
+  const rootKeys: string[] = []
+  let lineCount = 0
+  for (const line of readContentLines(text)) {
+    lineCount++
+    if (indicatorPattern.test(line)) return false
     const colon = line.search(/:(?:\s|$)/)
-    if (!/^[ \t]/.test(line)) roots.push(colon < 0 ? '' : line.slice(0, colon))
-    if (roots.length > 50) return false
+    if (!/^[ \t]/.test(line)) rootKeys.push(colon < 0 ? '' : line.slice(0, colon))
+    if (rootKeys.length > 50) return false
   }
-  if (lines === 0) return !othersInComments.test(text)
-  if (roots.every(key => key === '')) return roots.length > 0
-  return signs > 0 && roots.every((key, i) => (key === '' ? i === roots.length - 1 : isSetting(key)))
+  if (lineCount === 0) return !commentedManifestPattern.test(text)
+  if (rootKeys.every(key => key === '')) return rootKeys.length > 0
+  return markerCount > 0 && rootKeys.every((key, i) => (key === '' ? i === rootKeys.length - 1 : isSetting(key)))
 }
 
 /** A setting of some release, or one with a slip of the hand. */
 function isSetting(key: string): boolean {
-  if (linesAccepting(key).length > 0) return true
+  if (listSeriesWithSetting(key).length > 0) return true
   if (key.length < 8 || key.length > 100) return false
-  const isNear = (name: string) => editDistance(name, key, 2) === 1
-  return releaseLines.some(line => topKeys(line).some(isNear))
+  const isOneEditAway = (name: string) => computeEditDistance(name, key, 2) === 1
+  return allVersionSeries.some(series => listTopLevelSettings(series).some(isOneEditAway))
 }
 
 /** Lines that are neither blank nor a comment nor a document's mark. */
-function* contentLines(text: string): Generator<string> {
+function* readContentLines(text: string): Generator<string> {
   let start = text.startsWith('\ufeff') ? 1 : 0
   while (start < text.length) {
-    const found = text.indexOf('\n', start)
-    const end = found < 0 ? text.length : found
+    const newline = text.indexOf('\n', start)
+    const end = newline < 0 ? text.length : newline
     const line = text.slice(start, end)
     if (!/^[ \t\r]*(?:#|$)|^(?:---|\.\.\.)[ \t\r]*$|^%YAML |^={7}/.test(line)) yield line
     start = end + 1

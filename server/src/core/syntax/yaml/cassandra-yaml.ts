@@ -1,42 +1,42 @@
 /** cassandra.yaml and foretell.yaml, parsed. Both are YAML; cassandra.yaml may also be a template. */
-import { memo } from '../../cache/memo.ts'
-import { hasTemplateSuffix, withoutTemplateSuffix } from '../../source/placeholder.ts'
+import { memoize } from '../../cache/memo.ts'
+import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
-import { spanOf } from '../../source/span.ts'
+import { createSpan } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml, ParsedForetellYaml } from '../parsed-file.ts'
-import { withCapitalWords } from './capital-words.ts'
-import { type BlockCache, readByBlocks } from './known-blocks.ts'
-import { depthAfter } from './template-depth.ts'
+import { markUppercasePlaceholders } from './capital-words.ts'
+import { type BlockCache, parseWithBlockCache } from './known-blocks.ts'
+import { advanceTemplateDepth } from './template-depth.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import type { YamlProblem } from './yaml-problem.ts'
 import { maskTemplate } from './yaml-template.ts'
-import { entryOf, type YamlMapping, type YamlNode } from './yaml-tree.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from './yaml-tree.ts'
 
 /** Settings whose placeholder makes the file stand for any number of nodes. */
-const identifying = ['cluster_name', 'listen_address', 'listen_interface', 'broadcast_address']
+const identifyingSettings = ['cluster_name', 'listen_address', 'listen_interface', 'broadcast_address']
 
 /** Settings of which every whole file has one. */
-const makesNode = ['cluster_name', 'seed_provider', 'data_file_directories', 'commitlog_sync', 'partitioner']
+const nodeDefiningSettings = ['cluster_name', 'seed_provider', 'data_file_directories', 'commitlog_sync', 'partitioner']
 
 /** Without a default in any release. */
-const neededByAll = ['commitlog_sync', 'partitioner']
+const requiredSettings = ['commitlog_sync', 'partitioner']
 
-const hasNodesName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(baseName(withoutTemplateSuffix(path)))
+const hasStandardName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(baseName(stripTemplateSuffix(path)))
 
 /**
  * Reads a cassandra.yaml as SnakeYAML does, its template's placeholders as unknown values. Always answers. What is
  * `known` from other files is not read again.
  */
-export function parseCassandraYaml(file: SourceFile, known?: BlockCache): ParsedCassandraYaml {
-  const isPlain = !hasTemplateSuffix(file.path) && file.malformedAt === undefined
-  const plain = known && isPlain ? readByBlocks(file, known) : undefined
-  return plain ? plainYaml(file, plain) : parseWhole(file)
+export function parseCassandraYaml(file: SourceFile, blockCache?: BlockCache): ParsedCassandraYaml {
+  const isCacheable = !hasTemplateSuffix(file.path) && file.invalidUtf8Offset === undefined
+  const cachedRoot = blockCache && isCacheable ? parseWithBlockCache(file, blockCache) : undefined
+  return cachedRoot ? createPlainResult(file, cachedRoot) : parseUncached(file)
 }
 
 /** Of a file with nothing but settings and comments. */
-function plainYaml(file: SourceFile, root: YamlMapping): ParsedCassandraYaml {
-  const isFragment = isPart(file, root)
+function createPlainResult(file: SourceFile, root: YamlMapping): ParsedCassandraYaml {
+  const isFragment = isFragmentFile(file, root)
   return {
     kind: 'cassandra-yaml',
     file,
@@ -48,23 +48,26 @@ function plainYaml(file: SourceFile, root: YamlMapping): ParsedCassandraYaml {
   }
 }
 
-function isPart(file: SourceFile, root: YamlMapping | undefined): boolean {
-  return root !== undefined && !hasNodesName(file) && !makesNode.some(key => entryOf(root, key))
+function isFragmentFile(file: SourceFile, root: YamlMapping | undefined): boolean {
+  return root !== undefined && !hasStandardName(file) && !nodeDefiningSettings.some(key => findYamlEntry(root, key))
 }
 
-function parseWhole(file: SourceFile): ParsedCassandraYaml {
+function parseUncached(file: SourceFile): ParsedCassandraYaml {
   const conflict = findMergeConflict(file)
   const masked = maskTemplate(file)
   const { root, problems } = parseYamlDocument(file, masked)
-  const whole = root?.kind === 'mapping' ? withCapitalWords(root, file) : undefined
-  const mapping = whole && withoutSops(whole)
-  const template = masked.steered || identifying.some(key => isTemplates(entryOf(mapping, key)?.value))
-  const isSuspect = masked.text !== file.text || masked.steered
-  const counted = isSuspect ? problems.filter(problem => !onTemplateLine(problem, masked.holdsPlaceholder)) : problems
-  const shape = wrongTop(file, root, problems)
-  const isFragment = isPart(file, mapping)
+  const marked = root?.kind === 'mapping' ? markUppercasePlaceholders(root, file) : undefined
+  const mapping = marked && removeSopsMetadata(marked)
+  const template =
+    masked.isTemplate || identifyingSettings.some(key => isTemplateValue(findYamlEntry(mapping, key)?.value))
+  const hasTemplateSyntax = masked.text !== file.text || masked.isTemplate
+  const reportedProblems = hasTemplateSyntax
+    ? problems.filter(problem => !isOnTemplateLine(problem, masked.overlapsPlaceholder))
+    : problems
+  const rootProblems = checkRootIsMapping(file, root, problems)
+  const isFragment = isFragmentFile(file, mapping)
   // Filled in, it would still be refused for what every start needs: the rest stands somewhere else.
-  const isExcerpt = template && neededByAll.some(key => !entryOf(mapping, key))
+  const isExcerpt = template && requiredSettings.some(key => !findYamlEntry(mapping, key))
   return {
     kind: 'cassandra-yaml',
     file,
@@ -73,35 +76,35 @@ function parseWhole(file: SourceFile): ParsedCassandraYaml {
     keysMayBeElsewhere:
       isFragment ||
       isExcerpt ||
-      mapping !== whole ||
+      mapping !== marked ||
       masked.keysMayBeElsewhere ||
-      counted.length < problems.length ||
+      reportedProblems.length < problems.length ||
       (template && !mapping) ||
-      hasUnknownKey(mapping),
+      hasPlaceholderKey(mapping),
     isFragment,
-    problems: conflict ? [conflict] : [...malformedByte(file), ...counted, ...shape],
+    problems: conflict ? [conflict] : [...checkEncoding(file), ...reportedProblems, ...rootProblems],
   }
 }
 
-function malformedByte(file: SourceFile): readonly YamlProblem[] {
-  const at = file.malformedAt
-  return at === undefined ? [] : [{ kind: 'byte-not-utf8', span: spanOf(file, at, at + 1) }]
+function checkEncoding(file: SourceFile): readonly YamlProblem[] {
+  const offset = file.invalidUtf8Offset
+  return offset === undefined ? [] : [{ kind: 'byte-not-utf8', span: createSpan(file, offset, offset + 1) }]
 }
 
 /** foretell.yaml as a tree; what its keys mean is read by the model. */
-export const parseForetellYaml = memo((file: SourceFile): ParsedForetellYaml => {
+export const parseForetellYaml = memoize((file: SourceFile): ParsedForetellYaml => {
   const { root, problems } = parseYamlDocument(file)
   const conflict = findMergeConflict(file)
   return {
     kind: 'foretell-yaml',
     file,
     root: root?.kind === 'mapping' ? root : undefined,
-    problems: conflict ? [conflict] : [...problems, ...wrongTop(file, root, problems)],
+    problems: conflict ? [conflict] : [...problems, ...checkRootIsMapping(file, root, problems)],
   }
 })
 
 /** A placeholder that stands for many values; what is encrypted is one. */
-function isTemplates(node: YamlNode | undefined): boolean {
+function isTemplateValue(node: YamlNode | undefined): boolean {
   return node?.kind === 'scalar' && node.placeholder && !node.text.startsWith('ENC[')
 }
 
@@ -109,30 +112,34 @@ function isTemplates(node: YamlNode | undefined): boolean {
  * SOPS writes a block of its own, and takes it out again when it decrypts the file. What holds one is often merged with
  * a file that anybody may read, so that an absent key may stand there.
  */
-function withoutSops(root: YamlMapping): YamlMapping {
-  const value = entryOf(root, 'sops')?.value
-  if (value?.kind !== 'mapping' || !entryOf(value, 'mac')) return root
+function removeSopsMetadata(root: YamlMapping): YamlMapping {
+  const value = findYamlEntry(root, 'sops')?.value
+  if (value?.kind !== 'mapping' || !findYamlEntry(value, 'mac')) return root
   return { ...root, entries: root.entries.filter(entry => entry.key.text !== 'sops') }
 }
-function hasUnknownKey(mapping: YamlMapping | undefined): boolean {
+function hasPlaceholderKey(mapping: YamlMapping | undefined): boolean {
   return mapping?.entries.some(entry => entry.key.placeholder) ?? false
 }
 
 /** The line of the problem, or the one before it, holds a placeholder or a control structure. */
-function onTemplateLine(problem: YamlProblem, holdsPlaceholder: (start: number, end: number) => boolean): boolean {
+function isOnTemplateLine(problem: YamlProblem, overlapsPlaceholder: (start: number, end: number) => boolean): boolean {
   const { text } = problem.span.file
   const lineStart = text.lastIndexOf('\n', problem.span.start - 1) + 1
-  const before = text.lastIndexOf('\n', lineStart - 2) + 1
+  const previousStart = text.lastIndexOf('\n', lineStart - 2) + 1
   const end = text.indexOf('\n', problem.span.end)
-  const stop = end < 0 ? text.length : end
+  const lineEnd = end < 0 ? text.length : end
   return (
-    holdsPlaceholder(before, stop) ||
-    depthAfter(text.slice(before, stop), 0) > 0 ||
-    /\{%|<%|\{\{|^[ \t]*%/m.test(text.slice(before, stop))
+    overlapsPlaceholder(previousStart, lineEnd) ||
+    advanceTemplateDepth(text.slice(previousStart, lineEnd), 0) > 0 ||
+    /\{%|<%|\{\{|^[ \t]*%/m.test(text.slice(previousStart, lineEnd))
   )
 }
 
-function wrongTop(file: SourceFile, root: YamlNode | undefined, problems: readonly YamlProblem[]): YamlProblem[] {
+function checkRootIsMapping(
+  file: SourceFile,
+  root: YamlNode | undefined,
+  problems: readonly YamlProblem[],
+): YamlProblem[] {
   if (!root || root.kind === 'mapping' || problems.length > 0) return []
   if (
     root.kind === 'scalar' &&

@@ -7,42 +7,42 @@
  */
 
 import { LruCache } from '../../cache/lru-cache.ts'
-import { once } from '../../cache/memo.ts'
+import { lazy } from '../../cache/memo.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import { createPieceMapper, type PieceMapper, piecesOf } from '../../source/text-pieces.ts'
-import { withCapitalWords } from './capital-words.ts'
+import { createPieceMapper, type PieceMapper, splitIntoPieces } from '../../source/text-pieces.ts'
+import { markUppercasePlaceholders } from './capital-words.ts'
 import { findControlCharacter } from './yaml-characters.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import { maskTemplate } from './yaml-template.ts'
 import {
   type EntryTable,
-  keysOf,
+  getMappingKeys,
   type MappingKeys,
-  mostEntriesKept,
+  maxCachedEntries,
   type YamlEntry,
   type YamlMapping,
   type YamlNode,
 } from './yaml-tree.ts'
 
 /** The entry of a block by itself; `comments`: there is none. `whole`: only the whole file tells what it means. */
-type KnownBlock = YamlEntry | 'comments' | 'whole'
+type CachedBlock = YamlEntry | 'comments' | 'whole'
 
 export interface BlockCache {
-  readonly parseBlocks: PieceMapper<KnownBlock>
+  readonly parseBlocks: PieceMapper<CachedBlock>
   /** By the joined keys, so that files with the same keys share one index. */
   readonly keyIndexes: LruCache<string, MappingKeys>
-  readonly locatedEntries: LruCache<FileOfBlocks, LocatedEntries>
+  readonly locatedEntries: LruCache<BlockFile, LocatedEntries>
 }
 
 /** The entries of one file with their spans in that file, created on demand. */
 interface LocatedEntries {
   readonly at: (index: number) => YamlEntry
-  readonly all: () => readonly YamlEntry[]
+  readonly allEntries: () => readonly YamlEntry[]
 }
 
 /** A file by the blocks that set something, and where each begins. */
-interface FileOfBlocks {
+interface BlockFile {
   readonly file: SourceFile
   readonly blocks: readonly YamlEntry[]
   readonly starts: readonly number[]
@@ -55,27 +55,27 @@ const maxKeyIndexes = 16
 /** `maxLocatedFiles`: the number of files whose located entries are cached. */
 export function createBlockCache(maxLocatedFiles: number): BlockCache {
   return {
-    parseBlocks: createPieceMapper(maxBlockCharacters, text => readBlock({ path: '', text })),
+    parseBlocks: createPieceMapper(maxBlockCharacters, text => parseBlock({ path: '', text })),
     keyIndexes: new LruCache(maxKeyIndexes),
     locatedEntries: new LruCache(maxLocatedFiles),
   }
 }
 
 /** The settings of a file that has nothing but settings and comments; else undefined. */
-export function readByBlocks(file: SourceFile, cache: BlockCache): YamlMapping | undefined {
+export function parseWithBlockCache(file: SourceFile, cache: BlockCache): YamlMapping | undefined {
   const blocks: YamlEntry[] = []
   const starts: number[] = []
   let start = 0
-  const pieces = piecesOf(file.text)
+  const segments = splitIntoPieces(file.text)
   // Each entry with the comments before it.
-  if (pieces.length > 2 * mostEntriesKept) return undefined
-  for (const { text: piece, value: block } of cache.parseBlocks(file.path, pieces)) {
+  if (segments.length > 2 * maxCachedEntries) return undefined
+  for (const { text: segmentText, value: block } of cache.parseBlocks(file.path, segments)) {
     if (block === 'whole') return undefined
     if (block !== 'comments') {
       blocks.push(block)
       starts.push(start)
     }
-    start += piece.length
+    start += segmentText.length
   }
   const [first, last] = [blocks[0], blocks.at(-1)]
   if (!first || !last) return undefined
@@ -83,19 +83,19 @@ export function readByBlocks(file: SourceFile, cache: BlockCache): YamlMapping |
   return createMapping({ file, blocks, starts }, span, cache)
 }
 
-function createMapping(source: FileOfBlocks, span: Span, { keyIndexes, locatedEntries }: BlockCache): YamlMapping {
+function createMapping(source: BlockFile, span: Span, { keyIndexes, locatedEntries }: BlockCache): YamlMapping {
   const { blocks } = source
   const locate = () => locatedEntries.get(source) ?? locatedEntries.set(source, locateOnDemand(source))
   const joinedKeys = blocks.map(({ key }) => key.text).join('\n')
   const table: EntryTable = {
-    keys: keyIndexes.get(joinedKeys) ?? keyIndexes.set(joinedKeys, keysOf(blocks)),
-    unplaced: blocks,
-    placedAt: index => locate().at(index),
+    keys: keyIndexes.get(joinedKeys) ?? keyIndexes.set(joinedKeys, getMappingKeys(blocks)),
+    sharedEntries: blocks,
+    getEntry: index => locate().at(index),
   }
   const mapping: YamlMapping = {
     kind: 'mapping',
     get entries() {
-      return locate().all()
+      return locate().allEntries()
     },
     flow: false,
     span,
@@ -104,78 +104,88 @@ function createMapping(source: FileOfBlocks, span: Span, { keyIndexes, locatedEn
   return Object.defineProperty(mapping, 'blockTable', { value: table })
 }
 
-function locateOnDemand(source: FileOfBlocks): LocatedEntries {
+function locateOnDemand(source: BlockFile): LocatedEntries {
   const entries = new Map<number, YamlEntry>()
   const at = (index: number) => {
-    if (!entries.has(index)) entries.set(index, placedBlock(source, index))
+    if (!entries.has(index)) entries.set(index, relocateBlock(source, index))
     return entries.get(index)!
   }
-  return { at, all: once(() => source.blocks.map((_, index) => at(index))) }
+  return { at, allEntries: lazy(() => source.blocks.map((_, index) => at(index))) }
 }
 
 /** What means something beyond its block, or may: anchors, tags, texts of several lines, marks of documents. */
-const reachesFarther = /[&*!|>]|^(?:---|\.\.\.|\?)/m
-const otherLineEnds = /[\r\x85\u2028\u2029\ufeff]/
-const comments = /(?:^|[ \t])#.*/gm
+const nonLocalSyntaxPattern = /[&*!|>]|^(?:---|\.\.\.|\?)/m
+const otherLineBreakPattern = /[\r\x85\u2028\u2029\ufeff]/
+const commentPattern = /(?:^|[ \t])#.*/gm
 
-function readBlock(file: SourceFile): KnownBlock {
+function parseBlock(file: SourceFile): CachedBlock {
   const { text } = file
   const masked = maskTemplate(file)
-  if (masked.text !== text || masked.steered || masked.keysMayBeElsewhere) return 'whole'
-  if (otherLineEnds.test(text) || findControlCharacter(text)) return 'whole'
+  if (masked.text !== text || masked.isTemplate || masked.keysMayBeElsewhere) return 'whole'
+  if (otherLineBreakPattern.test(text) || findControlCharacter(text)) return 'whole'
   if (/^[#\n]/.test(text)) return /^[ \t]*[^#\s]/m.test(text) ? 'whole' : 'comments'
-  if (!/^\w/.test(text) || reachesFarther.test(text.replace(comments, ''))) return 'whole'
+  if (!/^\w/.test(text) || nonLocalSyntaxPattern.test(text.replace(commentPattern, ''))) return 'whole'
   const { root, problems } = parseYamlDocument(file)
   if (problems.length > 0 || root?.kind !== 'mapping' || root.flow || root.entries.length !== 1) return 'whole'
   const [entry] = root.entries
-  const isOpen = isPlaceholder(withCapitalWords(root, file))
-  if (entry!.key.text === 'sops' || isOpen) return 'whole'
+  const isTemplated = hasPlaceholder(markUppercasePlaceholders(root, file))
+  if (entry!.key.text === 'sops' || isTemplated) return 'whole'
   // As the name of a property a text is kept once by the engine, and found in maps without being read.
   const [name] = Object.keys({ [entry!.key.text]: true })
   return { ...entry!, key: { ...entry!.key, text: name! } }
 }
 
-function isPlaceholder(node: YamlNode | undefined): boolean {
+function hasPlaceholder(node: YamlNode | undefined): boolean {
   switch (node?.kind) {
     case 'mapping':
-      return node.entries.some(({ key, value }) => key.placeholder || isPlaceholder(value))
+      return node.entries.some(({ key, value }) => key.placeholder || hasPlaceholder(value))
     case 'sequence':
-      return node.items.some(isPlaceholder)
+      return node.items.some(hasPlaceholder)
     default:
       return node?.placeholder === true
   }
 }
 
-function placedBlock({ file, blocks, starts }: FileOfBlocks, at: number): YamlEntry {
-  return placedEntry(blocks[at]!, { file, by: starts[at]! })
+function relocateBlock({ file, blocks, starts }: BlockFile, index: number): YamlEntry {
+  return relocateEntry(blocks[index]!, { file, offset: starts[index]! })
 }
 
 /** Where a block stands in a file. */
-interface Place {
+interface BlockLocation {
   readonly file: SourceFile
-  readonly by: number
+  readonly offset: number
 }
 
-function placedSpan({ start, end }: Span, { file, by }: Place): Span {
-  return { file, start: start + by, end: end + by }
+function relocateSpan({ start, end }: Span, { file, offset }: BlockLocation): Span {
+  return { file, start: start + offset, end: end + offset }
 }
 
-function placedEntry({ key, value, span }: YamlEntry, place: Place): YamlEntry {
+function relocateEntry({ key, value, span }: YamlEntry, location: BlockLocation): YamlEntry {
   return {
-    key: placedNode(key, place) as YamlEntry['key'],
-    value: value && placedNode(value, place),
-    span: placedSpan(span, place),
+    key: relocateNode(key, location) as YamlEntry['key'],
+    value: value && relocateNode(value, location),
+    span: relocateSpan(span, location),
   }
 }
 
-function placedNode(node: YamlNode, place: Place): YamlNode {
-  const span = placedSpan(node.span, place)
+function relocateNode(node: YamlNode, location: BlockLocation): YamlNode {
+  const span = relocateSpan(node.span, location)
   switch (node.kind) {
     case 'scalar':
       return { kind: 'scalar', text: node.text, style: node.style, placeholder: node.placeholder, span }
     case 'mapping':
-      return { kind: 'mapping', entries: node.entries.map(entry => placedEntry(entry, place)), flow: node.flow, span }
+      return {
+        kind: 'mapping',
+        entries: node.entries.map(entry => relocateEntry(entry, location)),
+        flow: node.flow,
+        span,
+      }
     case 'sequence':
-      return { kind: 'sequence', items: node.items.map(item => item && placedNode(item, place)), flow: node.flow, span }
+      return {
+        kind: 'sequence',
+        items: node.items.map(item => item && relocateNode(item, location)),
+        flow: node.flow,
+        span,
+      }
   }
 }

@@ -3,39 +3,40 @@
  * serves Cassandra 3.11 to 4.1, 2.x serves 5.0 and later; the one difference that matters is which texts count as
  * numbers.
  */
-import { javaDouble } from '../../strings/java-number.ts'
+import { parseJavaDouble } from '../../strings/java-number.ts'
 
 export type ScalarType = 'bool' | 'int' | 'float' | 'merge' | 'null' | 'timestamp' | 'str'
-export type SnakeYaml = 'snake-1' | 'snake-2'
+export type SnakeYamlVersion = 'snake-1' | 'snake-2'
 
-const bool = /^(?:yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF)$/
-const int1 =
+const boolPattern = /^(?:yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF)$/
+const intPatternV1 =
   /^(?:[-+]?0b[0-1_]+|[-+]?0[0-7_]+|[-+]?(?:0|[1-9][0-9_]*)|[-+]?0x[0-9a-fA-F_]+|[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+)$/
-const int2 =
+const intPatternV2 =
   /^(?:[-+]?0b_*[0-1][0-1_]*|[-+]?0_*[0-7][0-7_]*|[-+]?(?:0|[1-9][0-9_]*)|[-+]?0x_*[0-9a-fA-F][0-9a-fA-F_]*|[-+]?[1-9][0-9_]*(?::[0-5]?[0-9])+)$/
-const float1 =
+const floatPatternV1 =
   /^(?:[-+]?(?:\.[0-9]+|[0-9_]+(?:\.[0-9_]*)?)(?:[eE][-+]?[0-9]+)?|[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+\.[0-9_]*|[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))$/
-const float2 =
+const floatPatternV2 =
   /^(?:[-+]?[0-9][0-9_]*\.[0-9_]*(?:[eE][-+]?[0-9]+)?|[-+]?[0-9][0-9_]*[eE][-+]?[0-9]+|[-+]?\.[0-9_]+(?:[eE][-+]?[0-9]+)?|[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+\.[0-9_]*|[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))$/
-const timestamp =
+const timestampPattern =
   /^(?:[0-9]{4}-[0-9][0-9]-[0-9][0-9]|[0-9]{4}-[0-9][0-9]?-[0-9][0-9]?(?:[Tt]|[ \t]+)[0-9][0-9]?:[0-9][0-9]:[0-9][0-9](?:\.[0-9]*)?(?:[ \t]*(?:Z|[-+][0-9][0-9]?(?::[0-9][0-9])?))?)$/
 
 /** The implicit type of a plain scalar. Texts beyond 1024 characters are text (2.x), which keeps this linear. */
-export function implicitType(text: string, snake: SnakeYaml): ScalarType {
+export function resolveImplicitType(text: string, version: SnakeYamlVersion): ScalarType {
   if (text === '') return 'null'
   if (text.length > 1024) return 'str'
   const first = text[0]!
-  if ('yYnNtTfFoO'.includes(first) && bool.test(text)) return 'bool'
-  if ('-+0123456789'.includes(first) && (snake === 'snake-1' ? int1 : int2).test(text)) return 'int'
-  if ('-+0123456789.'.includes(first) && (snake === 'snake-1' ? float1 : float2).test(text)) return 'float'
+  if ('yYnNtTfFoO'.includes(first) && boolPattern.test(text)) return 'bool'
+  if ('-+0123456789'.includes(first) && (version === 'snake-1' ? intPatternV1 : intPatternV2).test(text)) return 'int'
+  if ('-+0123456789.'.includes(first) && (version === 'snake-1' ? floatPatternV1 : floatPatternV2).test(text))
+    return 'float'
   if (text === '<<') return 'merge'
   if ('~nN '.includes(first) && /^(?:~|null|Null|NULL| )$/.test(text)) return 'null'
-  if (first >= '0' && first <= '9' && timestamp.test(text)) return 'timestamp'
+  if (first >= '0' && first <= '9' && timestampPattern.test(text)) return 'timestamp'
   return 'str'
 }
 
 /** `yes`, `no`, `true`, `false`, `on`, `off` in any case; null for anything else, as SnakeYAML's map answers. */
-export function readBoolean(text: string): boolean | null {
+export function parseYamlBoolean(text: string): boolean | null {
   switch (text.toLowerCase()) {
     case 'yes':
     case 'true':
@@ -53,7 +54,7 @@ export function readBoolean(text: string): boolean | null {
  * A whole number as SnakeYAML's constructor reads it: `_` dropped, `0b`, `0x`, leading 0 octal, `:` base 60. Undefined
  * when Java refuses it.
  */
-export function readInteger(text: string): bigint | undefined {
+export function parseYamlInteger(text: string): bigint | undefined {
   let value = text.replaceAll('_', '')
   if (value === '') return undefined
   let negative = false
@@ -61,19 +62,19 @@ export function readInteger(text: string): bigint | undefined {
     negative = value[0] === '-'
     value = value.slice(1)
   }
-  const signed = (digits: string, radix: 2 | 8 | 10 | 16): bigint | undefined => {
-    const number = javaInteger(negative ? `-${digits}` : digits, radix)
+  const parseSigned = (digits: string, radix: 2 | 8 | 10 | 16): bigint | undefined => {
+    const number = parseUnboundedLong(negative ? `-${digits}` : digits, radix)
     return number
   }
   if (value === '0') return 0n
-  if (value.startsWith('0b')) return signed(value.slice(2), 2)
-  if (value.startsWith('0x')) return signed(value.slice(2), 16)
-  if (value.startsWith('0')) return signed(value.slice(1), 8)
-  if (!value.includes(':')) return signed(value, 10)
+  if (value.startsWith('0b')) return parseSigned(value.slice(2), 2)
+  if (value.startsWith('0x')) return parseSigned(value.slice(2), 16)
+  if (value.startsWith('0')) return parseSigned(value.slice(1), 8)
+  if (!value.includes(':')) return parseSigned(value, 10)
   let total = 0n
   let base = 1n
   for (const digits of dropEmptyTail(value.split(':')).reverse()) {
-    const digit = javaInteger(digits, 10)
+    const digit = parseUnboundedLong(digits, 10)
     if (digit === undefined || BigInt.asIntN(64, digit) !== digit) return undefined
     total = BigInt.asIntN(32, total + digit * base)
     base = BigInt.asIntN(32, base * 60n)
@@ -87,18 +88,18 @@ function dropEmptyTail(parts: string[]): string[] {
 }
 
 /** `Long.parseLong(text, radix)` without its bound: one sign, digits of the radix. */
-function javaInteger(text: string, radix: 2 | 8 | 10 | 16): bigint | undefined {
+function parseUnboundedLong(text: string, radix: 2 | 8 | 10 | 16): bigint | undefined {
   const match = /^([-+]?)([0-9a-zA-Z]+)$/.exec(text)
   if (!match) return undefined
-  const digits = { 2: /^[01]+$/, 8: /^[0-7]+$/, 10: /^[0-9]+$/, 16: /^[0-9a-fA-F]+$/ }[radix]
-  if (!digits.test(match[2]!)) return undefined
+  const digitsPattern = { 2: /^[01]+$/, 8: /^[0-7]+$/, 10: /^[0-9]+$/, 16: /^[0-9a-fA-F]+$/ }[radix]
+  if (!digitsPattern.test(match[2]!)) return undefined
   const prefix = { 2: '0b', 8: '0o', 10: '', 16: '0x' }[radix]
   const value = BigInt(prefix + match[2]!)
   return match[1] === '-' ? -value : value
 }
 
 /** A number with a fraction as SnakeYAML's constructor reads it. Undefined when Java refuses it. */
-export function readFloat(text: string): number | undefined {
+export function parseYamlFloat(text: string): number | undefined {
   let value = text.replaceAll('_', '')
   if (value === '') return undefined
   let sign = 1
@@ -110,13 +111,13 @@ export function readFloat(text: string): number | undefined {
   if (lower === '.inf') return sign * Number.POSITIVE_INFINITY
   if (lower === '.nan') return Number.NaN
   if (!value.includes(':')) {
-    const number = javaDouble(value)
+    const number = parseJavaDouble(value)
     return number === undefined ? undefined : sign * number
   }
   let total = 0
   let base = 1
   for (const digits of dropEmptyTail(value.split(':')).reverse()) {
-    const number = javaDouble(digits)
+    const number = parseJavaDouble(digits)
     if (number === undefined) return undefined
     total += number * base
     base *= 60

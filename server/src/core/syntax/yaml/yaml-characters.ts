@@ -1,16 +1,16 @@
 /** Characters that YAML does not allow anywhere; a byte order mark at the start is none of them. */
-import type { ScanProblem } from './yaml-problem.ts'
+import type { YamlLexerProblem } from './yaml-problem.ts'
 
-const unprintable = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu
+const nonPrintablePattern = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu
 
 /** The first one from an offset on. */
-export function findControlCharacter(text: string, from = 0): ScanProblem | undefined {
-  unprintable.lastIndex = from
-  const found = unprintable.exec(text)
-  if (!found || (found.index === 0 && found[0] === '\ufeff')) return undefined
+export function findControlCharacter(text: string, from = 0): YamlLexerProblem | undefined {
+  nonPrintablePattern.lastIndex = from
+  const match = nonPrintablePattern.exec(text)
+  if (!match || (match.index === 0 && match[0] === '\ufeff')) return undefined
   return {
-    fault: { kind: 'control-character', character: found[0] },
-    start: found.index,
-    end: found.index + found[0].length,
+    detail: { kind: 'control-character', character: match[0] },
+    start: match.index,
+    end: match.index + match[0].length,
   }
 }

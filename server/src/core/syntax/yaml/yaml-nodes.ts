@@ -2,37 +2,42 @@
  * From tokens to nodes, as SnakeYAML's parser and composer go: anchors and tags, lists and blocks in both styles,
  * aliases, merge keys.
  */
-import { extentOf } from './alias-extent.ts'
+import { measureExpansion } from './alias-extent.ts'
 import {
   addProblem,
-  comes,
-  emptyScalar,
-  endBefore,
+  consume,
+  createEmptyScalar,
+  createScalar,
   fail,
+  getLastEnd,
+  isNext,
   peek,
-  scalarOf,
-  spanFrom,
-  take,
-  UnexpectedToken,
-  type YamlBuilder,
+  toSpan,
+  UnexpectedTokenError,
+  type YamlParserState,
 } from './yaml-builder.ts'
-import { mergedEntries } from './yaml-merge-keys.ts'
-import type { PlainYamlProblemKind } from './yaml-problem.ts'
-import { collectionTag, fitsCollection, forgetTagsOfRepeatedKeys, knownTag } from './yaml-tags.ts'
+import { resolveMergeKeys } from './yaml-merge-keys.ts'
+import type { SimpleYamlProblemKind } from './yaml-problem.ts'
+import {
+  collectionTagPattern,
+  dropOverriddenTagErrors,
+  isTagAllowedOnCollection,
+  knownTagPattern,
+} from './yaml-tags.ts'
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlScalar, YamlSequence } from './yaml-tree.ts'
 
-const deepest = 100
+const maxDepth = 100
 
 /** Where a node stands: which styles may start there. */
-export type NodePlace =
+export type NodeContext =
   /** Inside of brackets: no blocks. */
   | 'flow'
   | 'block'
   /** Behind a key: a list may stand at the key's own column. */
   | 'value-of-key'
 
-interface Properties {
+interface NodeProperties {
   readonly start: number
   readonly anchor: string | undefined
   readonly tag: string | undefined
@@ -41,256 +46,269 @@ interface Properties {
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 
 /** The node that comes next. Throws UnexpectedToken where none can start. */
-export function readNode(builder: YamlBuilder, place: NodePlace): YamlNode | undefined {
-  if (++builder.depth > deepest) {
-    builder.depth = 0
-    fail(builder, 'blocks-too-deep')
+export function parseYamlNode(parser: YamlParserState, context: NodeContext): YamlNode | undefined {
+  if (++parser.depth > maxDepth) {
+    parser.depth = 0
+    fail(parser, 'blocks-too-deep')
   }
-  const node = comes(builder, 'alias') ? aliased(builder, take(builder)) : ownNode(builder, place)
-  builder.depth--
+  const node = isNext(parser, 'alias') ? resolveAlias(parser, consume(parser)) : parseContent(parser, context)
+  parser.depth--
   return node
 }
 
-function ownNode(builder: YamlBuilder, place: NodePlace): YamlNode {
-  const properties = readProperties(builder)
+function parseContent(parser: YamlParserState, context: NodeContext): YamlNode {
+  const properties = parseProperties(parser)
   const { tag } = properties
-  const kind = tag === undefined ? undefined : misfitOfTag(builder, tag)
-  if (kind) addProblem(builder, { kind }, { start: properties.start, end: peek(builder).start })
-  if (place === 'value-of-key' && comes(builder, '-')) return sequence(builder, properties, true)
-  switch (peek(builder).kind) {
+  const kind = tag === undefined ? undefined : findTagMismatch(parser, tag)
+  if (kind) addProblem(parser, { kind }, { start: properties.start, end: peek(parser).start })
+  if (context === 'value-of-key' && isNext(parser, '-')) return parseBlockSequence(parser, properties, true)
+  switch (peek(parser).kind) {
     case 'scalar':
-      return remembered(builder, properties, scalarOf(builder, take(builder), tag))
+      return registerAnchor(parser, properties, createScalar(parser, consume(parser), tag))
     case '[':
-      return flowSequence(builder, properties)
+      return parseFlowSequence(parser, properties)
     case '{':
-      return flowMapping(builder, properties)
+      return parseFlowMapping(parser, properties)
     case 'block-sequence':
-      if (place === 'flow') break
-      take(builder)
-      return sequence(builder, properties, false)
+      if (context === 'flow') break
+      consume(parser)
+      return parseBlockSequence(parser, properties, false)
     case 'block-mapping':
-      if (place === 'flow') break
-      return builder.rootColumn < 0 ? rootMapping(builder, properties) : mapping(builder, properties)
+      if (context === 'flow') break
+      return parser.rootColumn < 0 ? parseRootMapping(parser, properties) : parseBlockMapping(parser, properties)
   }
-  if (tag === undefined && properties.anchor === undefined) return fail(builder, 'value-expected')
-  const empty = emptyScalar(spanFrom(builder, properties.start, endBefore(builder)))
-  return remembered(builder, properties, tag !== undefined && tag !== '!' ? { ...empty, tag } : empty)
+  if (tag === undefined && properties.anchor === undefined) return fail(parser, 'value-expected')
+  const empty = createEmptyScalar(toSpan(parser, properties.start, getLastEnd(parser)))
+  return registerAnchor(parser, properties, tag !== undefined && tag !== '!' ? { ...empty, tag } : empty)
 }
 
 /** Whether what comes behind a tag is not what the tag is for. */
-function misfitOfTag(builder: YamlBuilder, tag: string): PlainYamlProblemKind | undefined {
-  if (comes(builder, '-', '[', '{', 'block-sequence', 'block-mapping'))
-    return fitsCollection(tag, comes(builder, '{', 'block-mapping')) ? undefined : 'tag-on-collection'
-  const { start, end } = peek(builder)
-  return collectionTag.test(tag) && !builder.holdsPlaceholder?.(start, end) ? 'collection-tag-on-text' : undefined
+function findTagMismatch(parser: YamlParserState, tag: string): SimpleYamlProblemKind | undefined {
+  if (isNext(parser, '-', '[', '{', 'block-sequence', 'block-mapping'))
+    return isTagAllowedOnCollection(tag, isNext(parser, '{', 'block-mapping')) ? undefined : 'tag-on-collection'
+  const { start, end } = peek(parser)
+  return collectionTagPattern.test(tag) && !parser.overlapsPlaceholder?.(start, end)
+    ? 'collection-tag-on-text'
+    : undefined
 }
 
-function readProperties(builder: YamlBuilder): Properties {
+function parseProperties(parser: YamlParserState): NodeProperties {
   let anchor: string | undefined
   let tag: string | undefined
-  const { start } = peek(builder)
-  while ((anchor === undefined && comes(builder, 'anchor')) || (tag === undefined && comes(builder, 'tag'))) {
-    const token = take(builder)
+  const { start } = peek(parser)
+  while ((anchor === undefined && isNext(parser, 'anchor')) || (tag === undefined && isNext(parser, 'tag'))) {
+    const token = consume(parser)
     if (token.kind === 'anchor') anchor = token.text
     else {
       tag = token.text
-      judgeTag(builder, token)
+      validateTag(parser, token)
     }
   }
   return { start, anchor, tag }
 }
 
-function judgeTag(builder: YamlBuilder, token: YamlToken): void {
+function validateTag(parser: YamlParserState, token: YamlToken): void {
   const handle = /^(!\w+!)/.exec(token.text)?.[1]
-  if (handle !== undefined && !builder.tagHandles.has(handle))
-    addProblem(builder, { kind: 'undefined-tag-handle' }, token)
-  else if (!knownTag.test(token.text)) addProblem(builder, { kind: 'unknown-tag' }, token)
+  if (handle !== undefined && !parser.tagHandles.has(handle))
+    addProblem(parser, { kind: 'undefined-tag-handle' }, token)
+  else if (!knownTagPattern.test(token.text)) addProblem(parser, { kind: 'unknown-tag' }, token)
 }
 
-function remembered<T extends YamlNode>(builder: YamlBuilder, { anchor }: Properties, node: T): T {
-  if (anchor !== undefined) builder.anchors.set(anchor, node)
+function registerAnchor<T extends YamlNode>(parser: YamlParserState, { anchor }: NodeProperties, node: T): T {
+  if (anchor !== undefined) parser.anchors.set(anchor, node)
   return node
 }
 
-function aliased(builder: YamlBuilder, token: YamlToken): YamlNode | undefined {
-  if (!builder.anchors.has(token.text)) {
-    addProblem(builder, { kind: 'undefined-alias' }, token)
+function resolveAlias(parser: YamlParserState, token: YamlToken): YamlNode | undefined {
+  if (!parser.anchors.has(token.text)) {
+    addProblem(parser, { kind: 'undefined-alias' }, token)
     return undefined
   }
-  const target = builder.anchors.get(token.text)
-  if (target && target.kind !== 'scalar' && ++builder.aliases === builder.mostAliases + 1)
-    addProblem(builder, { kind: 'too-many-aliases', most: builder.mostAliases }, token)
-  if (builder.aliases > builder.mostAliases) return undefined
-  if (target && builder.unfinished.has(target)) {
-    addProblem(builder, { kind: 'recursive-alias' }, token)
+  const target = parser.anchors.get(token.text)
+  if (target && target.kind !== 'scalar' && ++parser.aliasCount === parser.maxAliases + 1)
+    addProblem(parser, { kind: 'too-many-aliases', limit: parser.maxAliases }, token)
+  if (parser.aliasCount > parser.maxAliases) return undefined
+  if (target && parser.openCollections.has(target)) {
+    addProblem(parser, { kind: 'recursive-alias' }, token)
     return undefined
   }
   if (!target) return undefined
-  const { size, depth } = extentOf(target)
-  if (size > builder.roomForAliases || depth > deepest)
-    return emptyScalar(spanFrom(builder, token.start, token.end), true)
-  builder.roomForAliases -= size
+  const { size, depth } = measureExpansion(target)
+  if (size > parser.aliasBudget || depth > maxDepth)
+    return createEmptyScalar(toSpan(parser, token.start, token.end), true)
+  parser.aliasBudget -= size
   return target
 }
 
 /** A list or block that is known by its anchor while it is still being read. */
-function open<T extends YamlSequence | YamlMapping>(builder: YamlBuilder, properties: Properties, node: T): Mutable<T> {
-  remembered(builder, properties, node)
-  builder.unfinished.add(node)
+function openCollection<T extends YamlSequence | YamlMapping>(
+  parser: YamlParserState,
+  properties: NodeProperties,
+  node: T,
+): Mutable<T> {
+  registerAnchor(parser, properties, node)
+  parser.openCollections.add(node)
   return node
 }
 
-const tagOf = ({ tag }: Properties) => (tag === undefined || tag === '!' ? {} : { tag })
+const getTagField = ({ tag }: NodeProperties) => (tag === undefined || tag === '!' ? {} : { tag })
 
-function openSequence(builder: YamlBuilder, properties: Properties, start: number, flow: boolean) {
+function openSequence(parser: YamlParserState, properties: NodeProperties, start: number, flow: boolean) {
   const items: (YamlNode | undefined)[] = []
   const node: YamlSequence = {
     kind: 'sequence',
     items,
     flow,
-    ...tagOf(properties),
-    span: spanFrom(builder, start, start),
+    ...getTagField(properties),
+    span: toSpan(parser, start, start),
   }
-  return { items, made: open(builder, properties, node) }
+  return { items, node: openCollection(parser, properties, node) }
 }
 
-function openMapping(builder: YamlBuilder, properties: Properties, start: number, flow: boolean) {
+function openMapping(parser: YamlParserState, properties: NodeProperties, start: number, flow: boolean) {
   const entries: YamlEntry[] = []
   const node: YamlMapping = {
     kind: 'mapping',
     entries,
     flow,
-    ...tagOf(properties),
-    span: spanFrom(builder, start, start),
+    ...getTagField(properties),
+    span: toSpan(parser, start, start),
   }
-  return { entries, made: open(builder, properties, node) }
+  return { entries, node: openCollection(parser, properties, node) }
 }
 
-function closeMapping(builder: YamlBuilder, made: Mutable<YamlMapping>): YamlMapping {
-  builder.unfinished.delete(made)
-  forgetTagsOfRepeatedKeys(builder.problems, made.entries)
-  made.entries = mergedEntries(made.entries, entry => addProblem(builder, { kind: 'merge-without-block' }, entry.span))
-  return made
+function closeMapping(parser: YamlParserState, node: Mutable<YamlMapping>): YamlMapping {
+  parser.openCollections.delete(node)
+  dropOverriddenTagErrors(parser.problems, node.entries)
+  node.entries = resolveMergeKeys(node.entries, entry =>
+    addProblem(parser, { kind: 'merge-without-block' }, entry.span),
+  )
+  return node
 }
 
 /** Entries with `-`; an indentless list stands at the column of its key and has no end of its own. */
-function sequence(builder: YamlBuilder, properties: Properties, indentless: boolean): YamlSequence {
-  const { start } = peek(builder)
-  const { items, made } = openSequence(builder, properties, start, false)
-  const emptyBefore: readonly YamlTokenKind[] = indentless ? ['-', 'key', ':', 'block-end'] : ['-', 'block-end']
-  while (comes(builder, '-')) {
-    take(builder)
-    items.push(comes(builder, ...emptyBefore) ? undefined : readNode(builder, 'block'))
+function parseBlockSequence(parser: YamlParserState, properties: NodeProperties, indentless: boolean): YamlSequence {
+  const { start } = peek(parser)
+  const { items, node } = openSequence(parser, properties, start, false)
+  const terminators: readonly YamlTokenKind[] = indentless ? ['-', 'key', ':', 'block-end'] : ['-', 'block-end']
+  while (isNext(parser, '-')) {
+    consume(parser)
+    items.push(isNext(parser, ...terminators) ? undefined : parseYamlNode(parser, 'block'))
   }
-  made.span = spanFrom(builder, start, endBefore(builder))
+  node.span = toSpan(parser, start, getLastEnd(parser))
   if (!indentless) {
-    if (!comes(builder, 'block-end')) fail(builder, 'list-entry-expected')
-    take(builder)
+    if (!isNext(parser, 'block-end')) fail(parser, 'list-entry-expected')
+    consume(parser)
   }
-  builder.unfinished.delete(made)
-  return made
+  parser.openCollections.delete(node)
+  return node
 }
 
-function mapping(builder: YamlBuilder, properties: Properties): YamlMapping {
-  take(builder)
-  const { start } = peek(builder)
-  const { entries, made } = openMapping(builder, properties, start, false)
-  while (comes(builder, 'key', ':')) {
-    const entry = blockEntry(builder)
+function parseBlockMapping(parser: YamlParserState, properties: NodeProperties): YamlMapping {
+  consume(parser)
+  const { start } = peek(parser)
+  const { entries, node } = openMapping(parser, properties, start, false)
+  while (isNext(parser, 'key', ':')) {
+    const entry = parseBlockEntry(parser)
     if (entry) entries.push(entry)
   }
-  made.span = spanOfEntries(builder, start, entries)
-  if (!comes(builder, 'block-end')) fail(builder, 'key-expected-in-block')
-  take(builder)
-  return closeMapping(builder, made)
+  node.span = getEntriesSpan(parser, start, entries)
+  if (!isNext(parser, 'block-end')) fail(parser, 'key-expected-in-block')
+  consume(parser)
+  return closeMapping(parser, node)
 }
 
 /** The outermost block: what is wrong with one of its entries leaves the others their meaning. */
-function rootMapping(builder: YamlBuilder, properties: Properties): YamlMapping {
-  take(builder)
-  const { start, column } = peek(builder)
-  builder.rootColumn = column
-  const { entries, made } = openMapping(builder, properties, start, false)
-  while (!comes(builder, 'block-end', 'stream-end', 'document-start', 'document-end')) {
-    if (comes(builder, 'gap')) {
-      take(builder)
+function parseRootMapping(parser: YamlParserState, properties: NodeProperties): YamlMapping {
+  consume(parser)
+  const { start, column } = peek(parser)
+  parser.rootColumn = column
+  const { entries, node } = openMapping(parser, properties, start, false)
+  while (!isNext(parser, 'block-end', 'stream-end', 'document-start', 'document-end')) {
+    if (isNext(parser, 'gap')) {
+      consume(parser)
       continue
     }
-    const first = builder.next
+    const startIndex = parser.index
     try {
-      if (!comes(builder, 'key', ':')) fail(builder, 'key-expected')
-      const entry = blockEntry(builder)
+      if (!isNext(parser, 'key', ':')) fail(parser, 'key-expected')
+      const entry = parseBlockEntry(parser)
       if (entry) entries.push(entry)
     } catch (error) {
-      if (!(error instanceof UnexpectedToken)) throw error
-      builder.depth = 1
-      const unreadable = unreadableEntry(builder, first)
-      if (unreadable) entries.push(unreadable)
-      goOnBehind(builder, error)
+      if (!(error instanceof UnexpectedTokenError)) throw error
+      parser.depth = 1
+      const recovered = recoverEntry(parser, startIndex)
+      if (recovered) entries.push(recovered)
+      recover(parser, error)
     }
   }
-  made.span = spanOfEntries(builder, start, entries)
-  if (comes(builder, 'block-end')) take(builder)
-  return closeMapping(builder, made)
+  node.span = getEntriesSpan(parser, start, entries)
+  if (isNext(parser, 'block-end')) consume(parser)
+  return closeMapping(parser, node)
 }
 
-function spanOfEntries(builder: YamlBuilder, start: number, entries: readonly YamlEntry[]) {
-  return spanFrom(builder, start, Math.max(start, entries.at(-1)?.span.end ?? endBefore(builder)))
+function getEntriesSpan(parser: YamlParserState, start: number, entries: readonly YamlEntry[]) {
+  return toSpan(parser, start, Math.max(start, entries.at(-1)?.span.end ?? getLastEnd(parser)))
 }
 
 /** The key at a token whose value cannot be read. */
-function unreadableEntry(builder: YamlBuilder, at: number): YamlEntry | undefined {
-  const key = builder.tokens[at + 1]
-  if (builder.tokens[at]?.kind !== 'key' || key?.kind !== 'scalar') return undefined
-  const value = emptyScalar(spanFrom(builder, key.end, key.end), true)
-  return { key: scalarOf(builder, key, undefined), value, span: spanFrom(builder, key.start, key.end) }
+function recoverEntry(parser: YamlParserState, index: number): YamlEntry | undefined {
+  const key = parser.tokens[index + 1]
+  if (parser.tokens[index]?.kind !== 'key' || key?.kind !== 'scalar') return undefined
+  const value = createEmptyScalar(toSpan(parser, key.end, key.end), true)
+  return { key: createScalar(parser, key, undefined), value, span: toSpan(parser, key.start, key.end) }
 }
 
 /** Skips to the next key at the root. The scanner has already said what is wrong where it left a gap. */
-function goOnBehind(builder: YamlBuilder, { token: refused, index, fault }: UnexpectedToken): void {
-  builder.next = Math.max(builder.next, index)
+function recover(parser: YamlParserState, { token: rejected, index, detail }: UnexpectedTokenError): void {
+  parser.index = Math.max(parser.index, index)
   let level = 0
-  while (!comes(builder, 'stream-end')) {
-    const token = peek(builder)
+  while (!isNext(parser, 'stream-end')) {
+    const token = peek(parser)
     if (token.kind === 'gap') return
-    if (token !== refused && token.kind === 'key' && token.column === builder.rootColumn && level <= 0) break
+    if (token !== rejected && token.kind === 'key' && token.column === parser.rootColumn && level <= 0) break
     if (token.kind === 'block-mapping' || token.kind === 'block-sequence') level++
     if (token.kind === 'block-end') level--
-    take(builder)
+    consume(parser)
   }
-  if (builder.problems.length === 0 || refused.kind !== 'stream-end')
-    addProblem(builder, fault, { start: refused.start, end: Math.max(refused.end, refused.start + 1) })
+  if (parser.problems.length === 0 || rejected.kind !== 'stream-end')
+    addProblem(parser, detail, { start: rejected.start, end: Math.max(rejected.end, rejected.start + 1) })
 }
 
-function blockEntry(builder: YamlBuilder): YamlEntry | undefined {
-  if (comes(builder, ':')) return entryWithoutKey(builder)
-  const { start } = take(builder)
-  const key = comes(builder, 'key', ':', 'block-end') ? undefined : readNode(builder, 'value-of-key')
-  let end = endBefore(builder)
-  if (!comes(builder, ':')) return entryOf(builder, { key, start, value: undefined, end })
-  end = take(builder).end
-  const value = comes(builder, 'key', ':', 'block-end')
-    ? generatedAfter(builder, end)
-    : readNode(builder, 'value-of-key')
-  return entryOf(builder, { key, start, value, end: value ? Math.max(end, endBefore(builder)) : end })
+function parseBlockEntry(parser: YamlParserState): YamlEntry | undefined {
+  if (isNext(parser, ':')) return parseKeylessEntry(parser)
+  const { start } = consume(parser)
+  const key = isNext(parser, 'key', ':', 'block-end') ? undefined : parseYamlNode(parser, 'value-of-key')
+  let end = getLastEnd(parser)
+  if (!isNext(parser, ':')) return createEntry(parser, { key, start, value: undefined, end })
+  end = consume(parser).end
+  const value = isNext(parser, 'key', ':', 'block-end')
+    ? findGeneratedValue(parser, end)
+    : parseYamlNode(parser, 'value-of-key')
+  return createEntry(parser, { key, start, value, end: value ? Math.max(end, getLastEnd(parser)) : end })
 }
 
 /** A colon without a key. */
-function entryWithoutKey(builder: YamlBuilder): YamlEntry | undefined {
-  const colon = take(builder)
-  const value = comes(builder, 'key', ':', 'block-end') ? undefined : readNode(builder, 'value-of-key')
-  return entryOf(builder, { key: undefined, start: colon.start, value, end: Math.max(colon.end, endBefore(builder)) })
+function parseKeylessEntry(parser: YamlParserState): YamlEntry | undefined {
+  const colon = consume(parser)
+  const value = isNext(parser, 'key', ':', 'block-end') ? undefined : parseYamlNode(parser, 'value-of-key')
+  return createEntry(parser, {
+    key: undefined,
+    start: colon.start,
+    value,
+    end: Math.max(colon.end, getLastEnd(parser)),
+  })
 }
 
 /** Something unknown in place of a value that a template generates on lines of its own. */
-function generatedAfter(builder: YamlBuilder, from: number): YamlScalar | undefined {
-  const { file, text } = builder
-  const to = peek(builder).start
+function findGeneratedValue(parser: YamlParserState, from: number): YamlScalar | undefined {
+  const { file, text } = parser
+  const to = peek(parser).start
   if (text.slice(from, to) === file.text.slice(from, to)) return undefined
-  return emptyScalar(spanFrom(builder, from, from), true)
+  return createEmptyScalar(toSpan(parser, from, from), true)
 }
 
-interface Entry {
+interface EntryParts {
   readonly key: YamlNode | undefined
   /** Where the entry starts: a missing key has its place here. */
   readonly start: number
@@ -298,68 +316,72 @@ interface Entry {
   readonly end: number
 }
 
-function entryOf(builder: YamlBuilder, { key, start, value, end }: Entry): YamlEntry | undefined {
+function createEntry(parser: YamlParserState, { key, start, value, end }: EntryParts): YamlEntry | undefined {
   if (key && key.kind !== 'scalar') {
-    addProblem(builder, { kind: 'key-not-scalar' }, key.span)
+    addProblem(parser, { kind: 'key-not-scalar' }, key.span)
     return undefined
   }
-  const scalar = key ?? emptyScalar(spanFrom(builder, start, start))
-  return { key: scalar, value, span: spanFrom(builder, scalar.span.start, Math.max(end, scalar.span.end)) }
+  const scalar = key ?? createEmptyScalar(toSpan(parser, start, start))
+  return { key: scalar, value, span: toSpan(parser, scalar.span.start, Math.max(end, scalar.span.end)) }
 }
 
-function flowSequence(builder: YamlBuilder, properties: Properties): YamlSequence {
-  const { start } = take(builder)
-  const { items, made } = openSequence(builder, properties, start, true)
-  for (const _ of flowItems(builder, ']', 'bracket-list-not-closed')) {
-    if (!comes(builder, 'key')) items.push(readNode(builder, 'flow'))
+function parseFlowSequence(parser: YamlParserState, properties: NodeProperties): YamlSequence {
+  const { start } = consume(parser)
+  const { items, node } = openSequence(parser, properties, start, true)
+  for (const _ of iterateFlowItems(parser, ']', 'bracket-list-not-closed')) {
+    if (!isNext(parser, 'key')) items.push(parseYamlNode(parser, 'flow'))
     else {
-      const at = peek(builder).start
-      const entry = flowEntry(builder, ']')
-      const span = spanFrom(builder, at, endBefore(builder))
+      const itemStart = peek(parser).start
+      const entry = parseFlowEntry(parser, ']')
+      const span = toSpan(parser, itemStart, getLastEnd(parser))
       items.push({ kind: 'mapping', entries: entry ? [entry] : [], flow: true, span })
     }
   }
-  builder.unfinished.delete(made)
-  made.span = spanFrom(builder, start, endBefore(builder))
-  return made
+  parser.openCollections.delete(node)
+  node.span = toSpan(parser, start, getLastEnd(parser))
+  return node
 }
 
-function flowMapping(builder: YamlBuilder, properties: Properties): YamlMapping {
-  const { start } = take(builder)
-  const { entries, made } = openMapping(builder, properties, start, true)
-  for (const _ of flowItems(builder, '}', 'brace-block-not-closed')) {
-    const entry = comes(builder, 'key') ? flowEntry(builder, '}') : keyAlone(builder)
+function parseFlowMapping(parser: YamlParserState, properties: NodeProperties): YamlMapping {
+  const { start } = consume(parser)
+  const { entries, node } = openMapping(parser, properties, start, true)
+  for (const _ of iterateFlowItems(parser, '}', 'brace-block-not-closed')) {
+    const entry = isNext(parser, 'key') ? parseFlowEntry(parser, '}') : parseBareKey(parser)
     if (entry) entries.push(entry)
   }
-  made.span = spanFrom(builder, start, endBefore(builder))
-  return closeMapping(builder, made)
+  node.span = toSpan(parser, start, getLastEnd(parser))
+  return closeMapping(parser, node)
 }
 
 /** `{name}`: a key without its colon. */
-function keyAlone(builder: YamlBuilder): YamlEntry | undefined {
-  const key = readNode(builder, 'flow')
-  return entryOf(builder, { key, start: peek(builder).start, value: undefined, end: endBefore(builder) })
+function parseBareKey(parser: YamlParserState): YamlEntry | undefined {
+  const key = parseYamlNode(parser, 'flow')
+  return createEntry(parser, { key, start: peek(parser).start, value: undefined, end: getLastEnd(parser) })
 }
 
 /** Once before each item up to the closing bracket; takes the commas and the bracket. */
-function* flowItems(builder: YamlBuilder, close: ']' | '}', lacking: PlainYamlProblemKind): Generator<void> {
-  for (let first = true; !comes(builder, close); first = false) {
+function* iterateFlowItems(
+  parser: YamlParserState,
+  close: ']' | '}',
+  errorKind: SimpleYamlProblemKind,
+): Generator<void> {
+  for (let first = true; !isNext(parser, close); first = false) {
     if (!first) {
-      if (!comes(builder, ',')) fail(builder, lacking)
-      take(builder)
+      if (!isNext(parser, ',')) fail(parser, errorKind)
+      consume(parser)
     }
-    if (comes(builder, close)) break
+    if (isNext(parser, close)) break
     yield
   }
-  take(builder)
+  consume(parser)
 }
 
-function flowEntry(builder: YamlBuilder, close: ']' | '}'): YamlEntry | undefined {
-  const { start } = take(builder)
-  const key = comes(builder, ':', ',', close) ? undefined : readNode(builder, 'flow')
-  let end = endBefore(builder)
-  if (!comes(builder, ':')) return entryOf(builder, { key, start, value: undefined, end })
-  end = take(builder).end
-  const value = comes(builder, ',', close) ? undefined : readNode(builder, 'flow')
-  return entryOf(builder, { key, start, value, end: value ? endBefore(builder) : end })
+function parseFlowEntry(parser: YamlParserState, close: ']' | '}'): YamlEntry | undefined {
+  const { start } = consume(parser)
+  const key = isNext(parser, ':', ',', close) ? undefined : parseYamlNode(parser, 'flow')
+  let end = getLastEnd(parser)
+  if (!isNext(parser, ':')) return createEntry(parser, { key, start, value: undefined, end })
+  end = consume(parser).end
+  const value = isNext(parser, ',', close) ? undefined : parseYamlNode(parser, 'flow')
+  return createEntry(parser, { key, start, value, end: value ? getLastEnd(parser) : end })
 }

@@ -5,7 +5,7 @@
 import type { Span } from '../../source/span.ts'
 
 /** Kinds whose name says everything. */
-export type PlainYamlProblemKind =
+export type SimpleYamlProblemKind =
   // Tokens
   | 'tab-as-blank'
   | 'unknown-directive'
@@ -47,8 +47,8 @@ export type PlainYamlProblemKind =
   | 'text-after-document'
   | 'not-a-mapping'
 
-export type YamlFault =
-  | { readonly kind: PlainYamlProblemKind }
+export type YamlErrorDetail =
+  | { readonly kind: SimpleYamlProblemKind }
   | {
       readonly kind:
         | 'cannot-start-value'
@@ -63,14 +63,14 @@ export type YamlFault =
   /** `\x`, `\u`, `\U` with too few digits. */
   | { readonly kind: 'escape-without-digits'; readonly letter: string; readonly digits: number }
   /** More aliases of lists and blocks than the loader takes. */
-  | { readonly kind: 'too-many-aliases'; readonly most: number }
+  | { readonly kind: 'too-many-aliases'; readonly limit: number }
 
 /** A fault in a text, at its offsets. */
-export interface ScanProblem {
-  readonly fault: YamlFault
+export interface YamlLexerProblem {
+  readonly detail: YamlErrorDetail
   readonly start: number
   readonly end: number
 }
 
 /** A fault at its place in a file. */
-export type YamlProblem = YamlFault & { readonly span: Span }
+export type YamlProblem = YamlErrorDetail & { readonly span: Span }

@@ -3,23 +3,23 @@
  * them.
  */
 
-import type { YamlFault } from './yaml-problem.ts'
+import type { YamlErrorDetail } from './yaml-problem.ts'
 
 /** Where the scanner stands. `keyAllowed`: a key may begin here. */
-export interface Cursor {
+export interface YamlCursor {
   readonly text: string
-  at: number
+  offset: number
   lineStart: number
   keyAllowed: boolean
 }
 
-export interface ScannedText {
+export interface ScannedScalar {
   readonly start: number
   readonly end: number
   readonly text: string
 }
 
-const lineEnd = /[\n\r\x85\u2028\u2029\0]/g
+const lineEndPattern = /[\n\r\x85\u2028\u2029\0]/g
 const plainBlockStop = /[ \t\n\r\0\x85\u2028\u2029]|:(?=[ \t\n\r\0\x85\u2028\u2029]|$)/g
 const plainFlowStop = /[ \t\n\r\0\x85\u2028\u2029,?[\]{}]|:(?=[ \t\n\r\0\x85\u2028\u2029,[\]{}]|$)/g
 const escapes: { readonly [letter: string]: string } = {
@@ -43,60 +43,60 @@ const escapes: { readonly [letter: string]: string } = {
 const escapeLengths: { readonly [letter: string]: number } = { x: 2, u: 4, U: 8 }
 
 /** Thrown where SnakeYAML would refuse; the scanner goes on behind it. */
-export class Refused extends Error {
-  readonly fault: YamlFault
+export class YamlLexerError extends Error {
+  readonly detail: YamlErrorDetail
   readonly start: number
   readonly end: number
-  constructor(fault: YamlFault, start: number, end: number) {
-    super(fault.kind)
-    this.fault = fault
+  constructor(detail: YamlErrorDetail, start: number, end: number) {
+    super(detail.kind)
+    this.detail = detail
     this.start = start
     this.end = end
   }
 }
 
-export function refuse(c: Cursor, fault: YamlFault, start: number, end = start + 1): never {
-  throw new Refused(fault, start, Math.max(start, Math.min(end, c.text.length)))
+export function reject(cursor: YamlCursor, detail: YamlErrorDetail, start: number, end = start + 1): never {
+  throw new YamlLexerError(detail, start, Math.max(start, Math.min(end, cursor.text.length)))
 }
 
-export function column(c: Cursor): number {
-  return c.at - c.lineStart
+export function getColumn(cursor: YamlCursor): number {
+  return cursor.offset - cursor.lineStart
 }
 
 /** A null character ends the text, as it does for SnakeYAML; that it stands there is refused elsewhere. */
-export function atEnd(c: Cursor): boolean {
-  return c.at >= c.text.length || c.text.charCodeAt(c.at) === 0
+export function isAtEnd(cursor: YamlCursor): boolean {
+  return cursor.offset >= cursor.text.length || cursor.text.charCodeAt(cursor.offset) === 0
 }
 
-export function isBreak(code: number): boolean {
+export function isLineBreak(code: number): boolean {
   return code === 10 || code === 13 || code === 0x85 || code === 0x2028 || code === 0x2029
 }
 
 /** End of text, blank, tab or line break; NaN is the end of text. */
-export function isBlankOrEnd(code: number): boolean {
-  return code === 32 || code === 9 || code === 0 || Number.isNaN(code) || isBreak(code)
+export function isWhitespaceOrEnd(code: number): boolean {
+  return code === 32 || code === 9 || code === 0 || Number.isNaN(code) || isLineBreak(code)
 }
 
 /** Takes one line break, if there is one; `\n` for all but the Unicode separators. */
-export function takeBreak(c: Cursor): string {
-  const code = c.text.charCodeAt(c.at)
-  if (!isBreak(code)) return ''
-  c.at += code === 13 && c.text.charCodeAt(c.at + 1) === 10 ? 2 : 1
-  c.lineStart = c.at
+export function scanLineBreak(cursor: YamlCursor): string {
+  const code = cursor.text.charCodeAt(cursor.offset)
+  if (!isLineBreak(code)) return ''
+  cursor.offset += code === 13 && cursor.text.charCodeAt(cursor.offset + 1) === 10 ? 2 : 1
+  cursor.lineStart = cursor.offset
   return code === 0x2028 || code === 0x2029 ? String.fromCharCode(code) : '\n'
 }
 
-export function skipToLineEnd(c: Cursor): void {
-  lineEnd.lastIndex = c.at
-  c.at = lineEnd.exec(c.text)?.index ?? c.text.length
+export function skipToLineEnd(cursor: YamlCursor): void {
+  lineEndPattern.lastIndex = cursor.offset
+  cursor.offset = lineEndPattern.exec(cursor.text)?.index ?? cursor.text.length
 }
 
-function isBlank(code: number): boolean {
+function isSpaceOrTab(code: number): boolean {
   return code === 32 || code === 9
 }
 
 /** How a block text is indented, and what stands behind its last line so far. */
-interface BlockText {
+interface BlockScalarState {
   /** The column of its lines. */
   column: number
   /** The empty lines. */
@@ -106,79 +106,88 @@ interface BlockText {
 }
 
 /** A block text from its `|` or `>`; `indent` is that of the block around it. */
-export function readBlockScalar(c: Cursor, style: 'literal' | 'folded', indent: number): ScannedText {
-  const start = c.at
-  const { chomping, digit } = readBlockHeader(c)
-  const least = Math.max(1, indent + 1)
-  const block: BlockText = { column: least, breaks: '', end: c.at }
-  if (digit === '') block.column = Math.max(least, takeLeadingLines(c, block))
+export function scanBlockScalar(cursor: YamlCursor, style: 'literal' | 'folded', indent: number): ScannedScalar {
+  const start = cursor.offset
+  const { chomping, digit } = scanBlockHeader(cursor)
+  const minColumn = Math.max(1, indent + 1)
+  const block: BlockScalarState = { column: minColumn, breaks: '', end: cursor.offset }
+  if (digit === '') block.column = Math.max(minColumn, scanLeadingLines(cursor, block))
   else {
-    block.column = least + Number(digit) - 1
-    takeEmptyLines(c, block)
+    block.column = minColumn + Number(digit) - 1
+    scanEmptyLines(cursor, block)
   }
   const parts: string[] = []
-  const lastBreak = takeBlockLines(c, block, style, parts)
+  const lastBreak = scanContentLines(cursor, block, style, parts)
   if (chomping !== '-') parts.push(lastBreak)
   if (chomping === '+') parts.push(block.breaks)
-  return { start, end: Math.min(block.end, c.at), text: parts.join('') }
+  return { start, end: Math.min(block.end, cursor.offset), text: parts.join('') }
 }
 
-const blockHeader = /([+-]?)(\d?)([+-]?)/y
+const blockHeaderPattern = /([+-]?)(\d?)([+-]?)/y
 
 /** The line of the `|` or `>`: whether the last line breaks count, and the digit of the indentation. */
-function readBlockHeader(c: Cursor): { readonly chomping: string; readonly digit: string } {
-  c.at++
-  blockHeader.lastIndex = c.at
-  const [whole = '', before = '', digit = '', after = ''] = blockHeader.exec(c.text) ?? []
-  c.at += before === '' || after === '' ? whole.length : whole.length - 1
-  if (digit === '0') refuse(c, { kind: 'block-text-indented-by-zero' }, c.at - 1)
-  const next = c.text.charCodeAt(c.at)
-  if (!isBlankOrEnd(next) || next === 9) refuse(c, { kind: 'block-text-header' }, c.at)
-  while (c.text.charCodeAt(c.at) === 32) c.at++
-  if (c.text.charCodeAt(c.at) === 35) skipToLineEnd(c)
-  if (takeBreak(c) === '' && !atEnd(c)) refuse(c, { kind: 'block-text-header' }, c.at)
+function scanBlockHeader(cursor: YamlCursor): { readonly chomping: string; readonly digit: string } {
+  cursor.offset++
+  blockHeaderPattern.lastIndex = cursor.offset
+  const [header = '', before = '', digit = '', after = ''] = blockHeaderPattern.exec(cursor.text) ?? []
+  cursor.offset += before === '' || after === '' ? header.length : header.length - 1
+  if (digit === '0') reject(cursor, { kind: 'block-text-indented-by-zero' }, cursor.offset - 1)
+  const next = cursor.text.charCodeAt(cursor.offset)
+  if (!isWhitespaceOrEnd(next) || next === 9) reject(cursor, { kind: 'block-text-header' }, cursor.offset)
+  while (cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
+  if (cursor.text.charCodeAt(cursor.offset) === 35) skipToLineEnd(cursor)
+  if (scanLineBreak(cursor) === '' && !isAtEnd(cursor)) reject(cursor, { kind: 'block-text-header' }, cursor.offset)
   return { chomping: before || after, digit }
 }
 
 /** Empty lines before the first line of text; answers with the widest indentation. */
-function takeLeadingLines(c: Cursor, block: BlockText): number {
-  let widest = 0
+function scanLeadingLines(cursor: YamlCursor, block: BlockScalarState): number {
+  let maxIndent = 0
   for (;;) {
-    while (c.text.charCodeAt(c.at) === 32) c.at++
-    widest = Math.max(widest, column(c))
-    const one = takeBreak(c)
-    if (one === '') return widest
-    block.breaks += one
-    block.end = c.at
+    while (cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
+    maxIndent = Math.max(maxIndent, getColumn(cursor))
+    const lineBreak = scanLineBreak(cursor)
+    if (lineBreak === '') return maxIndent
+    block.breaks += lineBreak
+    block.end = cursor.offset
   }
 }
 
 /** Empty lines, and the indentation of the line after them. */
-function takeEmptyLines(c: Cursor, block: BlockText): void {
+function scanEmptyLines(cursor: YamlCursor, block: BlockScalarState): void {
   block.breaks = ''
-  block.end = c.at
+  block.end = cursor.offset
   for (;;) {
-    while (column(c) < block.column && c.text.charCodeAt(c.at) === 32) c.at++
-    const one = takeBreak(c)
-    if (one === '') return
-    block.breaks += one
-    block.end = c.at
+    while (getColumn(cursor) < block.column && cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
+    const lineBreak = scanLineBreak(cursor)
+    if (lineBreak === '') return
+    block.breaks += lineBreak
+    block.end = cursor.offset
   }
 }
 
 /** The lines of text with the breaks between them; answers with the break of the last one. */
-function takeBlockLines(c: Cursor, block: BlockText, style: 'literal' | 'folded', parts: string[]): string {
+function scanContentLines(
+  cursor: YamlCursor,
+  block: BlockScalarState,
+  style: 'literal' | 'folded',
+  parts: string[],
+): string {
   let lastBreak = ''
-  while (column(c) === block.column && !atEnd(c)) {
+  while (getColumn(cursor) === block.column && !isAtEnd(cursor)) {
     parts.push(block.breaks)
-    const startsBlank = isBlank(c.text.charCodeAt(c.at))
-    const from = c.at
-    skipToLineEnd(c)
-    parts.push(c.text.slice(from, c.at))
-    lastBreak = takeBreak(c)
-    takeEmptyLines(c, block)
-    if (column(c) !== block.column || atEnd(c)) break
-    const folds = style === 'folded' && lastBreak === '\n' && !startsBlank && !isBlank(c.text.charCodeAt(c.at))
+    const startsWithSpace = isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))
+    const from = cursor.offset
+    skipToLineEnd(cursor)
+    parts.push(cursor.text.slice(from, cursor.offset))
+    lastBreak = scanLineBreak(cursor)
+    scanEmptyLines(cursor, block)
+    if (getColumn(cursor) !== block.column || isAtEnd(cursor)) break
+    const folds =
+      style === 'folded' &&
+      lastBreak === '\n' &&
+      !startsWithSpace &&
+      !isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))
     if (!folds) parts.push(lastBreak)
     else if (block.breaks === '') parts.push(' ')
   }
@@ -186,27 +195,30 @@ function takeBlockLines(c: Cursor, block: BlockText, style: 'literal' | 'folded'
 }
 
 /** Line breaks and blanks inside a quoted text, folded. */
-function quotedBlank(c: Cursor, start: number): string {
-  const from = c.at
-  while (isBlank(c.text.charCodeAt(c.at))) c.at++
-  const blanks = c.text.slice(from, c.at)
-  if (atEnd(c)) refuse(c, { kind: 'quote-not-closed' }, start, c.text.length)
-  const first = takeBreak(c)
-  if (first === '') return blanks
-  const more = quotedBreaks(c, start)
-  if (first !== '\n') return first + more
-  return more === '' ? ' ' : more
+function scanQuotedSpaces(cursor: YamlCursor, start: number): string {
+  const from = cursor.offset
+  while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
+  const spaces = cursor.text.slice(from, cursor.offset)
+  if (isAtEnd(cursor)) reject(cursor, { kind: 'quote-not-closed' }, start, cursor.text.length)
+  const firstBreak = scanLineBreak(cursor)
+  if (firstBreak === '') return spaces
+  const breaks = scanQuotedBreaks(cursor, start)
+  if (firstBreak !== '\n') return firstBreak + breaks
+  return breaks === '' ? ' ' : breaks
 }
 
-function quotedBreaks(c: Cursor, start: number): string {
+function scanQuotedBreaks(cursor: YamlCursor, start: number): string {
   let breaks = ''
   for (;;) {
-    if ((c.text.startsWith('---', c.at) || c.text.startsWith('...', c.at)) && isBlankOrEnd(c.text.charCodeAt(c.at + 3)))
-      refuse(c, { kind: 'quote-open-at-document-end' }, start)
-    while (isBlank(c.text.charCodeAt(c.at))) c.at++
-    const one = takeBreak(c)
-    if (one === '') return breaks
-    breaks += one
+    if (
+      (cursor.text.startsWith('---', cursor.offset) || cursor.text.startsWith('...', cursor.offset)) &&
+      isWhitespaceOrEnd(cursor.text.charCodeAt(cursor.offset + 3))
+    )
+      reject(cursor, { kind: 'quote-open-at-document-end' }, start)
+    while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
+    const lineBreak = scanLineBreak(cursor)
+    if (lineBreak === '') return breaks
+    breaks += lineBreak
   }
 }
 
@@ -214,74 +226,77 @@ const doubleQuotedStop = /["\\ \t\n\r\0\x85\u2028\u2029]/g
 const singleQuotedStop = /[' \t\n\r\0\x85\u2028\u2029]/g
 
 /** A quoted text from its opening quote. */
-export function readQuoted(c: Cursor, double: boolean): ScannedText {
-  const start = c.at
+export function scanQuotedScalar(cursor: YamlCursor, double: boolean): ScannedScalar {
+  const start = cursor.offset
   const stop = double ? doubleQuotedStop : singleQuotedStop
   const quote = double ? 34 : 39
-  c.at++
+  cursor.offset++
   const parts: string[] = []
   for (;;) {
-    stop.lastIndex = c.at
-    const next = stop.exec(c.text)?.index ?? c.text.length
-    if (next > c.at) parts.push(c.text.slice(c.at, next))
-    c.at = next
-    const code = c.text.charCodeAt(c.at)
-    if (code === 92) parts.push(readEscape(c, start))
-    else if (code !== quote) parts.push(quotedBlank(c, start))
-    else if (double || c.text.charCodeAt(c.at + 1) !== 39) break
+    stop.lastIndex = cursor.offset
+    const next = stop.exec(cursor.text)?.index ?? cursor.text.length
+    if (next > cursor.offset) parts.push(cursor.text.slice(cursor.offset, next))
+    cursor.offset = next
+    const code = cursor.text.charCodeAt(cursor.offset)
+    if (code === 92) parts.push(scanEscape(cursor, start))
+    else if (code !== quote) parts.push(scanQuotedSpaces(cursor, start))
+    else if (double || cursor.text.charCodeAt(cursor.offset + 1) !== 39) break
     else {
       parts.push("'")
-      c.at += 2
+      cursor.offset += 2
     }
   }
-  c.at++
-  return { start, end: c.at, text: parts.join('') }
+  cursor.offset++
+  return { start, end: cursor.offset, text: parts.join('') }
 }
 
 /** What a backslash between double quotes and the characters after it mean; `start` is the quote. */
-function readEscape(c: Cursor, start: number): string {
-  const letter = c.text[c.at + 1] ?? ''
-  const plain = escapes[letter]
-  if (plain !== undefined) {
-    c.at += 2
-    return plain
+function scanEscape(cursor: YamlCursor, start: number): string {
+  const letter = cursor.text[cursor.offset + 1] ?? ''
+  const replacement = escapes[letter]
+  if (replacement !== undefined) {
+    cursor.offset += 2
+    return replacement
   }
   const digits = escapeLengths[letter]
-  if (digits !== undefined) return readHexEscape(c, letter, digits)
-  c.at++
-  if (takeBreak(c) === '') refuse(c, { kind: 'unknown-escape', character: letter }, c.at - 1, c.at + 1)
-  return quotedBreaks(c, start)
+  if (digits !== undefined) return scanHexEscape(cursor, letter, digits)
+  cursor.offset++
+  if (scanLineBreak(cursor) === '')
+    reject(cursor, { kind: 'unknown-escape', character: letter }, cursor.offset - 1, cursor.offset + 1)
+  return scanQuotedBreaks(cursor, start)
 }
 
-function readHexEscape(c: Cursor, letter: string, digits: number): string {
-  const hex = c.text.slice(c.at + 2, c.at + 2 + digits)
+function scanHexEscape(cursor: YamlCursor, letter: string, digits: number): string {
+  const hex = cursor.text.slice(cursor.offset + 2, cursor.offset + 2 + digits)
   const value =
     hex.length === digits && /^[0-9A-Fa-f]+$/.test(hex) ? Number.parseInt(hex, 16) : Number.POSITIVE_INFINITY
-  if (value > 0x10ffff) refuse(c, { kind: 'escape-without-digits', letter, digits }, c.at, c.at + 2)
-  c.at += 2 + digits
+  if (value > 0x10ffff)
+    reject(cursor, { kind: 'escape-without-digits', letter, digits }, cursor.offset, cursor.offset + 2)
+  cursor.offset += 2 + digits
   return String.fromCodePoint(value)
 }
 
 /** Blanks after a piece of plain text: folded breaks, the blanks, or nothing when the document ends there. */
-function plainBlank(c: Cursor): string {
-  const from = c.at
-  while (isBlank(c.text.charCodeAt(c.at))) c.at++
-  const blanks = c.text.slice(from, c.at)
-  const first = takeBreak(c)
-  if (first === '') return blanks
-  c.keyAllowed = true
-  const documentEnds = (): boolean =>
-    c.text.startsWith('---', c.at) || (c.text.startsWith('...', c.at) && isBlankOrEnd(c.text.charCodeAt(c.at + 3)))
-  if (documentEnds()) return ''
+function scanPlainSpaces(cursor: YamlCursor): string {
+  const from = cursor.offset
+  while (isSpaceOrTab(cursor.text.charCodeAt(cursor.offset))) cursor.offset++
+  const spaces = cursor.text.slice(from, cursor.offset)
+  const firstBreak = scanLineBreak(cursor)
+  if (firstBreak === '') return spaces
+  cursor.keyAllowed = true
+  const isAtDocumentMarker = (): boolean =>
+    cursor.text.startsWith('---', cursor.offset) ||
+    (cursor.text.startsWith('...', cursor.offset) && isWhitespaceOrEnd(cursor.text.charCodeAt(cursor.offset + 3)))
+  if (isAtDocumentMarker()) return ''
   let breaks = ''
   for (;;) {
-    while (c.text.charCodeAt(c.at) === 32) c.at++
-    const one = takeBreak(c)
-    if (one === '') break
-    breaks += one
-    if (documentEnds()) return ''
+    while (cursor.text.charCodeAt(cursor.offset) === 32) cursor.offset++
+    const lineBreak = scanLineBreak(cursor)
+    if (lineBreak === '') break
+    breaks += lineBreak
+    if (isAtDocumentMarker()) return ''
   }
-  if (first !== '\n') return first + breaks
+  if (firstBreak !== '\n') return firstBreak + breaks
   return breaks === '' ? ' ' : breaks
 }
 
@@ -289,24 +304,25 @@ function plainBlank(c: Cursor): string {
  * A plain text; inside of brackets (`flow`) it ends at their signs too. It may go on over lines that are indented more
  * than `indent`.
  */
-export function readPlain(c: Cursor, flow: boolean, indent: number): ScannedText {
-  const start = c.at
-  let end = c.at
-  const least = indent + 1
+export function scanPlainScalar(cursor: YamlCursor, flow: boolean, indent: number): ScannedScalar {
+  const start = cursor.offset
+  let end = cursor.offset
+  const minColumn = indent + 1
   const stop = flow ? plainFlowStop : plainBlockStop
   let value = ''
-  let blank = ''
+  let separator = ''
   for (;;) {
-    if (c.text.charCodeAt(c.at) === 35) break
-    stop.lastIndex = c.at
-    const next = stop.exec(c.text)?.index ?? c.text.length
-    if (next === c.at) break
-    c.keyAllowed = false
-    value += blank + c.text.slice(c.at, next)
-    c.at = next
+    if (cursor.text.charCodeAt(cursor.offset) === 35) break
+    stop.lastIndex = cursor.offset
+    const next = stop.exec(cursor.text)?.index ?? cursor.text.length
+    if (next === cursor.offset) break
+    cursor.keyAllowed = false
+    value += separator + cursor.text.slice(cursor.offset, next)
+    cursor.offset = next
     end = next
-    blank = plainBlank(c)
-    if (blank === '' || c.text.charCodeAt(c.at) === 35 || (!flow && column(c) < least)) break
+    separator = scanPlainSpaces(cursor)
+    if (separator === '' || cursor.text.charCodeAt(cursor.offset) === 35 || (!flow && getColumn(cursor) < minColumn))
+      break
   }
   return { start, end, text: value }
 }

@@ -3,206 +3,206 @@
  * refused at the same places. After a refusal it goes on at the next line that starts a key at the root, so that the
  * rest of a half-written file keeps its meaning.
  */
-import type { ScanProblem } from './yaml-problem.ts'
+import type { YamlLexerProblem } from './yaml-problem.ts'
 import {
-  atEnd,
-  column,
-  isBlankOrEnd,
-  Refused,
-  readBlockScalar,
-  readPlain,
-  readQuoted,
-  refuse,
+  getColumn,
+  isAtEnd,
+  isWhitespaceOrEnd,
+  reject,
+  scanBlockScalar,
+  scanLineBreak,
+  scanPlainScalar,
+  scanQuotedScalar,
   skipToLineEnd,
-  takeBreak,
+  YamlLexerError,
 } from './yaml-scan-texts.ts'
 import {
-  add,
-  addMark,
+  addIndicator,
+  addToken,
   closeBlock,
+  confirmKey,
+  createYamlLexer,
   dropPossibleKey,
   dropStaleKeys,
-  indentTo,
-  mayBeKey,
-  type Scanner,
-  scannerOf,
-  settleKey,
-  unwindTo,
+  pushIndent,
+  savePossibleKey,
+  unwindIndent,
+  type YamlLexer,
 } from './yaml-scanner.ts'
 import type { YamlToken } from './yaml-token.ts'
 
-export interface Scanned {
+export interface YamlLexerResult {
   readonly tokens: readonly YamlToken[]
-  readonly problems: readonly ScanProblem[]
+  readonly problems: readonly YamlLexerProblem[]
 }
 
 const anchorStop = /[ \t\n\r\0\x85\u2028\u2029:,[\]{}]|$/g
 const tagPattern =
   /!(?:<[\w\-;/?:@&=+$,.!~*'()[\]%]+>|[\w-]*![\w\-;/?:@&=+$,.!~*'()[\]%]+|[\w\-;/?:@&=+$,.!~*'()[\]%]*)/y
 /** More brackets inside each other than the loader ever takes. */
-const deepestFlow = 500
+const maxFlowLevel = 500
 /** A text with more is no YAML, and going on behind each would cost its square. */
-const mostProblems = 100
+const maxProblems = 100
 
 /** Tokens of `text` from an offset on, and what was refused. Always answers; linear in the text's length. */
-export function scanYaml(text: string, from = 0): Scanned {
-  const scanner = scannerOf(text, from)
-  const { tokens, problems } = scanner
-  let wentOnFrom = -1
+export function tokenizeYaml(text: string, from = 0): YamlLexerResult {
+  const lexer = createYamlLexer(text, from)
+  const { tokens, problems } = lexer
+  let lastRecovery = -1
   for (;;) {
     try {
-      while (scanToken(scanner));
+      while (scanToken(lexer));
       return { tokens, problems }
     } catch (error) {
-      if (!(error instanceof Refused)) throw error
-      problems.push({ fault: error.fault, start: error.start, end: error.end })
-      if (problems.length >= mostProblems) {
-        giveUp(scanner)
+      if (!(error instanceof YamlLexerError)) throw error
+      problems.push({ detail: error.detail, start: error.start, end: error.end })
+      if (problems.length >= maxProblems) {
+        abort(lexer)
         return { tokens, problems }
       }
       // A problem is found late when a key has no colon: the lines after the key may be sound.
-      const seen = scanner.flow > 0 ? Math.min(error.start, scanner.flowStart) : error.start
-      const from = Math.max(seen, wentOnFrom + 1)
-      goOnBehind(scanner, from)
-      wentOnFrom = Math.max(from, scanner.at - 1)
+      const errorStart = lexer.flowLevel > 0 ? Math.min(error.start, lexer.flowStart) : error.start
+      const recoveryStart = Math.max(errorStart, lastRecovery + 1)
+      recover(lexer, recoveryStart)
+      lastRecovery = Math.max(recoveryStart, lexer.offset - 1)
     }
   }
 }
 
 /** Takes at least one token; false at the end of the text. */
-function scanToken(scanner: Scanner): boolean {
-  skipToToken(scanner)
-  dropStaleKeys(scanner)
-  unwindTo(scanner, column(scanner))
-  if (!atEnd(scanner)) {
-    const code = scanner.text.charCodeAt(scanner.at)
-    if (!scanStructure(scanner, code) && !scanContent(scanner, code))
-      refuse(
-        scanner,
-        code === 9 ? { kind: 'tab-as-blank' } : { kind: 'cannot-start-value', character: scanner.text[scanner.at]! },
-        scanner.at,
+function scanToken(lexer: YamlLexer): boolean {
+  skipToToken(lexer)
+  dropStaleKeys(lexer)
+  unwindIndent(lexer, getColumn(lexer))
+  if (!isAtEnd(lexer)) {
+    const code = lexer.text.charCodeAt(lexer.offset)
+    if (!scanIndicator(lexer, code) && !scanContent(lexer, code))
+      reject(
+        lexer,
+        code === 9 ? { kind: 'tab-as-blank' } : { kind: 'cannot-start-value', character: lexer.text[lexer.offset]! },
+        lexer.offset,
       )
     return true
   }
-  unwindTo(scanner, -1)
-  dropPossibleKey(scanner)
-  add(scanner, 'stream-end', scanner.at)
+  unwindIndent(lexer, -1)
+  dropPossibleKey(lexer)
+  addToken(lexer, 'stream-end', lexer.offset)
   return false
 }
 
-function skipToToken(scanner: Scanner): void {
+function skipToToken(lexer: YamlLexer): void {
   for (;;) {
-    while (scanner.text.charCodeAt(scanner.at) === 32) scanner.at++
-    if (scanner.text.charCodeAt(scanner.at) === 35) skipToLineEnd(scanner)
-    if (takeBreak(scanner) === '') return
-    if (scanner.flow === 0) scanner.keyAllowed = true
+    while (lexer.text.charCodeAt(lexer.offset) === 32) lexer.offset++
+    if (lexer.text.charCodeAt(lexer.offset) === 35) skipToLineEnd(lexer)
+    if (scanLineBreak(lexer) === '') return
+    if (lexer.flowLevel === 0) lexer.keyAllowed = true
   }
 }
 
 /** Takes a mark that gives the text its structure; false when none stands here. */
-function scanStructure(scanner: Scanner, code: number): boolean {
-  const beforeBlank = isBlankOrEnd(scanner.text.charCodeAt(scanner.at + 1))
+function scanIndicator(lexer: YamlLexer, code: number): boolean {
+  const isBeforeSpace = isWhitespaceOrEnd(lexer.text.charCodeAt(lexer.offset + 1))
   switch (code) {
     case 37: // %
-      if (column(scanner) !== 0) return false
-      directive(scanner)
+      if (getColumn(lexer) !== 0) return false
+      scanDirective(lexer)
       return true
     case 45: // -
-      if (isDocumentMark(scanner, '---')) documentMark(scanner, 'document-start')
-      else if (beforeBlank) entryMark(scanner)
+      if (isDocumentMarker(lexer, '---')) scanDocumentMarker(lexer, 'document-start')
+      else if (isBeforeSpace) scanBlockEntry(lexer)
       else return false
       return true
     case 46: // .
-      if (!isDocumentMark(scanner, '...')) return false
-      documentMark(scanner, 'document-end')
+      if (!isDocumentMarker(lexer, '...')) return false
+      scanDocumentMarker(lexer, 'document-end')
       return true
     case 91: // [
-      openBracket(scanner, '[')
+      scanFlowStart(lexer, '[')
       return true
     case 123: // {
-      openBracket(scanner, '{')
+      scanFlowStart(lexer, '{')
       return true
     case 93: // ]
-      closeBracket(scanner, ']')
+      scanFlowEnd(lexer, ']')
       return true
     case 125: // }
-      closeBracket(scanner, '}')
+      scanFlowEnd(lexer, '}')
       return true
     case 44: // ,
-      scanner.keyAllowed = true
-      dropPossibleKey(scanner)
-      addMark(scanner, ',')
+      lexer.keyAllowed = true
+      dropPossibleKey(lexer)
+      addIndicator(lexer, ',')
       return true
     case 63: // ?
-      if (scanner.flow === 0 && !beforeBlank) return false
-      explicitKey(scanner)
+      if (lexer.flowLevel === 0 && !isBeforeSpace) return false
+      scanExplicitKey(lexer)
       return true
     case 58: // :
-      if (scanner.flow === 0 && !beforeBlank) return false
-      colon(scanner)
+      if (lexer.flowLevel === 0 && !isBeforeSpace) return false
+      scanColon(lexer)
       return true
   }
   return false
 }
 
 /** Takes an alias, an anchor, a tag or a scalar; false when none can start here. */
-function scanContent(scanner: Scanner, code: number): boolean {
+function scanContent(lexer: YamlLexer, code: number): boolean {
   switch (code) {
     case 42: // *
-      anchorOrAlias(scanner, 'alias')
+      scanAnchorOrAlias(lexer, 'alias')
       return true
     case 38: // &
-      anchorOrAlias(scanner, 'anchor')
+      scanAnchorOrAlias(lexer, 'anchor')
       return true
     case 33: // !
-      tag(scanner)
+      scanTag(lexer)
       return true
     case 124: // |
-      if (scanner.flow > 0) return false
-      blockText(scanner, 'literal')
+      if (lexer.flowLevel > 0) return false
+      addBlockScalar(lexer, 'literal')
       return true
     case 62: // >
-      if (scanner.flow > 0) return false
-      blockText(scanner, 'folded')
+      if (lexer.flowLevel > 0) return false
+      addBlockScalar(lexer, 'folded')
       return true
     case 39: // '
-      quotedText(scanner, false)
+      addQuotedScalar(lexer, false)
       return true
     case 34: // "
-      quotedText(scanner, true)
+      addQuotedScalar(lexer, true)
       return true
   }
-  if (!startsPlain(scanner, code)) return false
-  plainText(scanner)
+  if (!canStartPlainScalar(lexer, code)) return false
+  addPlainScalar(lexer)
   return true
 }
 
-function isDocumentMark(scanner: Scanner, mark: string): boolean {
+function isDocumentMarker(lexer: YamlLexer, marker: string): boolean {
   return (
-    column(scanner) === 0 &&
-    scanner.text.startsWith(mark, scanner.at) &&
-    isBlankOrEnd(scanner.text.charCodeAt(scanner.at + 3))
+    getColumn(lexer) === 0 &&
+    lexer.text.startsWith(marker, lexer.offset) &&
+    isWhitespaceOrEnd(lexer.text.charCodeAt(lexer.offset + 3))
   )
 }
 
-function documentMark(scanner: Scanner, kind: 'document-start' | 'document-end'): void {
-  unwindTo(scanner, -1)
-  dropPossibleKey(scanner)
-  scanner.keyAllowed = false
-  const start = scanner.at
-  scanner.at += 3
-  add(scanner, kind, start)
+function scanDocumentMarker(lexer: YamlLexer, kind: 'document-start' | 'document-end'): void {
+  unwindIndent(lexer, -1)
+  dropPossibleKey(lexer)
+  lexer.keyAllowed = false
+  const start = lexer.offset
+  lexer.offset += 3
+  addToken(lexer, kind, start)
 }
 
-function directive(scanner: Scanner): void {
-  unwindTo(scanner, -1)
-  dropPossibleKey(scanner)
-  scanner.keyAllowed = false
-  const start = scanner.at
-  skipToLineEnd(scanner)
-  const line = scanner.text.slice(start, scanner.at)
-  if (!isDirective(line)) refuse(scanner, { kind: 'unknown-directive' }, start, scanner.at)
-  add(scanner, 'directive', start, line)
+function scanDirective(lexer: YamlLexer): void {
+  unwindIndent(lexer, -1)
+  dropPossibleKey(lexer)
+  lexer.keyAllowed = false
+  const start = lexer.offset
+  skipToLineEnd(lexer)
+  const line = lexer.text.slice(start, lexer.offset)
+  if (!isDirective(line)) reject(lexer, { kind: 'unknown-directive' }, start, lexer.offset)
+  addToken(lexer, 'directive', start, line)
 }
 
 function isDirective(line: string): boolean {
@@ -211,127 +211,127 @@ function isDirective(line: string): boolean {
   return /^%YAML +1\.\d{1,3}\s*(?:#|$)/.test(line) || /^%TAG +!\w*!? +\S+\s*(?:#|$)/.test(line)
 }
 
-function openBracket(scanner: Scanner, kind: '[' | '{'): void {
-  mayBeKey(scanner)
+function scanFlowStart(lexer: YamlLexer, kind: '[' | '{'): void {
+  savePossibleKey(lexer)
   // Every token looks at one possible key per bracket: without a bound, brackets alone would cost their square.
-  if (scanner.flow === 0) scanner.flowStart = scanner.at
-  if (++scanner.flow > deepestFlow) refuse(scanner, { kind: 'brackets-too-deep' }, scanner.at)
-  scanner.keyAllowed = true
-  addMark(scanner, kind)
+  if (lexer.flowLevel === 0) lexer.flowStart = lexer.offset
+  if (++lexer.flowLevel > maxFlowLevel) reject(lexer, { kind: 'brackets-too-deep' }, lexer.offset)
+  lexer.keyAllowed = true
+  addIndicator(lexer, kind)
 }
 
-function closeBracket(scanner: Scanner, kind: ']' | '}'): void {
-  dropPossibleKey(scanner)
-  if (scanner.flow === 0) refuse(scanner, { kind: 'bracket-not-opened', character: kind }, scanner.at)
-  scanner.possibleKeys.length = scanner.flow
-  scanner.flow--
-  scanner.keyAllowed = true
-  addMark(scanner, kind)
+function scanFlowEnd(lexer: YamlLexer, kind: ']' | '}'): void {
+  dropPossibleKey(lexer)
+  if (lexer.flowLevel === 0) reject(lexer, { kind: 'bracket-not-opened', character: kind }, lexer.offset)
+  lexer.possibleKeys.length = lexer.flowLevel
+  lexer.flowLevel--
+  lexer.keyAllowed = true
+  addIndicator(lexer, kind)
 }
 
-function entryMark(scanner: Scanner): void {
-  if (scanner.flow === 0) {
-    if (!scanner.keyAllowed) refuse(scanner, { kind: 'misplaced-list-entry' }, scanner.at)
-    if (indentTo(scanner, column(scanner))) add(scanner, 'block-sequence', scanner.at)
+function scanBlockEntry(lexer: YamlLexer): void {
+  if (lexer.flowLevel === 0) {
+    if (!lexer.keyAllowed) reject(lexer, { kind: 'misplaced-list-entry' }, lexer.offset)
+    if (pushIndent(lexer, getColumn(lexer))) addToken(lexer, 'block-sequence', lexer.offset)
   }
-  scanner.keyAllowed = true
-  dropPossibleKey(scanner)
-  addMark(scanner, '-')
+  lexer.keyAllowed = true
+  dropPossibleKey(lexer)
+  addIndicator(lexer, '-')
 }
 
-function explicitKey(scanner: Scanner): void {
-  if (scanner.flow === 0) {
-    if (!scanner.keyAllowed) refuse(scanner, { kind: 'misplaced-key' }, scanner.at)
-    if (indentTo(scanner, column(scanner))) add(scanner, 'block-mapping', scanner.at)
+function scanExplicitKey(lexer: YamlLexer): void {
+  if (lexer.flowLevel === 0) {
+    if (!lexer.keyAllowed) reject(lexer, { kind: 'misplaced-key' }, lexer.offset)
+    if (pushIndent(lexer, getColumn(lexer))) addToken(lexer, 'block-mapping', lexer.offset)
   }
-  scanner.keyAllowed = scanner.flow === 0
-  dropPossibleKey(scanner)
-  const { at } = scanner
-  const keyColumn = scanner.flow === 0 ? column(scanner) : -1
-  scanner.tokens.push({ kind: 'key', start: at, end: at + 1, column: keyColumn, text: '?', style: 'plain' })
-  scanner.at++
+  lexer.keyAllowed = lexer.flowLevel === 0
+  dropPossibleKey(lexer)
+  const { offset } = lexer
+  const keyColumn = lexer.flowLevel === 0 ? getColumn(lexer) : -1
+  lexer.tokens.push({ kind: 'key', start: offset, end: offset + 1, column: keyColumn, text: '?', style: 'plain' })
+  lexer.offset++
 }
 
-function colon(scanner: Scanner): void {
-  if (settleKey(scanner)) scanner.keyAllowed = false
+function scanColon(lexer: YamlLexer): void {
+  if (confirmKey(lexer)) lexer.keyAllowed = false
   else {
-    if (scanner.flow === 0) {
-      if (!scanner.keyAllowed) refuse(scanner, { kind: 'second-colon' }, scanner.at)
-      if (indentTo(scanner, column(scanner))) add(scanner, 'block-mapping', scanner.at)
+    if (lexer.flowLevel === 0) {
+      if (!lexer.keyAllowed) reject(lexer, { kind: 'second-colon' }, lexer.offset)
+      if (pushIndent(lexer, getColumn(lexer))) addToken(lexer, 'block-mapping', lexer.offset)
     }
-    scanner.keyAllowed = scanner.flow === 0
+    lexer.keyAllowed = lexer.flowLevel === 0
   }
-  addMark(scanner, ':')
+  addIndicator(lexer, ':')
 }
 
-function anchorOrAlias(scanner: Scanner, kind: 'anchor' | 'alias'): void {
-  mayBeKey(scanner)
-  scanner.keyAllowed = false
-  const start = scanner.at
+function scanAnchorOrAlias(lexer: YamlLexer, kind: 'anchor' | 'alias'): void {
+  savePossibleKey(lexer)
+  lexer.keyAllowed = false
+  const start = lexer.offset
   anchorStop.lastIndex = start + 1
-  scanner.at = anchorStop.exec(scanner.text)?.index ?? scanner.text.length
-  if (scanner.at === start + 1) refuse(scanner, { kind: 'name-missing', character: scanner.text[start]! }, start)
-  const next = scanner.text.charCodeAt(scanner.at)
-  if (!isBlankOrEnd(next) && !':,]}'.includes(scanner.text[scanner.at]!))
-    refuse(scanner, { kind: 'character-in-name' }, scanner.at)
-  add(scanner, kind, start, scanner.text.slice(start + 1, scanner.at))
+  lexer.offset = anchorStop.exec(lexer.text)?.index ?? lexer.text.length
+  if (lexer.offset === start + 1) reject(lexer, { kind: 'name-missing', character: lexer.text[start]! }, start)
+  const next = lexer.text.charCodeAt(lexer.offset)
+  if (!isWhitespaceOrEnd(next) && !':,]}'.includes(lexer.text[lexer.offset]!))
+    reject(lexer, { kind: 'character-in-name' }, lexer.offset)
+  addToken(lexer, kind, start, lexer.text.slice(start + 1, lexer.offset))
 }
 
-function tag(scanner: Scanner): void {
-  mayBeKey(scanner)
-  scanner.keyAllowed = false
-  const start = scanner.at
+function scanTag(lexer: YamlLexer): void {
+  savePossibleKey(lexer)
+  lexer.keyAllowed = false
+  const start = lexer.offset
   tagPattern.lastIndex = start
-  scanner.at += tagPattern.exec(scanner.text)?.[0].length ?? 1
-  const next = scanner.text.charCodeAt(scanner.at)
-  if (!isBlankOrEnd(next) || next === 9) refuse(scanner, { kind: 'unreadable-tag' }, start, scanner.at + 1)
-  add(scanner, 'tag', start, scanner.text.slice(start, scanner.at))
+  lexer.offset += tagPattern.exec(lexer.text)?.[0].length ?? 1
+  const next = lexer.text.charCodeAt(lexer.offset)
+  if (!isWhitespaceOrEnd(next) || next === 9) reject(lexer, { kind: 'unreadable-tag' }, start, lexer.offset + 1)
+  addToken(lexer, 'tag', start, lexer.text.slice(start, lexer.offset))
 }
 
-function blockText(scanner: Scanner, style: 'literal' | 'folded'): void {
-  scanner.keyAllowed = true
-  dropPossibleKey(scanner)
-  const { start, end, text } = readBlockScalar(scanner, style, scanner.indent)
-  scanner.tokens.push({ kind: 'scalar', start, end, column: -1, text, style })
+function addBlockScalar(lexer: YamlLexer, style: 'literal' | 'folded'): void {
+  lexer.keyAllowed = true
+  dropPossibleKey(lexer)
+  const { start, end, text } = scanBlockScalar(lexer, style, lexer.indent)
+  lexer.tokens.push({ kind: 'scalar', start, end, column: -1, text, style })
 }
 
-function quotedText(scanner: Scanner, double: boolean): void {
-  mayBeKey(scanner)
-  scanner.keyAllowed = false
-  const { start, end, text } = readQuoted(scanner, double)
+function addQuotedScalar(lexer: YamlLexer, double: boolean): void {
+  savePossibleKey(lexer)
+  lexer.keyAllowed = false
+  const { start, end, text } = scanQuotedScalar(lexer, double)
   const style = double ? 'double-quoted' : 'single-quoted'
-  scanner.tokens.push({ kind: 'scalar', start, end, column: -1, text, style })
+  lexer.tokens.push({ kind: 'scalar', start, end, column: -1, text, style })
 }
 
-function plainText(scanner: Scanner): void {
-  mayBeKey(scanner)
-  scanner.keyAllowed = false
-  const { start, end, text } = readPlain(scanner, scanner.flow > 0, scanner.indent)
-  scanner.tokens.push({ kind: 'scalar', start, end, column: -1, text, style: 'plain' })
+function addPlainScalar(lexer: YamlLexer): void {
+  savePossibleKey(lexer)
+  lexer.keyAllowed = false
+  const { start, end, text } = scanPlainScalar(lexer, lexer.flowLevel > 0, lexer.indent)
+  lexer.tokens.push({ kind: 'scalar', start, end, column: -1, text, style: 'plain' })
 }
 
-function startsPlain(scanner: Scanner, code: number): boolean {
-  if (isBlankOrEnd(code)) return false
-  const character = scanner.text[scanner.at]!
+function canStartPlainScalar(lexer: YamlLexer, code: number): boolean {
+  if (isWhitespaceOrEnd(code)) return false
+  const character = lexer.text[lexer.offset]!
   if (!'-?:,[]{}#&*!|>\'"%@`'.includes(character)) return true
-  if (isBlankOrEnd(scanner.text.charCodeAt(scanner.at + 1))) return false
-  return character === '-' || (scanner.flow === 0 && (character === '?' || character === ':'))
+  if (isWhitespaceOrEnd(lexer.text.charCodeAt(lexer.offset + 1))) return false
+  return character === '-' || (lexer.flowLevel === 0 && (character === '?' || character === ':'))
 }
 
 /** Moves to the next line after `from` that starts a key at the root; the open blocks below the root are closed. */
-function goOnBehind(scanner: Scanner, from: number): void {
-  const found = nextKeyAtRoot(scanner, from)
-  scanner.flow = 0
-  scanner.possibleKeys = []
-  scanner.keyAllowed = true
-  scanner.at = found ?? scanner.text.length
-  scanner.lineStart = scanner.at
-  while (scanner.indents.length > 1) closeBlock(scanner)
-  add(scanner, 'gap', scanner.at)
+function recover(lexer: YamlLexer, from: number): void {
+  const keyStart = findNextRootKey(lexer, from)
+  lexer.flowLevel = 0
+  lexer.possibleKeys = []
+  lexer.keyAllowed = true
+  lexer.offset = keyStart ?? lexer.text.length
+  lexer.lineStart = lexer.offset
+  while (lexer.indents.length > 1) closeBlock(lexer)
+  addToken(lexer, 'gap', lexer.offset)
 }
 
 /** Where the next line starts that has a key in the column of the root. */
-function nextKeyAtRoot({ text, rootColumn }: Scanner, from: number): number | undefined {
+function findNextRootKey({ text, rootColumn }: YamlLexer, from: number): number | undefined {
   const lineBreak = /[\n\r\x85\u2028\u2029]/g
   lineBreak.lastIndex = from
   while (lineBreak.test(text)) {
@@ -344,9 +344,9 @@ function nextKeyAtRoot({ text, rootColumn }: Scanner, from: number): number | un
 }
 
 /** Closes everything: the rest of the text is not read. */
-function giveUp(scanner: Scanner): void {
-  scanner.flow = 0
-  unwindTo(scanner, -1)
-  scanner.at = scanner.text.length
-  add(scanner, 'stream-end', scanner.at)
+function abort(lexer: YamlLexer): void {
+  lexer.flowLevel = 0
+  unwindIndent(lexer, -1)
+  lexer.offset = lexer.text.length
+  addToken(lexer, 'stream-end', lexer.offset)
 }

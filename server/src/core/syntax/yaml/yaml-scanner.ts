@@ -1,13 +1,13 @@
 /**
  * What the scanning of YAML carries along: the open blocks and brackets, and the tokens that may turn out to be keys.
  */
-import type { ScanProblem } from './yaml-problem.ts'
-import { type Cursor, column, refuse } from './yaml-scan-texts.ts'
+import type { YamlLexerProblem } from './yaml-problem.ts'
+import { getColumn, reject, type YamlCursor } from './yaml-scan-texts.ts'
 import type { YamlToken, YamlTokenKind } from './yaml-token.ts'
 
-export interface Scanner extends Cursor {
+export interface YamlLexer extends YamlCursor {
   readonly tokens: YamlToken[]
-  readonly problems: ScanProblem[]
+  readonly problems: YamlLexerProblem[]
   /** Column of the innermost open block; -1 outside of all. */
   indent: number
   /** Columns of the blocks around it. */
@@ -15,7 +15,7 @@ export interface Scanner extends Cursor {
   /** Column of the outermost block: where the scanner goes on after a refusal. */
   rootColumn: number
   /** Open brackets. */
-  flow: number
+  flowLevel: number
   /** Where the outermost open bracket stands. */
   flowStart: number
   /** By number of open brackets, the token that is a key if a colon follows it on its line. */
@@ -24,105 +24,105 @@ export interface Scanner extends Cursor {
 
 interface PossibleKey {
   /** The number of its token. */
-  readonly token: number
+  readonly tokenIndex: number
   /** It stands where only a key may stand. */
   readonly required: boolean
-  readonly at: number
+  readonly offset: number
   readonly lineStart: number
   readonly column: number
 }
 
 /** A simple key may be no longer than this (YAML 1.1). */
-const longestSimpleKey = 1024
+const maxSimpleKeyLength = 1024
 
-export function scannerOf(text: string, from: number): Scanner {
-  const at = from === 0 && text.charCodeAt(0) === 0xfeff ? 1 : from
+export function createYamlLexer(text: string, from: number): YamlLexer {
+  const offset = from === 0 && text.charCodeAt(0) === 0xfeff ? 1 : from
   return {
     text,
-    at,
-    lineStart: at,
+    offset,
+    lineStart: offset,
     keyAllowed: true,
     tokens: [],
     problems: [],
     indent: -1,
     indents: [],
     rootColumn: 0,
-    flow: 0,
+    flowLevel: 0,
     flowStart: 0,
     possibleKeys: [],
   }
 }
 
 /** A token from `start` to where the scanner stands. */
-export function add(scanner: Scanner, kind: YamlTokenKind, start: number, text = ''): void {
-  scanner.tokens.push({ kind, start, end: scanner.at, column: -1, text, style: 'plain' })
+export function addToken(lexer: YamlLexer, kind: YamlTokenKind, start: number, text = ''): void {
+  lexer.tokens.push({ kind, start, end: lexer.offset, column: -1, text, style: 'plain' })
 }
 
 /** A token of one character, which is taken. */
-export function addMark(scanner: Scanner, kind: YamlTokenKind): void {
-  const start = scanner.at++
-  add(scanner, kind, start)
+export function addIndicator(lexer: YamlLexer, kind: YamlTokenKind): void {
+  const start = lexer.offset++
+  addToken(lexer, kind, start)
 }
 
 /** What comes next may be a key. */
-export function mayBeKey(scanner: Scanner): void {
-  if (!scanner.keyAllowed) return
-  dropPossibleKey(scanner)
-  scanner.possibleKeys[scanner.flow] = {
-    token: scanner.tokens.length,
-    required: scanner.flow === 0 && scanner.indent === column(scanner),
-    at: scanner.at,
-    lineStart: scanner.lineStart,
-    column: column(scanner),
+export function savePossibleKey(lexer: YamlLexer): void {
+  if (!lexer.keyAllowed) return
+  dropPossibleKey(lexer)
+  lexer.possibleKeys[lexer.flowLevel] = {
+    tokenIndex: lexer.tokens.length,
+    required: lexer.flowLevel === 0 && lexer.indent === getColumn(lexer),
+    offset: lexer.offset,
+    lineStart: lexer.lineStart,
+    column: getColumn(lexer),
   }
 }
 
 /** What may have been a key is none: refused where only a key may stand. */
-export function dropPossibleKey(scanner: Scanner, level = scanner.flow): void {
-  const key = scanner.possibleKeys[level]
-  if (key?.required) refuse(scanner, { kind: 'key-without-colon' }, key.at, scanner.at)
-  scanner.possibleKeys[level] = undefined
+export function dropPossibleKey(lexer: YamlLexer, level = lexer.flowLevel): void {
+  const key = lexer.possibleKeys[level]
+  if (key?.required) reject(lexer, { kind: 'key-without-colon' }, key.offset, lexer.offset)
+  lexer.possibleKeys[level] = undefined
 }
 
 /** Keys end with their line. */
-export function dropStaleKeys(scanner: Scanner): void {
-  for (let level = 0; level < scanner.possibleKeys.length; level++) {
-    const key = scanner.possibleKeys[level]
-    if (key && (key.lineStart !== scanner.lineStart || scanner.at - key.at > longestSimpleKey))
-      dropPossibleKey(scanner, level)
+export function dropStaleKeys(lexer: YamlLexer): void {
+  for (let level = 0; level < lexer.possibleKeys.length; level++) {
+    const key = lexer.possibleKeys[level]
+    if (key && (key.lineStart !== lexer.lineStart || lexer.offset - key.offset > maxSimpleKeyLength))
+      dropPossibleKey(lexer, level)
   }
 }
 
 /** Puts a key token before the token that a colon has made a key. False when there is none. */
-export function settleKey(scanner: Scanner): boolean {
-  const key = scanner.possibleKeys[scanner.flow]
+export function confirmKey(lexer: YamlLexer): boolean {
+  const key = lexer.possibleKeys[lexer.flowLevel]
   if (!key) return false
-  scanner.possibleKeys[scanner.flow] = undefined
-  const place = { start: key.at, end: key.at, text: '', style: 'plain' } as const
-  const token: YamlToken = { kind: 'key', ...place, column: scanner.flow === 0 ? key.column : -1 }
-  if (scanner.flow === 0 && indentTo(scanner, key.column))
-    scanner.tokens.splice(key.token, 0, { kind: 'block-mapping', ...place, column: -1 }, token)
-  else scanner.tokens.splice(key.token, 0, token)
+  lexer.possibleKeys[lexer.flowLevel] = undefined
+  const base = { start: key.offset, end: key.offset, text: '', style: 'plain' } as const
+  const token: YamlToken = { kind: 'key', ...base, column: lexer.flowLevel === 0 ? key.column : -1 }
+  if (lexer.flowLevel === 0 && pushIndent(lexer, key.column))
+    lexer.tokens.splice(key.tokenIndex, 0, { kind: 'block-mapping', ...base, column: -1 }, token)
+  else lexer.tokens.splice(key.tokenIndex, 0, token)
   return true
 }
 
 /** Opens a block at a column; false when one is open there already. */
-export function indentTo(scanner: Scanner, wanted: number): boolean {
-  if (scanner.indent >= wanted) return false
-  if (scanner.indents.length === 0) scanner.rootColumn = wanted
-  scanner.indents.push(scanner.indent)
-  scanner.indent = wanted
+export function pushIndent(lexer: YamlLexer, targetColumn: number): boolean {
+  if (lexer.indent >= targetColumn) return false
+  if (lexer.indents.length === 0) lexer.rootColumn = targetColumn
+  lexer.indents.push(lexer.indent)
+  lexer.indent = targetColumn
   return true
 }
 
 /** Closes the blocks that stand deeper than a column. */
-export function unwindTo(scanner: Scanner, wanted: number): void {
-  if (scanner.flow > 0) return
-  while (scanner.indent > wanted) closeBlock(scanner)
+export function unwindIndent(lexer: YamlLexer, targetColumn: number): void {
+  if (lexer.flowLevel > 0) return
+  while (lexer.indent > targetColumn) closeBlock(lexer)
 }
 
 /** Closes the innermost block. */
-export function closeBlock(scanner: Scanner): void {
-  scanner.indent = scanner.indents.pop() ?? -1
-  add(scanner, 'block-end', scanner.at)
+export function closeBlock(lexer: YamlLexer): void {
+  lexer.indent = lexer.indents.pop() ?? -1
+  addToken(lexer, 'block-end', lexer.offset)
 }

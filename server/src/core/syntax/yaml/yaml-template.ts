@@ -3,27 +3,27 @@
  * count.
  */
 
-import { isInOpenBranch } from '../../source/open-branches.ts'
+import { isInUnresolvedBranch } from '../../source/open-branches.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 
 export interface MaskedYaml {
   /** Of the same length as the file's text. */
   readonly text: string
-  readonly holdsPlaceholder: (start: number, end: number) => boolean
+  readonly overlapsPlaceholder: (start: number, end: number) => boolean
   /** Conditions, loops, includes. */
-  readonly steered: boolean
+  readonly isTemplate: boolean
   /** A loop, an include or an expression on a line of its own: any key may come from there. */
   readonly keysMayBeElsewhere: boolean
 }
 
-const suspicious = /ENC\[|\{\{|\{%|\{#|<%|\$[A-Za-z_{(]|@@|__[A-Za-z]|<[A-Za-z]|^[ \t]*%/m
+const templateHintPattern = /ENC\[|\{\{|\{%|\{#|<%|\$[A-Za-z_{(]|@@|__[A-Za-z]|<[A-Za-z]|^[ \t]*%/m
 /** Where a placeholder may begin: searched first, because it is quick. */
-const candidate = /[{<$@%]|__|ENC\[/g
+const candidatePattern = /[{<$@%]|__|ENC\[/g
 /** Where a placeholder begins; those of brackets end at their closing signs, which `closings` finds. */
-const opening =
+const openingPattern =
   /\{\{|\{%|\{#|<%|ENC\[|\$\{|\$\(|\$[A-Za-z_]\w*|@@\w+@@|(?<![A-Za-z0-9])__[A-Za-z]\w{0,200}?__(?![A-Za-z0-9])|(?<=[:-][ \t]{1,100}["']?)<[A-Za-z][\w .-]{0,200}>(?=["']?[ \t]*(?:#.*)?$)|^[ \t]{0,200}%[ \t]*(?:if|elif|else|for|while|end\w*|include)\b.*$/my
-const closings: { readonly [opening: string]: string } = {
+const closingDelimiters: { readonly [opening: string]: string } = {
   '{{': '}}',
   '{%': '%}',
   '{#': '#}',
@@ -32,9 +32,10 @@ const closings: { readonly [opening: string]: string } = {
   '$(': ')',
   'ENC[': ']',
 }
-const control = /^(?:\{%|\{#|<%(?!=)|\{\{-?\s*(?:if|range|with|else|end|template|include|define|block)\b|[ \t]*%)/
+const controlPattern =
+  /^(?:\{%|\{#|<%(?!=)|\{\{-?\s*(?:if|range|with|else|end|template|include|define|block)\b|[ \t]*%)/
 /** Whether a tag may bring keys of its own. */
-function generates(tag: string): boolean {
+function canGenerateKeys(tag: string): boolean {
   const [line = ''] = tag.split('\n', 1)
   if (tag.startsWith('<%')) return /\.each|\bdo\b/.test(line) || /^<%-?\s*(?:for\b|include)/.test(tag)
   if (tag.startsWith('{%')) return /^\{%[-+]?\s*(?:for|include|import|extends|block|macro|set)\b/.test(tag)
@@ -42,10 +43,10 @@ function generates(tag: string): boolean {
 }
 
 /** Placeholders further along a line do not stand alone on it. */
-const farthestAlone = 4000
+const maxStandaloneColumn = 4000
 
 /** What the masking of a text carries along. */
-interface Masking {
+interface MaskState {
   readonly text: string
   /** The masked text up to `from`; empty while nothing needs a mask. */
   readonly parts: string[]
@@ -53,7 +54,7 @@ interface Masking {
   /** Where the placeholders stand that are part of a line. */
   readonly starts: number[]
   readonly ends: number[]
-  steered: boolean
+  isTemplate: boolean
   keysMayBeElsewhere: boolean
   /** The line of the last opening. */
   line: { readonly start: number; readonly end: number }
@@ -65,28 +66,30 @@ interface Masking {
 /** The text with placeholders replaced by letters, and control structures on their own lines by blanks. */
 export function maskTemplate(file: SourceFile): MaskedYaml {
   const { text } = file
-  const suffix = hasTemplateSuffix(file.path)
-  if (!suspicious.test(text)) return { text, holdsPlaceholder: () => false, steered: suffix, keysMayBeElsewhere: false }
-  const masking: Masking = {
+  const hasSuffix = hasTemplateSuffix(file.path)
+  if (!templateHintPattern.test(text))
+    return { text, overlapsPlaceholder: () => false, isTemplate: hasSuffix, keysMayBeElsewhere: false }
+  const state: MaskState = {
     text,
     parts: [],
     from: 0,
     starts: [],
     ends: [],
-    steered: suffix,
+    isTemplate: hasSuffix,
     keysMayBeElsewhere: false,
     line: { start: 0, end: -1 },
-    comments: { text, lineStart: -1, at: 0, quote: '', isComment: false },
+    comments: { text, lineStart: -1, offset: 0, quote: '', isComment: false },
     nextClosing: {},
   }
   let next = 0
-  for (let found = openingFrom(text, next); found; found = openingFrom(text, next)) next = takeOpening(masking, found)
-  const { parts, from, starts, ends, steered, keysMayBeElsewhere } = masking
-  const isOpen = isInOpenBranch(file)
+  for (let match = findOpening(text, next); match; match = findOpening(text, next)) next = maskPlaceholder(state, match)
+  const { parts, from, starts, ends, isTemplate, keysMayBeElsewhere } = state
+  const isUndecided = isInUnresolvedBranch(file)
   return {
     text: parts.length === 0 ? text : parts.join('') + text.slice(from),
-    holdsPlaceholder: (start, end) => isTouched(starts, ends, start, end) || (isOpen(start) && !isKey(text, end)),
-    steered,
+    overlapsPlaceholder: (start, end) =>
+      overlapsAny(starts, ends, start, end) || (isUndecided(start) && !isKey(text, end)),
+    isTemplate,
     keysMayBeElsewhere,
   }
 }
@@ -97,49 +100,49 @@ function isKey(text: string, end: number): boolean {
 }
 
 /** Masks what opens here; answers where the search goes on. */
-function takeOpening(masking: Masking, { index: start, 0: sign }: RegExpExecArray): number {
-  const { text } = masking
-  const end = endOf(text, start, sign, masking.nextClosing)
-  if (end === undefined) return start + sign.length
-  if (start > masking.line.end)
-    masking.line = { start: text.lastIndexOf('\n', start - 1) + 1, end: nextLineEnd(text, start) }
-  if (isInComment(masking.comments, masking.line.start, start)) return Math.max(start + 1, masking.line.end)
-  const whole = text.slice(start, end)
-  const isControl = control.test(whole)
-  const alone = standsAlone(masking, start, end)
-  if (isControl && !whole.startsWith('{#')) masking.steered = true
-  if ((alone && !isControl) || generates(whole)) masking.keysMayBeElsewhere = true
-  const isName = /^[$_]/.test(whole) && !whole.includes('{')
-  if (alone || !isName) {
-    masking.parts.push(text.slice(masking.from, start), alone ? blanked(whole) : 'x'.repeat(whole.length))
-    masking.from = end
+function maskPlaceholder(state: MaskState, { index: start, 0: delimiter }: RegExpExecArray): number {
+  const { text } = state
+  const end = findPlaceholderEnd(text, start, delimiter, state.nextClosing)
+  if (end === undefined) return start + delimiter.length
+  if (start > state.line.end)
+    state.line = { start: text.lastIndexOf('\n', start - 1) + 1, end: findLineEnd(text, start) }
+  if (isInComment(state.comments, state.line.start, start)) return Math.max(start + 1, state.line.end)
+  const placeholder = text.slice(start, end)
+  const isControl = controlPattern.test(placeholder)
+  const standalone = isStandalone(state, start, end)
+  if (isControl && !placeholder.startsWith('{#')) state.isTemplate = true
+  if ((standalone && !isControl) || canGenerateKeys(placeholder)) state.keysMayBeElsewhere = true
+  const isBareName = /^[$_]/.test(placeholder) && !placeholder.includes('{')
+  if (standalone || !isBareName) {
+    state.parts.push(text.slice(state.from, start), standalone ? toSpaces(placeholder) : 'x'.repeat(placeholder.length))
+    state.from = end
   }
-  if (!alone) {
-    masking.starts.push(start)
-    masking.ends.push(end)
+  if (!standalone) {
+    state.starts.push(start)
+    state.ends.push(end)
   }
   return end
 }
 
 /** One placeholder at a time: a single expression for all of them would try every way to cut a line into them. */
 function isBlankOrPlaceholders(text: string): boolean {
-  const next = /\s+|\{%[^\n]*?%\}|<%[^\n]*?%>|\{\{[^\n]*?\}\}/y
-  while (next.test(text)) if (next.lastIndex === text.length) return true
+  const pattern = /\s+|\{%[^\n]*?%\}|<%[^\n]*?%>|\{\{[^\n]*?\}\}/y
+  while (pattern.test(text)) if (pattern.lastIndex === text.length) return true
   return text === ''
 }
 
 /** Whether nothing else stands on the lines of a placeholder but others. */
-function standsAlone({ text, parts, from, line }: Masking, start: number, end: number): boolean {
-  const lineEnd = end <= line.end ? line.end : nextLineEnd(text, end)
+function isStandalone({ text, parts, from, line }: MaskState, start: number, end: number): boolean {
+  const lineEnd = end <= line.end ? line.end : findLineEnd(text, end)
   return (
-    start - line.start < farthestAlone &&
+    start - line.start < maxStandaloneColumn &&
     isBlankOrMasked(text.slice(line.start, start), parts, line.start, from) &&
     isBlankOrPlaceholders(text.slice(end, Math.min(lineEnd, end + 2000)))
   )
 }
 
 /** Whether one of the extents, which stand in their order, reaches into the offsets. */
-function isTouched(starts: readonly number[], ends: readonly number[], start: number, end: number): boolean {
+function overlapsAny(starts: readonly number[], ends: readonly number[], start: number, end: number): boolean {
   let low = 0
   let high = starts.length
   while (low < high) {
@@ -151,22 +154,22 @@ function isTouched(starts: readonly number[], ends: readonly number[], start: nu
 }
 
 /** The first opening at or after an offset. */
-function openingFrom(text: string, from: number): RegExpExecArray | null {
-  candidate.lastIndex = from
-  for (let possible = candidate.exec(text); possible; possible = candidate.exec(text)) {
-    const start = possible[0] === '%' ? lineStartBefore(text, possible.index) : possible.index
-    opening.lastIndex = start
-    const found = start >= from ? opening.exec(text) : null
-    if (found) return found
-    candidate.lastIndex = possible.index + 1
+function findOpening(text: string, from: number): RegExpExecArray | null {
+  candidatePattern.lastIndex = from
+  for (let candidate = candidatePattern.exec(text); candidate; candidate = candidatePattern.exec(text)) {
+    const start = candidate[0] === '%' ? findIndentStart(text, candidate.index) : candidate.index
+    openingPattern.lastIndex = start
+    const match = start >= from ? openingPattern.exec(text) : null
+    if (match) return match
+    candidatePattern.lastIndex = candidate.index + 1
   }
   return null
 }
 
 /** The line's start when only some blanks stand between, else -1. */
-function lineStartBefore(text: string, at: number): number {
-  let start = at
-  while (start > 0 && at - start < 200 && (text[start - 1] === ' ' || text[start - 1] === '\t')) start--
+function findIndentStart(text: string, offset: number): number {
+  let start = offset
+  while (start > 0 && offset - start < 200 && (text[start - 1] === ' ' || text[start - 1] === '\t')) start--
   return start === 0 || text[start - 1] === '\n' || text[start - 1] === '\r' ? start : -1
 }
 
@@ -174,29 +177,34 @@ function lineStartBefore(text: string, at: number): number {
  * The end of what opens at `start`: behind its closing sign for brackets. Undefined when it never closes. Each closing
  * sign is looked for once.
  */
-function endOf(text: string, start: number, sign: string, next: { [sign: string]: number }): number | undefined {
-  const closing = closings[sign]
-  if (closing === undefined) return start + sign.length
-  const place = (wanted: string): number => {
-    const known = next[wanted] ?? -1
-    if (known >= start + sign.length) return known
-    const found = text.indexOf(wanted, start + sign.length)
-    next[wanted] = found < 0 ? text.length : found
-    return next[wanted]
+function findPlaceholderEnd(
+  text: string,
+  start: number,
+  delimiter: string,
+  cache: { [delimiter: string]: number },
+): number | undefined {
+  const closing = closingDelimiters[delimiter]
+  if (closing === undefined) return start + delimiter.length
+  const findNext = (search: string): number => {
+    const cached = cache[search] ?? -1
+    if (cached >= start + delimiter.length) return cached
+    const index = text.indexOf(search, start + delimiter.length)
+    cache[search] = index < 0 ? text.length : index
+    return cache[search]
   }
-  const at = place(closing)
-  if (at >= text.length) return undefined
+  const closeOffset = findNext(closing)
+  if (closeOffset >= text.length) return undefined
   // Those of a shell stand on one line.
-  return sign[0] === '$' && place('\n') < at ? undefined : at + closing.length
+  return delimiter[0] === '$' && findNext('\n') < closeOffset ? undefined : closeOffset + closing.length
 }
 
-function nextLineEnd(text: string, from: number): number {
+function findLineEnd(text: string, from: number): number {
   const end = text.indexOf('\n', from)
   return end < 0 ? text.length : end
 }
 
 /** Blanks of the same length; line breaks stay. */
-function blanked(text: string): string {
+function toSpaces(text: string): string {
   return text.replace(/[^\n\r]/g, ' ')
 }
 
@@ -212,7 +220,7 @@ function isBlankOrMasked(before: string, parts: readonly string[], lineStart: nu
 interface CommentSearch {
   readonly text: string
   lineStart: number
-  at: number
+  offset: number
   /** The quote that is open at `at`. */
   quote: string
   isComment: boolean
@@ -223,27 +231,27 @@ interface CommentSearch {
  * once.
  */
 function isInComment(search: CommentSearch, lineStart: number, offset: number): boolean {
-  if (lineStart !== search.lineStart || offset < search.at) {
+  if (lineStart !== search.lineStart || offset < search.offset) {
     search.lineStart = lineStart
-    search.at = lineStart
+    search.offset = lineStart
     search.quote = ''
     search.isComment = false
   }
-  for (; search.at < offset && !search.isComment; search.at++) lookAtNext(search)
+  for (; search.offset < offset && !search.isComment; search.offset++) scanCharacter(search)
   return search.isComment
 }
 
-function lookAtNext(search: CommentSearch): void {
-  const character = search.text[search.at]!
+function scanCharacter(search: CommentSearch): void {
+  const character = search.text[search.offset]!
   if (search.quote !== '') {
     if (character === search.quote) search.quote = ''
   } else if (character === '#') search.isComment = beginsComment(search)
-  else if ((character === '"' || character === "'") && /[\s[{,:-]/.test(search.text[search.at - 1] ?? ' '))
+  else if ((character === '"' || character === "'") && /[\s[{,:-]/.test(search.text[search.offset - 1] ?? ' '))
     search.quote = character
 }
 
 /** Whether the `#` that comes next is the first on its line, or stands behind a blank. */
-function beginsComment({ text, lineStart, at }: CommentSearch): boolean {
-  const before = text[at - 1]
-  return before !== '{' && (at === lineStart || /\s/.test(before!))
+function beginsComment({ text, lineStart, offset }: CommentSearch): boolean {
+  const previous = text[offset - 1]
+  return previous !== '{' && (offset === lineStart || /\s/.test(previous!))
 }

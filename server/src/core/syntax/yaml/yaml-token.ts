@@ -1,5 +1,5 @@
 /** Tokens of YAML 1.1, as SnakeYAML's scanner makes them. */
-import type { ScalarStyle } from './yaml-tree.ts'
+import type { YamlScalarStyle } from './yaml-tree.ts'
 
 export type YamlTokenKind =
   | 'stream-end'
@@ -31,5 +31,5 @@ export interface YamlToken {
   /** Column of a key in block style; -1 in flow style and for other tokens. */
   readonly column: number
   readonly text: string
-  readonly style: ScalarStyle
+  readonly style: YamlScalarStyle
 }

@@ -3,7 +3,7 @@
  * decided by its reader, not here.
  */
 import { memoizeByText } from '../../cache/lru-cache.ts'
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import type { Span } from '../../source/span.ts'
 
 export type YamlNode = YamlMapping | YamlSequence | YamlScalar
@@ -36,13 +36,13 @@ export interface YamlSequence {
   readonly span: Span
 }
 
-export type ScalarStyle = 'plain' | 'single-quoted' | 'double-quoted' | 'literal' | 'folded'
+export type YamlScalarStyle = 'plain' | 'single-quoted' | 'double-quoted' | 'literal' | 'folded'
 
 export interface YamlScalar {
   readonly kind: 'scalar'
   /** The scalar's text after unquoting and unescaping; for a plain scalar as written. */
   readonly text: string
-  readonly style: ScalarStyle
+  readonly style: YamlScalarStyle
   /** An explicit tag, as written (`!!str`). */
   readonly tag?: string
   /** Holds a template's placeholder: its value is unknown. */
@@ -54,17 +54,17 @@ export interface YamlScalar {
 export interface MappingKeys {
   readonly texts: readonly string[]
   /** The index of the last entry with each key. */
-  readonly last: ReadonlyMap<string, number>
+  readonly lastIndexByKey: ReadonlyMap<string, number>
   /** Indexes of keys that hold a placeholder. */
-  readonly open: readonly number[]
+  readonly placeholderIndexes: readonly number[]
 }
 
 /** Fewer are searched sooner than they are indexed. */
-const manyKeys = 16
-const memoizedIndex = memo(indexed)
+const minKeysToIndex = 16
+const memoizedIndex = memoize(indexKeys)
 
-export function keysOf(entries: readonly YamlEntry[]): MappingKeys {
-  return entries.length < manyKeys ? indexed(entries) : memoizedIndex(entries)
+export function getMappingKeys(entries: readonly YamlEntry[]): MappingKeys {
+  return entries.length < minKeysToIndex ? indexKeys(entries) : memoizedIndex(entries)
 }
 
 /**
@@ -74,66 +74,66 @@ export function keysOf(entries: readonly YamlEntry[]): MappingKeys {
 export interface EntryTable {
   readonly keys: MappingKeys
   /** Their places are not those of the file. Where two files have the same object, they write the same. */
-  readonly unplaced: readonly YamlEntry[]
-  placedAt(index: number): YamlEntry
+  readonly sharedEntries: readonly YamlEntry[]
+  getEntry(index: number): YamlEntry
 }
 
-const noEntries = tableOfPlaced([])
+const emptyTable = createEntryTable([])
 
-function tableOfPlaced(entries: readonly YamlEntry[]): EntryTable {
-  return { keys: keysOf(entries), unplaced: entries, placedAt: index => entries[index]! }
+function createEntryTable(entries: readonly YamlEntry[]): EntryTable {
+  return { keys: getMappingKeys(entries), sharedEntries: entries, getEntry: index => entries[index]! }
 }
 
-const createTable = memo((mapping: YamlMapping) => tableOfPlaced(mapping.entries))
+const createTable = memoize((mapping: YamlMapping) => createEntryTable(mapping.entries))
 
-export function tableOf(mapping: YamlMapping | undefined): EntryTable {
-  return mapping ? (mapping.blockTable ?? createTable(mapping)) : noEntries
+export function getEntryTable(mapping: YamlMapping | undefined): EntryTable {
+  return mapping ? (mapping.blockTable ?? createTable(mapping)) : emptyTable
 }
 
-function indexed(entries: readonly YamlEntry[]): MappingKeys {
+function indexKeys(entries: readonly YamlEntry[]): MappingKeys {
   const texts = entries.map(({ key }) => key.text)
-  const last = new Map<string, number>()
-  const open: number[] = []
-  for (let at = 0; at < texts.length; at++) {
-    last.set(texts[at]!, at)
-    if (entries[at]!.key.placeholder) open.push(at)
+  const lastIndexByKey = new Map<string, number>()
+  const placeholderIndexes: number[] = []
+  for (let index = 0; index < texts.length; index++) {
+    lastIndexByKey.set(texts[index]!, index)
+    if (entries[index]!.key.placeholder) placeholderIndexes.push(index)
   }
-  return { texts, last, open }
+  return { texts, lastIndexByKey, placeholderIndexes }
 }
 
 /** The last entry with this key, as SnakeYAML counts. */
-export function entryOf(mapping: YamlMapping | undefined, key: string): YamlEntry | undefined {
+export function findYamlEntry(mapping: YamlMapping | undefined, key: string): YamlEntry | undefined {
   const table = mapping?.blockTable
   if (table) {
-    const at = table.keys.last.get(key)
-    return at === undefined ? undefined : table.placedAt(at)
+    const index = table.keys.lastIndexByKey.get(key)
+    return index === undefined ? undefined : table.getEntry(index)
   }
   const entries = mapping?.entries ?? []
-  if (entries.length < manyKeys) return entries.findLast(entry => entry.key.text === key)
-  const at = keysOf(entries).last.get(key)
-  return at === undefined ? undefined : entries[at]
+  if (entries.length < minKeysToIndex) return entries.findLast(entry => entry.key.text === key)
+  const index = getMappingKeys(entries).lastIndexByKey.get(key)
+  return index === undefined ? undefined : entries[index]
 }
 
 /** More than any Cassandra version has settings. A larger file does not share its blocks. */
-export const mostEntriesKept = 1000
+export const maxCachedEntries = 1000
 
 /**
  * Creates a filter for the entries of a mapping that locates only the matching ones. `isWanted` must not depend on
  * spans, because its result for a shared block is memoized. `variant` is one of a few strings, such as a version.
  */
-export function entrySearch<Variant extends [] | [string] = []>(
-  isWanted: (entry: YamlEntry, ...variant: Variant) => boolean,
+export function createEntrySearch<Variant extends [] | [string] = []>(
+  predicate: (entry: YamlEntry, ...variant: Variant) => boolean,
 ): (mapping: YamlMapping | undefined, ...variant: Variant) => readonly YamlEntry[] {
   const getBlockFilter = memoizeByText(10_000, variant =>
-    memo((block: YamlEntry) => isWanted(block, ...([variant] as Variant))),
+    memoize((block: YamlEntry) => predicate(block, ...([variant] as Variant))),
   )
   return (mapping, ...variant) => {
     const table = mapping?.blockTable
-    if (!table) return mapping?.entries.filter(entry => isWanted(entry, ...variant)) ?? []
+    if (!table) return mapping?.entries.filter(entry => predicate(entry, ...variant)) ?? []
     const isWantedBlock = getBlockFilter(variant[0] ?? '')
     const matches: YamlEntry[] = []
-    table.unplaced.forEach((block, index) => {
-      if (isWantedBlock(block)) matches.push(table.placedAt(index))
+    table.sharedEntries.forEach((block, index) => {
+      if (isWantedBlock(block)) matches.push(table.getEntry(index))
     })
     return matches
   }

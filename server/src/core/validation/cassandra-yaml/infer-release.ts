@@ -3,105 +3,128 @@
  * names of JVM files and folders.
  */
 
-import { memo } from '../../cache/memo.ts'
-import { linesBefore, linesBetween, linesSince, parseRelease, type Release } from '../../catalog/release.ts'
-import { newestStableLine, previewLines, type ReleaseLine, releaseLines } from '../../catalog/releases/release-lines.ts'
-import { acceptsKey } from '../../catalog/settings-catalogue.ts'
-import { withoutTemplateSuffix } from '../../source/placeholder.ts'
+import { memoize } from '../../cache/memo.ts'
+import {
+  type CassandraVersion,
+  listSeriesBefore,
+  listSeriesBetween,
+  listSeriesSince,
+  parseVersion,
+} from '../../catalog/release.ts'
+import {
+  allVersionSeries,
+  latestStableSeries,
+  previewSeries,
+  type VersionSeries,
+} from '../../catalog/releases/release-lines.ts'
+import { acceptsSetting } from '../../catalog/settings-catalogue.ts'
+import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
-import { type MappingKeys, tableOf } from '../../syntax/yaml/yaml-tree.ts'
+import { getEntryTable, type MappingKeys } from '../../syntax/yaml/yaml-tree.ts'
 
-const marker = /^[ \t]*#[ \t]*foretell:[ \t]*cassandra[ \t]+([\w.-]+)[ \t]*\r?$/m
+const versionMarkerPattern = /^[ \t]*#[ \t]*foretell:[ \t]*cassandra[ \t]+([\w.-]+)[ \t]*\r?$/m
 
 /**
  * A comment `# foretell: cassandra 4.1` in the file; undefined when there is none or it names no line that is judged.
  */
-export const statedByComment: (yaml: ParsedCassandraYaml) => Release | undefined = memo(yaml => {
-  const found = yaml.file.text.includes('foretell:') ? marker.exec(yaml.file.text) : null
-  return found ? parseRelease(found[1]!) : undefined
+export const findVersionMarker: (yaml: ParsedCassandraYaml) => CassandraVersion | undefined = memoize(yaml => {
+  const match = yaml.file.text.includes('foretell:') ? versionMarkerPattern.exec(yaml.file.text) : null
+  return match ? parseVersion(match[1]!) : undefined
 })
 
-interface Acceptance {
-  readonly line: ReleaseLine
-  readonly unknown: number
+interface UnknownKeyCount {
+  readonly series: VersionSeries
+  readonly unknownKeys: number
 }
 
 /** How many top-level keys each line does not know. */
-export const unknownKeysByLine = (yaml: ParsedCassandraYaml): readonly Acceptance[] =>
-  acceptanceOf(tableOf(yaml.root).keys)
+export const countUnknownKeysBySeries = (yaml: ParsedCassandraYaml): readonly UnknownKeyCount[] =>
+  countUnknownKeys(getEntryTable(yaml.root).keys)
 
-const acceptanceOf = memo(({ last }: MappingKeys) => {
-  const judged = [...last.keys()].filter(key => releaseLines.some(line => acceptsKey(line, key)))
-  return releaseLines.map(line => ({ line, unknown: judged.filter(key => !acceptsKey(line, key)).length }))
+const countUnknownKeys = memoize(({ lastIndexByKey }: MappingKeys) => {
+  const knownKeys = [...lastIndexByKey.keys()].filter(key =>
+    allVersionSeries.some(series => acceptsSetting(series, key)),
+  )
+  return allVersionSeries.map(series => ({
+    series,
+    unknownKeys: knownKeys.filter(key => !acceptsSetting(series, key)).length,
+  }))
 })
 
 /**
  * Lines that a file name speaks for: `jvm.options` 3.x, `jvm8-…` 4.x, `jvm11-…` 4.0 and later, `jvm17-…` 5.0 and later.
  */
-function linesOfName(path: string): readonly ReleaseLine[] | undefined {
+function inferSeriesFromFileName(path: string): readonly VersionSeries[] | undefined {
   const name = baseName(path).toLowerCase()
-  if (/^jvm\.options$/.test(name)) return linesBefore('4.0')
-  const java = /^jvm(\d+)?-(?:server|clients)\.options$/.exec(name)
-  if (!java) return undefined
-  if (java[1] === undefined) return linesSince('4.0')
-  const version = Number(java[1])
-  if (version === 8) return linesBetween('4.0', '5.0')
-  if (version === 11) return linesSince('4.0')
-  if (version === 17) return linesSince('5.0')
-  return linesSince('6.0')
+  if (/^jvm\.options$/.test(name)) return listSeriesBefore('4.0')
+  const match = /^jvm(\d+)?-(?:server|clients)\.options$/.exec(name)
+  if (!match) return undefined
+  if (match[1] === undefined) return listSeriesSince('4.0')
+  const javaVersion = Number(match[1])
+  if (javaVersion === 8) return listSeriesBetween('4.0', '5.0')
+  if (javaVersion === 11) return listSeriesSince('4.0')
+  if (javaVersion === 17) return listSeriesSince('5.0')
+  return listSeriesSince('6.0')
 }
 
 /**
  * The release that a file's own words and keys speak for. Total: without any evidence every line is possible and the
  * newest stable is shown.
  */
-export function inferRelease(yaml: ParsedCassandraYaml | undefined, filePaths: readonly string[] = []): Release {
-  const stated = yaml ? statedByComment(yaml) : undefined
+export function inferVersion(
+  yaml: ParsedCassandraYaml | undefined,
+  filePaths: readonly string[] = [],
+): CassandraVersion {
+  const stated = yaml ? findVersionMarker(yaml) : undefined
   if (stated) return stated
-  let candidates: readonly ReleaseLine[] = releaseLines
+  let candidates: readonly VersionSeries[] = allVersionSeries
   if (yaml?.root) {
-    const accepted = unknownKeysByLine(yaml)
-    const fewest = Math.min(...accepted.map(one => one.unknown))
-    candidates = accepted.filter(one => one.unknown === fewest).map(one => one.line)
+    const counts = countUnknownKeysBySeries(yaml)
+    const minUnknown = Math.min(...counts.map(count => count.unknownKeys))
+    candidates = counts.filter(count => count.unknownKeys === minUnknown).map(count => count.series)
   }
   for (const path of filePaths) {
-    const lines = linesOfName(path)
-    const narrowed = lines ? candidates.filter(line => lines.includes(line)) : candidates
+    const implied = inferSeriesFromFileName(path)
+    const narrowed = implied ? candidates.filter(series => implied.includes(series)) : candidates
     if (narrowed.length > 0) candidates = narrowed
   }
   // What the keys rule out, a name does not bring back.
-  const named = yaml ? releaseInPath(yaml.file.path) : undefined
-  if (named && candidates.length > 1 && candidates.includes(named.line)) return releaseOf([named.line], named.segment)
-  return releaseOf(candidates)
+  const fromPath = yaml ? findVersionInPath(yaml.file.path) : undefined
+  if (fromPath && candidates.length > 1 && candidates.includes(fromPath.series))
+    return createInferredVersion([fromPath.series], fromPath.segment)
+  return createInferredVersion(candidates)
 }
 
-const releaseName = /^(?:(?:apache[-_])?cassandra[-_@]?)?v?(\d{1,2}\.\d{1,2})(?:\.(?:\d{1,3}|x))?(?:[-_][\w.]{0,40})?$/i
+const versionNamePattern =
+  /^(?:(?:apache[-_])?cassandra[-_@]?)?v?(\d{1,2}\.\d{1,2})(?:\.(?:\d{1,3}|x))?(?:[-_][\w.]{0,40})?$/i
 
 /**
  * The line that a folder (the nearest first) or the file's own name speaks of: `5.0`, `4.1.10`, `v4.0`,
  * `apache-cassandra-3.11.17`, `cassandra-4.1.yaml`.
  */
-export function releaseInPath(path: string): { readonly line: ReleaseLine; readonly segment: string } | undefined {
-  const segments = withoutTemplateSuffix(path)
+export function findVersionInPath(
+  path: string,
+): { readonly series: VersionSeries; readonly segment: string } | undefined {
+  const segments = stripTemplateSuffix(path)
     .replace(/\.ya?ml$/i, '')
     .split('/')
   for (const segment of segments.toReversed()) {
-    const numbers = releaseName.exec(segment)?.[1]
-    const line = numbers === undefined ? undefined : parseRelease(numbers)?.line
-    if (line !== undefined) return { line, segment }
+    const majorMinor = versionNamePattern.exec(segment)?.[1]
+    const series = majorMinor === undefined ? undefined : parseVersion(majorMinor)?.series
+    if (series !== undefined) return { series, segment }
   }
   return undefined
 }
 
-function releaseOf(candidates: readonly ReleaseLine[], namedBy?: string): Release {
-  const stable = candidates.filter(line => !previewLines.includes(line))
-  const line = stable.at(-1) ?? candidates.at(-1) ?? newestStableLine
+function createInferredVersion(candidates: readonly VersionSeries[], pathSegment?: string): CassandraVersion {
+  const stable = candidates.filter(series => !previewSeries.includes(series))
+  const series = stable.at(-1) ?? candidates.at(-1) ?? latestStableSeries
   return {
     stated: false,
-    line,
-    candidates: candidates.length > 0 ? candidates : releaseLines,
-    ...(namedBy === undefined ? {} : { namedBy }),
+    series,
+    candidates: candidates.length > 0 ? candidates : allVersionSeries,
+    ...(pathSegment === undefined ? {} : { pathHint: pathSegment }),
   }
 }
 
@@ -109,36 +132,40 @@ function releaseOf(candidates: readonly ReleaseLine[], namedBy?: string): Releas
  * The release of nodes that share one: the lines possible for all of them, else for most. Undefined when nothing is
  * given.
  */
-export function narrowRelease(releases: readonly Release[]): Release | undefined {
-  if (releases.length === 0) return undefined
-  const stated = releases.find(release => release.stated)
+export function narrowVersions(versions: readonly CassandraVersion[]): CassandraVersion | undefined {
+  if (versions.length === 0) return undefined
+  const stated = versions.find(version => version.stated)
   if (stated) return stated
-  const votes = releaseLines.map(line => ({
-    line,
-    count: releases.filter(release => release.candidates.includes(line)).length,
+  const votes = allVersionSeries.map(series => ({
+    series,
+    count: versions.filter(version => version.candidates.includes(series)).length,
   }))
-  const most = Math.max(...votes.map(vote => vote.count))
-  const shared = releaseOf(votes.filter(vote => vote.count === most).map(vote => vote.line))
-  const namedBy = releases.find(release => release.line === shared.line && release.namedBy !== undefined)?.namedBy
-  return namedBy !== undefined && shared.candidates.length === 1 ? releaseOf(shared.candidates, namedBy) : shared
+  const maxVotes = Math.max(...votes.map(vote => vote.count))
+  const shared = createInferredVersion(votes.filter(vote => vote.count === maxVotes).map(vote => vote.series))
+  const pathSegment = versions.find(
+    version => version.series === shared.series && version.pathHint !== undefined,
+  )?.pathHint
+  return pathSegment !== undefined && shared.candidates.length === 1
+    ? createInferredVersion(shared.candidates, pathSegment)
+    : shared
 }
 
 /**
  * What holds whichever candidate the release is: `judge` answers for each line with things that have a key; kept are
  * those of the shown line that every other candidate gives too. Of a stated release simply the answers of its line.
  */
-export function heldInEveryCandidate<T>(
-  release: Release,
-  judge: (line: ReleaseLine) => Iterable<T>,
-  keyOf: (one: T) => string,
+export function checkAcrossCandidates<T>(
+  version: CassandraVersion,
+  check: (series: VersionSeries) => Iterable<T>,
+  getKey: (result: T) => string,
 ): readonly T[] {
-  const shown = [...judge(release.line)]
-  if (release.stated || release.candidates.length < 2) return shown
-  let kept = shown
-  for (const line of release.candidates) {
-    if (line === release.line || kept.length === 0) continue
-    const keys = new Set([...judge(line)].map(keyOf))
-    kept = kept.filter(one => keys.has(keyOf(one)))
+  const results = [...check(version.series)]
+  if (version.stated || version.candidates.length < 2) return results
+  let common = results
+  for (const series of version.candidates) {
+    if (series === version.series || common.length === 0) continue
+    const keys = new Set([...check(series)].map(getKey))
+    common = common.filter(result => keys.has(getKey(result)))
   }
-  return kept
+  return common
 }

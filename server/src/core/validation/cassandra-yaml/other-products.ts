@@ -3,20 +3,20 @@
  * 3.0.
  */
 
-import { memo } from '../../cache/memo.ts'
+import { memoize } from '../../cache/memo.ts'
 import { isSince } from '../../catalog/release.ts'
-import { releaseLines } from '../../catalog/releases/release-lines.ts'
-import { acceptsKey, linesAccepting } from '../../catalog/settings-catalogue.ts'
+import { allVersionSeries } from '../../catalog/releases/release-lines.ts'
+import { acceptsSetting, listSeriesWithSetting } from '../../catalog/settings-catalogue.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { entrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { createEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 
-export interface ForeignDistribution {
+export interface OtherProduct {
   readonly name: 'DataStax Enterprise' | 'ScyllaDB' | 'Cassandra 2 or older'
   /** A key that shows it. */
-  readonly at: Span
+  readonly span: Span
   readonly keys: readonly string[]
 }
 
@@ -102,7 +102,7 @@ const scyllaKeys = new Set([
   'skip_wait_for_gossip_to_settle',
   'compaction_static_shares',
 ])
-const oldKeys = new Set([
+const cassandra2Keys = new Set([
   'multithreaded_compaction',
   'in_memory_compaction_limit_in_mb',
   'preheat_kernel_page_cache',
@@ -124,41 +124,46 @@ const oldKeys = new Set([
 ])
 
 const products = [
-  { name: 'DataStax Enterprise', keys: enterpriseKeys, classes: 'com.datastax.bdp.', least: 1 },
-  { name: 'ScyllaDB', keys: scyllaKeys, least: 2 },
-  { name: 'Cassandra 2 or older', keys: oldKeys, least: 2 },
+  { name: 'DataStax Enterprise', keys: enterpriseKeys, classes: 'com.datastax.bdp.', minEntries: 1 },
+  { name: 'ScyllaDB', keys: scyllaKeys, minEntries: 2 },
+  { name: 'Cassandra 2 or older', keys: cassandra2Keys, minEntries: 2 },
 ] as const
 
 /** The product that a key belongs to which no judged release of Cassandra has. */
-export function productOfKey(key: string): ForeignDistribution['name'] | undefined {
+export function findProductByKey(key: string): OtherProduct['name'] | undefined {
   return products.find(({ keys }) => keys.has(key))?.name
 }
 
-function tellsOf(product: (typeof products)[number], { key, value }: YamlEntry): boolean {
+function indicatesProduct(product: (typeof products)[number], { key, value }: YamlEntry): boolean {
   if (key.placeholder) return false
-  if (product.keys.has(key.text) && !releaseLines.some(line => acceptsKey(line, key.text))) return true
+  if (product.keys.has(key.text) && !allVersionSeries.some(series => acceptsSetting(series, key.text))) return true
   return 'classes' in product && value?.kind === 'scalar' && value.text.startsWith(product.classes)
 }
 
-const foreignEntries = entrySearch(entry => products.some(product => tellsOf(product, entry)))
+const findForeignEntries = createEntrySearch(entry => products.some(product => indicatesProduct(product, entry)))
 
 /** Another product's file, when enough keys or classes say so that no judged release knows. */
-export const foreignDistribution: (yaml: ParsedCassandraYaml) => ForeignDistribution | undefined = memo(yaml => {
+export const detectOtherProduct: (yaml: ParsedCassandraYaml) => OtherProduct | undefined = memoize(yaml => {
   if (/^scylla[\w.-]*\.ya?ml/i.test(baseName(yaml.file.path)))
-    return { name: 'ScyllaDB', at: yaml.root?.entries[0]?.key.span ?? { file: yaml.file, start: 0, end: 0 }, keys: [] }
-  const entries = foreignEntries(yaml.root)
+    return {
+      name: 'ScyllaDB',
+      span: yaml.root?.entries[0]?.key.span ?? { file: yaml.file, start: 0, end: 0 },
+      keys: [],
+    }
+  const entries = findForeignEntries(yaml.root)
   for (const product of products) {
-    const telling = entries.filter(entry => tellsOf(product, entry))
-    if (telling.length < product.least || (telling.length === 1 && isOfNewerCassandra(yaml.root!.entries))) continue
-    return { name: product.name, at: telling[0]!.key.span, keys: telling.map(entry => entry.key.text) }
+    const evidence = entries.filter(entry => indicatesProduct(product, entry))
+    if (evidence.length < product.minEntries || (evidence.length === 1 && hasRecentSettings(yaml.root!.entries)))
+      continue
+    return { name: product.name, span: evidence[0]!.key.span, keys: evidence.map(entry => entry.key.text) }
   }
   return undefined
 })
 
 /** It has settings of 4.1 or later, which no other product took over: one strange key is a mistake in it. */
-function isOfNewerCassandra(entries: readonly YamlEntry[]): boolean {
+function hasRecentSettings(entries: readonly YamlEntry[]): boolean {
   return entries.some(({ key }) => {
-    const [first] = linesAccepting(key.text)
-    return first !== undefined && isSince(first, '4.1')
+    const [firstSeries] = listSeriesWithSetting(key.text)
+    return firstSeries !== undefined && isSince(firstSeries, '4.1')
   })
 }

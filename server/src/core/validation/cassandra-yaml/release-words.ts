@@ -1,9 +1,9 @@
 /** How a message says that its release was inferred, and from what. */
-import { isReleaseLine, type Release } from '../../catalog/release.ts'
+import { type CassandraVersion, isVersionSeries } from '../../catalog/release.ts'
 
 /** Said at the end of a message whose release was inferred; empty when it is stated. */
-export function takenFor(release: Release): string {
-  if (release.stated || !isReleaseLine(release.line)) return ''
-  const evidence = release.namedBy === undefined ? 'the keys present' : `the name ${release.namedBy}`
-  return ` (taken for ${release.line} from ${evidence}; say so in foretell.yaml)`
+export function formatInferredVersionNote(version: CassandraVersion): string {
+  if (version.stated || !isVersionSeries(version.series)) return ''
+  const evidence = version.pathHint === undefined ? 'the keys present' : `the name ${version.pathHint}`
+  return ` (taken for ${version.series} from ${evidence}; say so in foretell.yaml)`
 }

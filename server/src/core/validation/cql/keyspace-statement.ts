@@ -3,216 +3,220 @@
  * Unknown facts refuse nothing.
  */
 import {
-  falseWords,
-  keyspacePropertiesOf,
-  longestKeyspaceName,
-  replicationBehaves,
-  strategyFate,
-  strategyName,
-  systemKeyspaceOf,
+  cqlFalseValues,
+  cqlTrueValues,
+  findSystemKeyspace,
+  getSimpleStrategyName,
+  getStrategyStatus,
+  hasReplicationBehavior,
+  listKeyspaceProperties,
+  maxKeyspaceNameLength,
   systemKeyspaces,
-  trueWords,
 } from '../../catalog/cql-replication.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { CqlConstant, CqlKeyspaceStatement, CqlMap } from '../../syntax/cql/file.ts'
-import { judgeSyntax } from './grammar/statement.ts'
-import type { KeyspaceVerdict, KeyspaceWarning, Refusal } from './keyspace-verdict.ts'
+import { validateCqlSyntax } from './grammar/statement.ts'
+import type { KeyspaceError, KeyspaceResult, KeyspaceWarning } from './keyspace-verdict.ts'
 import type { Replication, ReplicationFactor } from './replication.ts'
 import {
-  effectiveFactors,
-  mapValue,
-  propertyOf,
-  readFactor,
+  findCqlMapValue,
+  findCqlProperty,
+  getEffectiveFactors,
+  parseReplicationFactor,
   readReplication,
-  settleReplication,
+  resolveReplication,
 } from './replication-map.ts'
-import { bareServerState, type ServerState } from './server-state.ts'
+import { createUnknownServerState, type ServerState } from './server-state.ts'
 
 /** Whether a statement changes anything: syntax and meaning, as far as the statement alone proves. */
-export function statementStands(statement: CqlKeyspaceStatement, line: ReleaseLine): boolean {
+export function isKeyspaceStatementValid(statement: CqlKeyspaceStatement, series: VersionSeries): boolean {
   return (
-    judgeSyntax(statement, line).accepted !== false &&
-    judgeKeyspaceStatement(statement, bareServerState(line)).refusals.length === 0
+    validateCqlSyntax(statement, series).accepted !== false &&
+    validateKeyspaceStatement(statement, createUnknownServerState(series)).errors.length === 0
   )
 }
 
 /** The server's answer to a statement whose syntax it takes. */
-export function judgeKeyspaceStatement(statement: CqlKeyspaceStatement, situation: ServerState): KeyspaceVerdict {
-  if (changesNothing(statement, situation)) return { refusals: [], warnings: [], replication: undefined }
-  const stated = [
-    ...nameRefusals(statement, situation),
-    ...propertyRefusals(statement, situation.line),
-    ...replicationRefusals(statement, situation),
+export function validateKeyspaceStatement(statement: CqlKeyspaceStatement, server: ServerState): KeyspaceResult {
+  if (isNoOp(statement, server)) return { errors: [], warnings: [], replication: undefined }
+  const statedErrors = [
+    ...validateName(statement, server),
+    ...validateProperties(statement, server.series),
+    ...validateReplication(statement, server),
   ]
-  const written =
-    stated.length === 0 ? readReplication(propertyOf(statement.properties, 'replication'), situation.line) : undefined
-  if (!written) return { refusals: stated, warnings: [], replication: undefined }
-  const before = typeof situation.before === 'object' ? situation.before : undefined
-  const replication = settleReplication(before, written, situation.line, situation.defaultFactor)
-  const refusals = settledRefusals(statement, replication, situation)
-  const warnings = refusals.length === 0 ? warningsOf(statement, replication, situation) : []
-  return { refusals, warnings, replication }
+  const stated =
+    statedErrors.length === 0
+      ? readReplication(findCqlProperty(statement.properties, 'replication'), server.series)
+      : undefined
+  if (!stated) return { errors: statedErrors, warnings: [], replication: undefined }
+  const previous = typeof server.previous === 'object' ? server.previous : undefined
+  const replication = resolveReplication(previous, stated, server.series, server.defaultRf)
+  const errors = validateResolved(statement, replication, server)
+  const warnings = errors.length === 0 ? collectWarnings(statement, replication, server) : []
+  return { errors, warnings, replication }
 }
 
 /** CREATE … IF NOT EXISTS of what is there, ALTER … IF EXISTS of what is not. */
-function changesNothing({ kind, conditional }: CqlKeyspaceStatement, { before }: ServerState): boolean {
-  return conditional && (kind === 'create-keyspace' ? typeof before === 'object' : before === 'none')
+function isNoOp({ kind, conditional }: CqlKeyspaceStatement, { previous }: ServerState): boolean {
+  return conditional && (kind === 'create-keyspace' ? typeof previous === 'object' : previous === 'none')
 }
 
-function nameRefusals(statement: CqlKeyspaceStatement, situation: ServerState): readonly Refusal[] {
+function validateName(statement: CqlKeyspaceStatement, server: ServerState): readonly KeyspaceError[] {
   const { name } = statement
   if (!name || name.placeholder) return []
   const kind =
     statement.kind === 'create-keyspace'
-      ? problemOfNewName(name.text, statement.conditional, situation)
-      : problemOfOldName(name.text, situation)
-  return kind ? [{ kind, at: name.span, what: name.text }] : []
+      ? validateNewName(name.text, statement.conditional, server)
+      : validateExistingName(name.text, server)
+  return kind ? [{ kind, span: name.span, text: name.text }] : []
 }
 
-function problemOfNewName(
+function validateNewName(
   name: string,
   conditional: boolean,
-  { line, before }: ServerState,
+  { series, previous }: ServerState,
 ): 'bad-name' | 'system-keyspace' | 'already-exists' | undefined {
-  if (!/^\w+$/.test(name) || name.length > longestKeyspaceName) return 'bad-name'
-  const system = systemKeyspaceOf(name, line)
+  if (!/^\w+$/.test(name) || name.length > maxKeyspaceNameLength) return 'bad-name'
+  const system = findSystemKeyspace(name, series)
   if (system?.kind === 'fixed' || system?.kind === 'virtual') return 'system-keyspace'
-  const isThere = typeof before === 'object' || (system !== undefined && before === undefined)
-  return isThere && !conditional ? 'already-exists' : undefined
+  const exists = typeof previous === 'object' || (system !== undefined && previous === undefined)
+  return exists && !conditional ? 'already-exists' : undefined
 }
 
-function problemOfOldName(
+function validateExistingName(
   name: string,
-  { line, before }: ServerState,
+  { series, previous }: ServerState,
 ): 'system-keyspace' | 'does-not-exist' | undefined {
-  const system = systemKeyspaceOf(name, line)
+  const system = findSystemKeyspace(name, series)
   if (system && system.kind !== 'replicated') return 'system-keyspace'
-  const isOfOtherReleases = !system && Object.hasOwn(systemKeyspaces, name)
-  return before === 'none' || (before === undefined && isOfOtherReleases) ? 'does-not-exist' : undefined
+  const isInOtherVersions = !system && Object.hasOwn(systemKeyspaces, name)
+  return previous === 'none' || (previous === undefined && isInOtherVersions) ? 'does-not-exist' : undefined
 }
 
-function propertyRefusals({ properties }: CqlKeyspaceStatement, line: ReleaseLine): readonly Refusal[] {
-  const accepted = keyspacePropertiesOf(line)
-  return properties.flatMap(({ name, value }): readonly Refusal[] => {
-    if (!accepted.includes(name.value)) return [{ kind: 'unknown-property', at: name.span, what: name.value }]
+function validateProperties({ properties }: CqlKeyspaceStatement, series: VersionSeries): readonly KeyspaceError[] {
+  const accepted = listKeyspaceProperties(series)
+  return properties.flatMap(({ name, value }): readonly KeyspaceError[] => {
+    if (!accepted.includes(name.value)) return [{ kind: 'unknown-property', span: name.span, text: name.value }]
     if (!value || (value.kind === 'constant' && value.placeholder)) return []
-    const what = value.kind === 'constant' ? value.text : '{…}'
-    if (name.value === 'durable_writes' && !takesDurableWrites(value, line))
-      return [{ kind: 'bad-durable-writes', at: value.span, what }]
-    if (name.value === 'fast_path' && value.kind === 'constant' && !/^(?:simple|up|keyspace)$/i.test(what))
-      return [{ kind: 'bad-fast-path', at: value.span, what }]
+    const text = value.kind === 'constant' ? value.text : '{…}'
+    if (name.value === 'durable_writes' && !isValidDurableWrites(value, series))
+      return [{ kind: 'bad-durable-writes', span: value.span, text }]
+    if (name.value === 'fast_path' && value.kind === 'constant' && !/^(?:simple|up|keyspace)$/i.test(text))
+      return [{ kind: 'bad-fast-path', span: value.span, text }]
     return []
   })
 }
 
-function takesDurableWrites(value: CqlConstant | CqlMap, line: ReleaseLine): boolean {
+function isValidDurableWrites(value: CqlConstant | CqlMap, series: VersionSeries): boolean {
   if (value.kind === 'map') return false
-  const word = value.text.toLowerCase()
-  return trueWords.has(word) || falseWords.has(word) || !replicationBehaves('refuses-bad-durable-writes', line)
+  const text = value.text.toLowerCase()
+  return (
+    cqlTrueValues.has(text) || cqlFalseValues.has(text) || !hasReplicationBehavior('refuses-bad-durable-writes', series)
+  )
 }
 
 /** What the property `replication` states, before anything is settled. */
-function replicationRefusals(statement: CqlKeyspaceStatement, situation: ServerState): readonly Refusal[] {
+function validateReplication(statement: CqlKeyspaceStatement, server: ServerState): readonly KeyspaceError[] {
   const { name, span } = statement
-  const creates = statement.kind === 'create-keyspace'
-  const property = propertyOf(statement.properties, 'replication')
-  if (!property) return creates ? [{ kind: 'no-replication', at: name?.span ?? span, what: name?.text ?? '' }] : []
+  const isCreate = statement.kind === 'create-keyspace'
+  const property = findCqlProperty(statement.properties, 'replication')
+  if (!property) return isCreate ? [{ kind: 'no-replication', span: name?.span ?? span, text: name?.text ?? '' }] : []
   const { value } = property
   if (!value) return []
   if (value.kind === 'constant')
-    return value.placeholder ? [] : [{ kind: 'replication-not-a-map', at: value.span, what: value.text }]
-  if (value.entries.length > 0) return mapRefusals(statement, value, situation)
-  return creates ? [{ kind: 'no-class', at: value.span, what: '' }] : []
+    return value.placeholder ? [] : [{ kind: 'replication-not-a-map', span: value.span, text: value.text }]
+  if (value.entries.length > 0) return validateMap(statement, value, server)
+  return isCreate ? [{ kind: 'no-class', span: value.span, text: '' }] : []
 }
 
-function mapRefusals(statement: CqlKeyspaceStatement, map: CqlMap, situation: ServerState): readonly Refusal[] {
-  const strategy = mapValue(map, 'class')
+function validateMap(statement: CqlKeyspaceStatement, map: CqlMap, server: ServerState): readonly KeyspaceError[] {
+  const strategy = findCqlMapValue(map, 'class')
   if (!strategy) {
     if (map.entries.some(({ key }) => key.placeholder)) return []
-    const misspelt = map.entries.find(({ key }) => /^class$/i.test(key.text))
-    return [{ kind: 'no-class', at: map.span, what: misspelt?.key.text ?? '' }]
+    const miscased = map.entries.find(({ key }) => /^class$/i.test(key.text))
+    return [{ kind: 'no-class', span: map.span, text: miscased?.key.text ?? '' }]
   }
   if (strategy.placeholder) return []
-  const fate = strategyFate(strategy.text, situation.line)
-  if (fate === 'unknown') return []
-  if (fate !== 'usable') return [{ kind: 'strategy', at: strategy.span, what: strategy.text, of: fate }]
-  return strategyName(strategy.text) === 'NetworkTopologyStrategy'
-    ? networkTopologyRefusals(statement, map, situation)
-    : simpleRefusals(map, strategy, situation.line)
+  const status = getStrategyStatus(strategy.text, server.series)
+  if (status === 'unknown') return []
+  if (status !== 'usable') return [{ kind: 'strategy', span: strategy.span, text: strategy.text, detail: status }]
+  return getSimpleStrategyName(strategy.text) === 'NetworkTopologyStrategy'
+    ? validateNetworkTopology(statement, map, server)
+    : validateSimpleStrategy(map, strategy, server.series)
 }
 
-function simpleRefusals(map: CqlMap, strategy: CqlConstant, line: ReleaseLine): readonly Refusal[] {
-  const refusals: Refusal[] = []
+function validateSimpleStrategy(map: CqlMap, strategy: CqlConstant, series: VersionSeries): readonly KeyspaceError[] {
+  const errors: KeyspaceError[] = []
   for (const { key } of map.entries) {
     if (key.text !== 'class' && key.text !== 'replication_factor' && !key.placeholder)
-      refusals.push({ kind: 'simple-with-option', at: key.span, what: key.text, of: strategy.text })
+      errors.push({ kind: 'simple-with-option', span: key.span, text: key.text, detail: strategy.text })
   }
-  const factor = mapValue(map, 'replication_factor')
-  if (factor) return [...refusals, ...badFactor(factor, 'replication_factor', line)]
-  const mayBeGiven =
-    map.entries.some(({ key }) => key.placeholder) || replicationBehaves('default-keyspace-factor', line)
-  if (!mayBeGiven) refusals.push({ kind: 'simple-without-factor', at: strategy.span, what: strategy.text })
-  return refusals
+  const rf = findCqlMapValue(map, 'replication_factor')
+  if (rf) return [...errors, ...validateFactor(rf, 'replication_factor', series)]
+  const mayHaveFactor =
+    map.entries.some(({ key }) => key.placeholder) || hasReplicationBehavior('default-keyspace-factor', series)
+  if (!mayHaveFactor) errors.push({ kind: 'simple-without-factor', span: strategy.span, text: strategy.text })
+  return errors
 }
 
-function badFactor(value: CqlConstant, option: string, line: ReleaseLine): readonly Refusal[] {
-  if (value.placeholder || readFactor(value.text, line).ok) return []
-  return [{ kind: 'bad-factor', at: value.span, what: value.text, of: option }]
+function validateFactor(value: CqlConstant, option: string, series: VersionSeries): readonly KeyspaceError[] {
+  if (value.placeholder || parseReplicationFactor(value.text, series).ok) return []
+  return [{ kind: 'bad-factor', span: value.span, text: value.text, detail: option }]
 }
 
-function networkTopologyRefusals(
+function validateNetworkTopology(
   statement: CqlKeyspaceStatement,
   map: CqlMap,
-  situation: ServerState,
-): readonly Refusal[] {
-  const { line, datacenters } = situation
-  const refusals: Refusal[] = []
-  const expansion = expansionOf(map, line)
-  if (expansion && !replicationBehaves('expands-replication-factor', line))
-    refusals.push({ kind: 'factor-option-in-network-topology', at: expansion.at, what: expansion.text })
-  const dropsZero = replicationBehaves('drops-zero-factors', line) && expansion?.factor !== 'malformed'
-  const kept = datacenterEntries(map).filter(
+  server: ServerState,
+): readonly KeyspaceError[] {
+  const { series, datacenters } = server
+  const errors: KeyspaceError[] = []
+  const expansion = findExpansion(map, series)
+  if (expansion && !hasReplicationBehavior('expands-replication-factor', series))
+    errors.push({ kind: 'factor-option-in-network-topology', span: expansion.span, text: expansion.text })
+  const dropsZero = hasReplicationBehavior('drops-zero-factors', series) && expansion?.rf !== 'malformed'
+  const entries = listDatacenterEntries(map).filter(
     ({ key, value }) => key.placeholder || !value || value.placeholder || !dropsZero || value.text !== '0',
   )
-  for (const { key, value } of kept) {
+  for (const { key, value } of entries) {
     if (key.placeholder || !value || value.placeholder) continue
-    refusals.push(...badFactor(value, key.text, line))
-    if (replicationBehaves('refuses-unknown-datacenter', line) && datacenters && !datacenters.has(key.text))
-      refusals.push({ kind: 'unknown-datacenter', at: key.span, what: key.text })
+    errors.push(...validateFactor(value, key.text, series))
+    if (hasReplicationBehavior('refuses-unknown-datacenter', series) && datacenters && !datacenters.has(key.text))
+      errors.push({ kind: 'unknown-datacenter', span: key.span, text: key.text })
   }
   if (
-    kept.length === 0 &&
-    replicationBehaves('refuses-no-datacenter', line) &&
-    !mayHaveDatacenters(statement, map, expansion, situation)
+    entries.length === 0 &&
+    hasReplicationBehavior('refuses-no-datacenter', series) &&
+    !mayHaveDatacenters(statement, map, expansion, server)
   )
-    refusals.push({ kind: 'no-datacenter', at: map.span, what: '' })
-  return refusals
+    errors.push({ kind: 'no-datacenter', span: map.span, text: '' })
+  return errors
 }
 
-function datacenterEntries({ entries }: CqlMap): CqlMap['entries'] {
+function listDatacenterEntries({ entries }: CqlMap): CqlMap['entries'] {
   return entries.filter(({ key }) => key.text !== 'class' && key.text !== 'replication_factor')
 }
 
 /** The option `replication_factor`, which expands to the datacenters that the statement does not name. */
 interface Expansion {
-  readonly at: Span
+  readonly span: Span
   readonly text: string
   /** A malformed factor is swallowed: nothing expands, and nothing of 0 is dropped either. */
-  readonly factor: ReplicationFactor | 'malformed' | 'unknown'
+  readonly rf: ReplicationFactor | 'malformed' | 'unknown'
 }
 
-function expansionOf({ entries }: CqlMap, line: ReleaseLine): Expansion | undefined {
+function findExpansion({ entries }: CqlMap, series: VersionSeries): Expansion | undefined {
   const entry = entries.findLast(({ key }) => key.text === 'replication_factor')
   if (!entry) return undefined
   const { key, value } = entry
-  const parsed = value && !value.placeholder ? readFactor(value.text, line) : undefined
+  const parsed = value && !value.placeholder ? parseReplicationFactor(value.text, series) : undefined
   const failure = parsed ? 'malformed' : 'unknown'
   return {
-    at: key.span,
+    span: key.span,
     text: value?.text ?? '',
-    factor: parsed?.ok ? parsed.value : failure,
+    rf: parsed?.ok ? parsed.value : failure,
   }
 }
 
@@ -221,147 +225,151 @@ function mayHaveDatacenters(
   statement: CqlKeyspaceStatement,
   map: CqlMap,
   expansion: Expansion | undefined,
-  { line, before, datacenters }: ServerState,
+  { series, previous, datacenters }: ServerState,
 ): boolean {
-  const alters = statement.kind === 'alter-keyspace'
+  const isAlter = statement.kind === 'alter-keyspace'
   if (!expansion) {
-    if (datacenterEntries(map).length > 0) return false
-    const keepsOld = before === undefined || (typeof before === 'object' && before.kind === 'simple')
-    return replicationBehaves('default-keyspace-factor', line) || (alters && keepsOld)
+    if (listDatacenterEntries(map).length > 0) return false
+    const mayInheritFactor = previous === undefined || (typeof previous === 'object' && previous.kind === 'simple')
+    return hasReplicationBehavior('default-keyspace-factor', series) || (isAlter && mayInheritFactor)
   }
-  if (expansion.factor === 'malformed') return false
-  if (alters && before === undefined) return true
-  if (expansion.factor !== 'unknown' && expansion.factor.total === 0) return false
+  if (expansion.rf === 'malformed') return false
+  if (isAlter && previous === undefined) return true
+  if (expansion.rf !== 'unknown' && expansion.rf.total === 0) return false
   const zeroed = new Set(map.entries.map(({ key }) => key.text))
   return !datacenters || [...datacenters.keys()].some(name => !zeroed.has(name))
 }
 
 /** What the settled factors break: transient replication, guardrails, system_auth's datacenters. */
-function settledRefusals(
+function validateResolved(
   statement: CqlKeyspaceStatement,
   replication: Replication,
-  situation: ServerState,
-): readonly Refusal[] {
-  const isSystem = systemKeyspaceOf(statement.name?.text ?? '', situation.line) !== undefined
+  server: ServerState,
+): readonly KeyspaceError[] {
+  const isSystem = findSystemKeyspace(statement.name?.text ?? '', server.series) !== undefined
   return [
-    ...knownFactors(replication).flatMap(factor => [
-      ...transientRefusals(factor, situation),
-      ...(isSystem ? [] : guardrailRefusals(factor, situation)),
+    ...listKnownFactors(replication).flatMap(rf => [
+      ...validateTransient(rf, server),
+      ...(isSystem ? [] : validateGuardrails(rf, server)),
     ]),
-    ...(isSystem ? [] : simpleStrategyRefusals(replication, situation)),
-    ...(statement.name?.text === 'system_auth' ? systemAuthRefusals(replication, situation) : []),
+    ...(isSystem ? [] : validateStrategyEnabled(replication, server)),
+    ...(statement.name?.text === 'system_auth' ? validateSystemAuth(replication, server) : []),
   ]
 }
 
-interface PlacedFactor {
+interface LocatedFactor {
   /** The datacenter or option that it is the factor of. */
-  readonly of: string
-  readonly factor: ReplicationFactor
-  readonly at: Span
+  readonly option: string
+  readonly rf: ReplicationFactor
+  readonly span: Span
 }
 
-function knownFactors(replication: Replication): readonly PlacedFactor[] {
-  const placed = (of: string, fact: Fact<ReplicationFactor>): readonly PlacedFactor[] =>
-    fact.kind === 'known' ? [{ of, factor: fact.value, at: fact.span ?? replication.span }] : []
-  if (replication.kind === 'simple') return placed('replication_factor', replication.factor)
+function listKnownFactors(replication: Replication): readonly LocatedFactor[] {
+  const locate = (option: string, fact: Fact<ReplicationFactor>): readonly LocatedFactor[] =>
+    fact.kind === 'known' ? [{ option, rf: fact.value, span: fact.span ?? replication.span }] : []
+  if (replication.kind === 'simple') return locate('replication_factor', replication.rf)
   if (replication.kind !== 'network-topology') return []
   return [
-    ...replication.factors.flatMap(({ datacenter, factor }) => placed(datacenter.value, factor)),
-    ...placed('replication_factor', replication.otherDatacenters),
+    ...replication.factors.flatMap(({ datacenter, rf }) => locate(datacenter.value, rf)),
+    ...locate('replication_factor', replication.otherDatacenters),
   ]
 }
 
-function sayFactor({ total, transient }: ReplicationFactor): string {
+function formatFactor({ total, transient }: ReplicationFactor): string {
   return transient > 0 ? `${total}/${transient}` : String(total)
 }
 
-function transientRefusals({ of, factor, at }: PlacedFactor, situation: ServerState): readonly Refusal[] {
-  if (factor.transient === 0) return []
-  const what = sayFactor(factor)
-  if (knownValue(situation.transientReplication) === false) return [{ kind: 'transient-off', at, what, of }]
-  return (knownValue(situation.tokensPerNode) ?? 1) > 1 ? [{ kind: 'transient-with-vnodes', at, what, of }] : []
+function validateTransient({ option, rf, span }: LocatedFactor, server: ServerState): readonly KeyspaceError[] {
+  if (rf.transient === 0) return []
+  const text = formatFactor(rf)
+  if (knownValue(server.transientReplication) === false) return [{ kind: 'transient-off', span, text, detail: option }]
+  return (knownValue(server.tokensPerNode) ?? 1) > 1
+    ? [{ kind: 'transient-with-vnodes', span, text, detail: option }]
+    : []
 }
 
-function guardrailRefusals({ factor, at }: PlacedFactor, situation: ServerState): readonly Refusal[] {
-  if (factor.total === 0) return []
-  const { line, minimumFactorFail, maximumFactorFail } = situation
-  const what = sayFactor(factor)
-  const full = factor.total - factor.transient
-  const least = knownValue(minimumFactorFail) ?? -1
-  const most = knownValue(maximumFactorFail) ?? -1
-  const refusals: Refusal[] = []
-  if (replicationBehaves('minimum-factor-guardrail', line) && least > 0 && full < least)
-    refusals.push({ kind: 'below-minimum-factor', at, what, of: String(least) })
-  if (replicationBehaves('maximum-factor-guardrail', line) && most > 0 && full > most)
-    refusals.push({ kind: 'above-maximum-factor', at, what, of: String(most) })
-  return refusals
+function validateGuardrails({ rf, span }: LocatedFactor, server: ServerState): readonly KeyspaceError[] {
+  if (rf.total === 0) return []
+  const { series, minRfGuardrail, maxRfGuardrail } = server
+  const text = formatFactor(rf)
+  const full = rf.total - rf.transient
+  const min = knownValue(minRfGuardrail) ?? -1
+  const max = knownValue(maxRfGuardrail) ?? -1
+  const errors: KeyspaceError[] = []
+  if (hasReplicationBehavior('minimum-factor-guardrail', series) && min > 0 && full < min)
+    errors.push({ kind: 'below-minimum-factor', span, text, detail: String(min) })
+  if (hasReplicationBehavior('maximum-factor-guardrail', series) && max > 0 && full > max)
+    errors.push({ kind: 'above-maximum-factor', span, text, detail: String(max) })
+  return errors
 }
 
-function simpleStrategyRefusals(
+function validateStrategyEnabled(
   { kind, span }: Replication,
-  { line, simpleStrategyEnabled }: ServerState,
-): readonly Refusal[] {
-  const isOff = replicationBehaves('simple-strategy-guardrail', line) && knownValue(simpleStrategyEnabled) === false
-  return kind === 'simple' && isOff ? [{ kind: 'simple-strategy-off', at: span, what: 'SimpleStrategy' }] : []
+  { series, simpleStrategyEnabled }: ServerState,
+): readonly KeyspaceError[] {
+  const isDisabled =
+    hasReplicationBehavior('simple-strategy-guardrail', series) && knownValue(simpleStrategyEnabled) === false
+  return kind === 'simple' && isDisabled ? [{ kind: 'simple-strategy-off', span, text: 'SimpleStrategy' }] : []
 }
 
-function systemAuthRefusals(replication: Replication, { line, datacenters }: ServerState): readonly Refusal[] {
-  if (!datacenters || !replicationBehaves('system-auth-names-every-datacenter', line)) return []
-  const settled = effectiveFactors(replication, datacenters.keys(), line)
-  if (!settled) return []
-  return [...datacenters].flatMap(([name, nodes]): readonly Refusal[] =>
-    nodes > 0 && !settled.has(name)
-      ? [{ kind: 'system-auth-without-datacenter', at: replication.span, what: name }]
+function validateSystemAuth(replication: Replication, { series, datacenters }: ServerState): readonly KeyspaceError[] {
+  if (!datacenters || !hasReplicationBehavior('system-auth-names-every-datacenter', series)) return []
+  const factors = getEffectiveFactors(replication, datacenters.keys(), series)
+  if (!factors) return []
+  return [...datacenters].flatMap(([name, nodes]): readonly KeyspaceError[] =>
+    nodes > 0 && !factors.has(name)
+      ? [{ kind: 'system-auth-without-datacenter', span: replication.span, text: name }]
       : [],
   )
 }
 
-function totalFull(
+function countFullReplicas(
   replication: Replication,
   datacenters: ReadonlyMap<string, number>,
-  line: ReleaseLine,
+  series: VersionSeries,
 ): number | undefined {
   if (replication.kind === 'simple') {
-    const factor = knownValue(replication.factor)
-    return factor && factor.total - factor.transient
+    const rf = knownValue(replication.rf)
+    return rf && rf.total - rf.transient
   }
-  const factors = effectiveFactors(replication, datacenters.keys(), line)
+  const factors = getEffectiveFactors(replication, datacenters.keys(), series)
   return factors && [...factors.values()].reduce((sum, { total, transient }) => sum + total - transient, 0)
 }
 
-function warningsOf(
+function collectWarnings(
   statement: CqlKeyspaceStatement,
   replication: Replication,
-  situation: ServerState,
+  server: ServerState,
 ): readonly KeyspaceWarning[] {
-  const { line, datacenters, before } = situation
+  const { series, datacenters, previous } = server
   if (!datacenters) return []
-  const isSystem = systemKeyspaceOf(statement.name?.text ?? '', line) !== undefined
-  const warnings = isSystem ? [] : [...factorsAboveNodes(replication, datacenters, line)]
+  const isSystem = findSystemKeyspace(statement.name?.text ?? '', series) !== undefined
+  const warnings = isSystem ? [] : [...findExcessiveFactors(replication, datacenters, series)]
   if (
     statement.kind === 'alter-keyspace' &&
-    typeof before === 'object' &&
-    replicationBehaves('warns-of-full-repair', line)
+    typeof previous === 'object' &&
+    hasReplicationBehavior('warns-of-full-repair', series)
   ) {
-    const old = totalFull(before, datacenters, line)
-    const now = totalFull(replication, datacenters, line)
-    if (old !== undefined && now !== undefined && now > old) warnings.push({ kind: 'full-repair-needed' })
+    const oldCount = countFullReplicas(previous, datacenters, series)
+    const newCount = countFullReplicas(replication, datacenters, series)
+    if (oldCount !== undefined && newCount !== undefined && newCount > oldCount)
+      warnings.push({ kind: 'full-repair-needed' })
   }
   return warnings
 }
 
-function* factorsAboveNodes(
+function* findExcessiveFactors(
   replication: Replication,
   datacenters: ReadonlyMap<string, number>,
-  line: ReleaseLine,
+  series: VersionSeries,
 ): Iterable<KeyspaceWarning> {
   if (replication.kind === 'simple') {
-    const factor = knownValue(replication.factor)?.total ?? 0
+    const rf = knownValue(replication.rf)?.total ?? 0
     const nodes = [...datacenters.values()].reduce((sum, count) => sum + count, 0)
-    if (factor > nodes) yield { kind: 'factor-exceeds-nodes', datacenter: undefined, factor, nodes }
+    if (rf > nodes) yield { kind: 'factor-exceeds-nodes', datacenter: undefined, rf, nodes }
   }
-  for (const [name, { total }] of effectiveFactors(replication, datacenters.keys(), line) ?? []) {
+  for (const [name, { total }] of getEffectiveFactors(replication, datacenters.keys(), series) ?? []) {
     const nodes = datacenters.get(name) ?? 0
-    if (nodes > 0 && total > nodes) yield { kind: 'factor-exceeds-nodes', datacenter: name, factor: total, nodes }
+    if (nodes > 0 && total > nodes) yield { kind: 'factor-exceeds-nodes', datacenter: name, rf: total, nodes }
   }
 }

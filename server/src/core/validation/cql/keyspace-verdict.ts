@@ -5,7 +5,7 @@
 import type { Span } from '../../source/span.ts'
 import type { Replication } from './replication.ts'
 
-export type RefusalKind =
+export type KeyspaceErrorKind =
   | 'no-replication'
   | 'replication-not-a-map'
   | 'no-class'
@@ -30,27 +30,27 @@ export type RefusalKind =
   | 'above-maximum-factor'
   | 'simple-strategy-off'
 
-export interface Refusal {
-  readonly kind: RefusalKind
-  readonly at: Span
+export interface KeyspaceError {
+  readonly kind: KeyspaceErrorKind
+  readonly span: Span
   /** The name or value that is refused, as written. */
-  readonly what: string
+  readonly text: string
   /** The datacenter or option it belongs to; the bound that it breaks. */
-  readonly of?: string
+  readonly detail?: string
 }
 
 export type KeyspaceWarning =
   | {
       readonly kind: 'factor-exceeds-nodes'
       readonly datacenter: string | undefined
-      readonly factor: number
+      readonly rf: number
       readonly nodes: number
     }
   | { readonly kind: 'full-repair-needed' }
 
-export interface KeyspaceVerdict {
+export interface KeyspaceResult {
   /** Why the server refuses; it stops at its first reason, all are listed. Empty: accepted, as far as is known. */
-  readonly refusals: readonly Refusal[]
+  readonly errors: readonly KeyspaceError[]
   readonly warnings: readonly KeyspaceWarning[]
   /** What it leaves when it is accepted and states a replication. */
   readonly replication: Replication | undefined

@@ -1,64 +1,64 @@
 /** Whether a text is taken as the value of an option inside of a table's map, as the validators read it. */
-import type { MapOptionValue } from '../../catalog/cql-table-maps.ts'
-import { parseQuantity, quantityType } from '../../catalog/quantity.ts'
-import { javaDouble, javaInteger } from '../../strings/java-number.ts'
+import type { MapOptionType } from '../../catalog/cql-table-maps.ts'
+import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
+import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
 
-const largestInteger = 2_147_483_647
+const maxInt = 2_147_483_647
 
-export function takesMapOption(text: string, wants: MapOptionValue): boolean {
-  switch (wants.kind) {
+export function isValidMapOption(text: string, spec: MapOptionType): boolean {
+  switch (spec.kind) {
     case 'integer':
-      return takesInteger(text, wants)
+      return isValidInteger(text, spec)
     case 'power-of-two': {
-      const number = javaInteger(text, 32)
-      return number !== undefined && number > 0 && number <= wants.most && Number.isInteger(Math.log2(number))
+      const number = parseJavaInteger(text, 32)
+      return number !== undefined && number > 0 && number <= spec.max && Number.isInteger(Math.log2(number))
     }
     case 'number':
     case 'compress-ratio':
-      return isWithin(javaDouble(text), wants.kind === 'number' ? wants : {})
+      return isInRange(parseJavaDouble(text), spec.kind === 'number' ? spec : {})
     case 'boolean':
       return /^(?:true|false)$/i.test(text)
     case 'words':
-      return wants.words.includes(wants.anyCase ? text.toUpperCase() : text)
+      return spec.words.includes(spec.ignoreCase ? text.toUpperCase() : text)
     case 'size': {
-      const bytes = bytesOf(text)
-      return bytes !== undefined && bytes >= wants.least
+      const bytes = parseCompactionSize(text)
+      return bytes !== undefined && bytes >= spec.min
     }
     case 'share':
-      return isWithin(shareOf(text), { least: 0, most: 1 })
+      return isInRange(parseFraction(text), { min: 0, max: 1 })
     case 'scaling':
-      return takesScaling(text)
+      return isValidScaling(text)
     case 'quantity':
-      return parseQuantity(text, quantityType(wants.type)!).ok
+      return parseQuantity(text, findQuantityType(spec.type)!).ok
     case 'datacenters':
-      return takesDatacenters(text)
+      return isValidDatacenterList(text)
     case 'any':
       return true
   }
 }
 
-function takesInteger(text: string, wants: MapOptionValue & { readonly kind: 'integer' }): boolean {
-  if (wants.words?.includes(text.toUpperCase())) return true
-  if (wants.unsigned && !/^\d+$/.test(text)) return false
-  const number = javaInteger(text, wants.long ? 64 : 32)
-  return number !== undefined && number >= wants.least && number <= (wants.most ?? Number.POSITIVE_INFINITY)
+function isValidInteger(text: string, spec: MapOptionType & { readonly kind: 'integer' }): boolean {
+  if (spec.words?.includes(text.toUpperCase())) return true
+  if (spec.unsigned && !/^\d+$/.test(text)) return false
+  const number = parseJavaInteger(text, spec.long ? 64 : 32)
+  return number !== undefined && number >= spec.min && number <= (spec.max ?? Number.POSITIVE_INFINITY)
 }
 
 /** As Java compares: what is no number lies within any bounds, a text that is not read in none. */
-function isWithin(
+function isInRange(
   number: number | undefined,
-  { least, most }: { readonly least?: number; readonly most?: number },
+  { min, max }: { readonly min?: number; readonly max?: number },
 ): boolean {
   if (number === undefined) return false
-  return !(least !== undefined && number < least) && !(most !== undefined && number > most)
+  return !(min !== undefined && number < min) && !(max !== undefined && number > max)
 }
 
-const prefixes = 'qryzafpnum KMGTPEZYRQ'
+const siPrefixes = 'qryzafpnum KMGTPEZYRQ'
 
 /**
  * `1GiB`, `100 MB`, `1.5e9B`: whole bytes, as UnifiedCompactionStrategy reads sizes. Undefined when it refuses them.
  */
-export function bytesOf(text: string): number | undefined {
+export function parseCompactionSize(text: string): number | undefined {
   const match =
     /^(NaN|[+-]?(?:Infinity|\d+(?:\.\d+)?(?:[eE][+-]?\d+)?))(?:\*2\^([+-]?\d+))?\s*([qryzafpnumKMGTPEZYRQ])?(i)?B$/.exec(
       text,
@@ -66,43 +66,44 @@ export function bytesOf(text: string): number | undefined {
   if (!match) return undefined
   const [, number, power, prefix, binary] = match
   if (binary && !prefix) return undefined
-  const exponent = prefix ? prefixes.indexOf(prefix) - prefixes.indexOf(' ') : 0
+  const exponent = prefix ? siPrefixes.indexOf(prefix) - siPrefixes.indexOf(' ') : 0
   const bytes = Number(number) * 2 ** Number(power ?? 0) * (binary ? 1024 : 1000) ** exponent
   return Number.isNaN(bytes) ? 0 : Math.trunc(bytes)
 }
 
 /** `0.1` and `10%`. */
-function shareOf(text: string): number | undefined {
+function parseFraction(text: string): number | undefined {
   const trimmed = text.trim()
-  if (!trimmed.endsWith('%')) return javaDouble(trimmed)
-  const percentage = javaDouble(trimmed.slice(0, -1))
+  if (!trimmed.endsWith('%')) return parseJavaDouble(trimmed)
+  const percentage = parseJavaDouble(trimmed.slice(0, -1))
   return percentage === undefined ? undefined : percentage / 100
 }
 
 /** `T4, L10, N, -2`: tiers and levels have a fan factor of 2 or more. */
-function takesScaling(text: string): boolean {
-  const all = text.split(',')
+function isValidScaling(text: string): boolean {
+  const parameters = text.split(',')
   // As Java splits: what is empty at the end is dropped.
-  while (text !== '' && all.at(-1) === '') all.pop()
-  return all.every(one => {
-    const match = /^(?:N|[LT](\d+)|([+-]?\d+))$/.exec(one.trim())
+  while (text !== '' && parameters.at(-1) === '') parameters.pop()
+  return parameters.every(parameter => {
+    const match = /^(?:N|[LT](\d+)|([+-]?\d+))$/.exec(parameter.trim())
     if (!match) return false
-    const [, fan, number] = match
-    if (fan !== undefined) return Number(fan) >= 2 && Number(fan) <= largestInteger
-    return number === undefined || javaInteger(number, 32) !== undefined
+    const [, fanFactor, number] = match
+    if (fanFactor !== undefined) return Number(fanFactor) >= 2 && Number(fanFactor) <= maxInt
+    return number === undefined || parseJavaInteger(number, 32) !== undefined
   })
 }
 
 /** Each once, and all of them with a weight or none. */
-function takesDatacenters(text: string): boolean {
+function isValidDatacenterList(text: string): boolean {
   if (text === '') return true
   const parts = text.split(',').map(part => part.trim().split(':'))
   const weighted = parts.filter(part => part.length === 2)
   return (
-    parts.every(([name, weight, ...rest]) => name!.trim() !== '' && rest.length === 0 && takesWeight(weight)) &&
+    parts.every(([name, weight, ...rest]) => name!.trim() !== '' && rest.length === 0 && isValidWeight(weight)) &&
     (weighted.length === 0 || weighted.length === parts.length) &&
     new Set(parts.map(([name]) => name!.trim())).size === parts.length
   )
 }
 
-const takesWeight = (text: string | undefined): boolean => text === undefined || (javaInteger(text, 32) ?? -1) >= 0
+const isValidWeight = (text: string | undefined): boolean =>
+  text === undefined || (parseJavaInteger(text, 32) ?? -1) >= 0

@@ -3,62 +3,65 @@
  * datacenters.
  */
 
-import { largestFactor, replicationBehaves, strategyName } from '../../catalog/cql-replication.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import { getSimpleStrategyName, hasReplicationBehavior, maxReplicationFactor } from '../../catalog/cql-replication.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
-import { nameWithoutKeys } from '../../source/hidden-secret.ts'
+import { redactKeysInName } from '../../source/hidden-secret.ts'
 import { located } from '../../source/span.ts'
 import type { CqlConstant, CqlMap, CqlProperty } from '../../syntax/cql/file.ts'
 import type { Replication, ReplicationFactor } from './replication.ts'
 
 /** Why a factor's text is refused. */
-export type FactorProblem =
+export type ReplicationFactorError =
   | 'not-a-number'
   | 'negative'
   | 'transient-format'
   | 'transient-before-4.0'
   | 'transient-not-fewer'
 
-const integer = /^[+-]?\d+$/
+const integerPattern = /^[+-]?\d+$/
 
-function javaInteger(text: string): number | undefined {
-  if (!integer.test(text)) return undefined
+function parseInt32(text: string): number | undefined {
+  if (!integerPattern.test(text)) return undefined
   const value = Number(text)
-  return value >= -largestFactor - 1 && value <= largestFactor ? value : undefined
+  return value >= -maxReplicationFactor - 1 && value <= maxReplicationFactor ? value : undefined
 }
 
 /** A factor from its text as a release reads it: `3`, and from 4.0 `3/1` (total/transient). */
-export function readFactor(text: string, line: ReleaseLine): Result<ReplicationFactor, FactorProblem> {
+export function parseReplicationFactor(
+  text: string,
+  series: VersionSeries,
+): Result<ReplicationFactor, ReplicationFactorError> {
   if (text.includes('/')) {
-    if (!replicationBehaves('transient-factor', line)) return err('transient-before-4.0')
+    if (!hasReplicationBehavior('transient-factor', series)) return err('transient-before-4.0')
     const parts = text.split('/')
     if (parts.length !== 2 || parts[1] === '') return err('transient-format')
-    const total = javaInteger(parts[0]!)
-    const transient = javaInteger(parts[1]!)
+    const total = parseInt32(parts[0]!)
+    const transient = parseInt32(parts[1]!)
     if (total === undefined || transient === undefined) return err('not-a-number')
     if (total < 0 || transient < 0) return err('negative')
     return transient > 0 && transient >= total ? err('transient-not-fewer') : ok({ total, transient })
   }
-  const total = javaInteger(text)
+  const total = parseInt32(text)
   if (total === undefined) return err('not-a-number')
   return total < 0 ? err('negative') : ok({ total, transient: 0 })
 }
 
-function factorFact(value: CqlConstant | undefined, line: ReleaseLine): Fact<ReplicationFactor> {
+function readFactorFact(value: CqlConstant | undefined, series: VersionSeries): Fact<ReplicationFactor> {
   if (!value) return unknown('no factor is written')
   if (value.placeholder) return unknown('the factor is filled in by a template', value.span)
-  const factor = readFactor(value.text, line)
+  const factor = parseReplicationFactor(value.text, series)
   return factor.ok ? known(factor.value, value.span) : unknown(`"${value.text}" is no replication factor`, value.span)
 }
 
 /** The last value of a map's key; keys compare exactly. */
-export function mapValue(map: CqlMap, key: string): CqlConstant | undefined {
+export function findCqlMapValue(map: CqlMap, key: string): CqlConstant | undefined {
   return map.entries.findLast(entry => entry.key.text === key)?.value
 }
 
 /** The statement's property of that name, the last one. */
-export function propertyOf(properties: readonly CqlProperty[], name: string): CqlProperty | undefined {
+export function findCqlProperty(properties: readonly CqlProperty[], name: string): CqlProperty | undefined {
   return properties.findLast(property => property.name.value === name)
 }
 
@@ -66,69 +69,72 @@ export function propertyOf(properties: readonly CqlProperty[], name: string): Cq
  * Replication as a map states it. Undefined for an empty map and for a value that is no map: the statement changes
  * nothing, or is refused.
  */
-export function readReplication(property: CqlProperty | undefined, line: ReleaseLine): Replication | undefined {
+export function readReplication(property: CqlProperty | undefined, series: VersionSeries): Replication | undefined {
   const map = property?.value
   if (map?.kind !== 'map' || map.entries.length === 0) return undefined
   const { span } = map
-  const strategy = mapValue(map, 'class')
-  const name = strategy && !strategy.placeholder ? strategyName(strategy.text) : undefined
+  const strategy = findCqlMapValue(map, 'class')
+  const name = strategy && !strategy.placeholder ? getSimpleStrategyName(strategy.text) : undefined
   if (name === 'SimpleStrategy') {
-    const factor = mapValue(map, 'replication_factor')
-    return { kind: 'simple', factor: factor ? factorFact(factor, line) : absent, span }
+    const factor = findCqlMapValue(map, 'replication_factor')
+    return { kind: 'simple', rf: factor ? readFactorFact(factor, series) : absent, span }
   }
   if (name === 'NetworkTopologyStrategy') {
     const entries = map.entries.filter(entry => entry.key.text !== 'class')
-    const expands = entries.findLast(entry => entry.key.text === 'replication_factor')
+    const expansion = entries.findLast(entry => entry.key.text === 'replication_factor')
     return {
       kind: 'network-topology',
       factors: entries
         .filter(entry => entry.key.text !== 'replication_factor')
         .map(entry => ({
-          datacenter: located(nameWithoutKeys(entry.key.text), entry.key.span),
-          factor: entry.key.placeholder
+          datacenter: located(redactKeysInName(entry.key.text), entry.key.span),
+          rf: entry.key.placeholder
             ? unknown('the datacenter is filled in by a template', entry.key.span)
-            : factorFact(entry.value, line),
+            : readFactorFact(entry.value, series),
         })),
-      otherDatacenters: expands ? factorFact(expands.value, line) : absent,
+      otherDatacenters: expansion ? readFactorFact(expansion.value, series) : absent,
       span,
     }
   }
   if (name === 'LocalStrategy') return { kind: 'local', span }
-  return { kind: 'unrecognised', className: nameWithoutKeys(strategy?.text ?? ''), span }
+  return { kind: 'unrecognised', className: redactKeysInName(strategy?.text ?? ''), span }
 }
 
 /**
  * What an ALTER leaves, or a CREATE makes (`before` undefined). From 4.0, NetworkTopologyStrategy with
  * `replication_factor`, or without any datacenter, keeps the datacenters that were there and fills in the rest.
  */
-export function settleReplication(
-  before: Replication | undefined,
-  written: Replication,
-  line: ReleaseLine,
+export function resolveReplication(
+  previous: Replication | undefined,
+  stated: Replication,
+  series: VersionSeries,
   defaultFactor: Fact<number>,
 ): Replication {
   if (
-    written.kind === 'simple' &&
-    written.factor.kind === 'absent' &&
-    replicationBehaves('default-keyspace-factor', line)
+    stated.kind === 'simple' &&
+    stated.rf.kind === 'absent' &&
+    hasReplicationBehavior('default-keyspace-factor', series)
   )
-    return { ...written, factor: factorOf(defaultFactor) }
-  if (written.kind !== 'network-topology' || !replicationBehaves('expands-replication-factor', line)) return written
-  const bare = written.factors.length === 0 && written.otherDatacenters.kind === 'absent'
-  if (before?.kind === 'simple' && bare) return { ...written, otherDatacenters: before.factor }
-  const takesDefault = bare && replicationBehaves('default-keyspace-factor', line)
-  const fills = takesDefault ? factorOf(defaultFactor) : written.otherDatacenters
-  if (fills.kind === 'absent') return written
-  if (before?.kind !== 'network-topology') return { ...written, otherDatacenters: fills }
-  const named = new Set(written.factors.map(({ datacenter }) => datacenter.value))
+    return { ...stated, rf: toFactorFact(defaultFactor) }
+  if (stated.kind !== 'network-topology' || !hasReplicationBehavior('expands-replication-factor', series)) return stated
+  const hasNoFactors = stated.factors.length === 0 && stated.otherDatacenters.kind === 'absent'
+  if (previous?.kind === 'simple' && hasNoFactors) return { ...stated, otherDatacenters: previous.rf }
+  const usesDefault = hasNoFactors && hasReplicationBehavior('default-keyspace-factor', series)
+  const expansionFactor = usesDefault ? toFactorFact(defaultFactor) : stated.otherDatacenters
+  if (expansionFactor.kind === 'absent') return stated
+  if (previous?.kind !== 'network-topology') return { ...stated, otherDatacenters: expansionFactor }
+  const statedDatacenters = new Set(stated.factors.map(({ datacenter }) => datacenter.value))
   return {
-    ...written,
-    factors: [...before.factors.filter(({ datacenter }) => !named.has(datacenter.value)), ...written.factors],
-    otherDatacenters: before.otherDatacenters.kind === 'absent' ? fills : before.otherDatacenters,
+    ...stated,
+    factors: [
+      ...previous.factors.filter(({ datacenter }) => !statedDatacenters.has(datacenter.value)),
+      ...stated.factors,
+    ],
+    otherDatacenters: previous.otherDatacenters.kind === 'absent' ? expansionFactor : previous.otherDatacenters,
   }
 }
 
-function factorOf(count: Fact<number>): Fact<ReplicationFactor> {
+function toFactorFact(count: Fact<number>): Fact<ReplicationFactor> {
   if (count.kind !== 'known') return count
   return known({ total: count.value, transient: 0 }, count.span)
 }
@@ -138,22 +144,22 @@ function factorOf(count: Fact<number>): Fact<ReplicationFactor> {
  * strategy does not place by datacenter. From 4.0 entries of 0 are dropped; in 3.x they stay, and EACH_QUORUM counts
  * them.
  */
-export function effectiveFactors(
+export function getEffectiveFactors(
   replication: Replication,
   datacenters: Iterable<string>,
-  line: ReleaseLine,
+  series: VersionSeries,
 ): ReadonlyMap<string, ReplicationFactor> | undefined {
   if (replication.kind !== 'network-topology') return undefined
   const factors = new Map<string, ReplicationFactor>()
-  for (const { datacenter, factor } of replication.factors) {
-    if (factor.kind !== 'known') return undefined
-    factors.set(datacenter.value, factor.value)
+  for (const { datacenter, rf } of replication.factors) {
+    if (rf.kind !== 'known') return undefined
+    factors.set(datacenter.value, rf.value)
   }
-  const others = replication.otherDatacenters
-  if (others.kind === 'unknown') return undefined
-  if (others.kind === 'known' && replicationBehaves('expands-replication-factor', line))
-    for (const name of datacenters) if (!factors.has(name)) factors.set(name, others.value)
-  if (replicationBehaves('drops-zero-factors', line))
+  const expansionFactor = replication.otherDatacenters
+  if (expansionFactor.kind === 'unknown') return undefined
+  if (expansionFactor.kind === 'known' && hasReplicationBehavior('expands-replication-factor', series))
+    for (const name of datacenters) if (!factors.has(name)) factors.set(name, expansionFactor.value)
+  if (hasReplicationBehavior('drops-zero-factors', series))
     for (const [name, { total }] of factors) if (total === 0) factors.delete(name)
   return factors
 }

@@ -2,56 +2,56 @@
  * What is known of the server when a statement runs: its release, its datacenters, what was there before, its
  * guardrails.
  */
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { Replication } from './replication.ts'
 
 /** What is known when the statement runs. */
 export interface ServerState {
-  readonly line: ReleaseLine
+  readonly series: VersionSeries
   /** Nodes by datacenter; undefined: unknown, or there may be more. */
   readonly datacenters: ReadonlyMap<string, number> | undefined
   /** Replication before: `none` when the keyspace does not exist, undefined when unknown. */
-  readonly before: Replication | 'none' | undefined
-  readonly defaultFactor: Fact<number>
+  readonly previous: Replication | 'none' | undefined
+  readonly defaultRf: Fact<number>
   readonly transientReplication: Fact<boolean>
   readonly tokensPerNode: Fact<number>
-  readonly minimumFactorFail: Fact<number>
-  readonly maximumFactorFail: Fact<number>
+  readonly minRfGuardrail: Fact<number>
+  readonly maxRfGuardrail: Fact<number>
   readonly simpleStrategyEnabled: Fact<boolean>
 }
 
 /** Nothing is known but the release. */
-export function bareServerState(line: ReleaseLine): ServerState {
-  const nothing = unknown('judged by the statement alone')
+export function createUnknownServerState(series: VersionSeries): ServerState {
+  const unknownFact = unknown('judged by the statement alone')
   return {
-    line,
+    series,
     datacenters: undefined,
-    before: undefined,
-    defaultFactor: nothing,
-    transientReplication: nothing,
-    tokensPerNode: nothing,
-    minimumFactorFail: nothing,
-    maximumFactorFail: nothing,
-    simpleStrategyEnabled: nothing,
+    previous: undefined,
+    defaultRf: unknownFact,
+    transientReplication: unknownFact,
+    tokensPerNode: unknownFact,
+    minRfGuardrail: unknownFact,
+    maxRfGuardrail: unknownFact,
+    simpleStrategyEnabled: unknownFact,
   }
 }
 
 /** A server with stock settings. */
-export function stockServerState(
-  line: ReleaseLine,
+export function createDefaultServerState(
+  series: VersionSeries,
   datacenters: ReadonlyMap<string, number>,
-  before: Replication | 'none',
+  previous: Replication | 'none',
 ): ServerState {
   return {
-    line,
+    series,
     datacenters,
-    before,
-    defaultFactor: known(1),
+    previous,
+    defaultRf: known(1),
     transientReplication: known(false),
     tokensPerNode: unknown('stock'),
-    minimumFactorFail: known(-1),
-    maximumFactorFail: known(-1),
+    minRfGuardrail: known(-1),
+    maxRfGuardrail: known(-1),
     simpleStrategyEnabled: known(true),
   }
 }

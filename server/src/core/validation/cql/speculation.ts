@@ -1,32 +1,34 @@
 /** What speculative_retry and additional_write_policy take. */
 import { isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
-import { javaDouble } from '../../strings/java-number.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
+import { parseJavaDouble } from '../../strings/java-number.ts'
 
-const percentile = /^([0-9.]+)p(?:ercentile)?$/i
-const milliseconds = /^([0-9.]+)ms$/i
+const percentilePattern = /^([0-9.]+)p(?:ercentile)?$/i
+const millisPattern = /^([0-9.]+)ms$/i
 
 /** Whether speculative_retry or additional_write_policy takes a value. */
-export function takesSpeculation(text: string, line: ReleaseLine): boolean {
-  if (!isSince(line, '4.0')) {
+export function isValidSpeculativeRetry(text: string, series: VersionSeries): boolean {
+  if (!isSince(series, '4.0')) {
     const upper = text.toUpperCase()
     if (upper === 'ALWAYS' || upper === 'NONE') return true
-    if (upper.endsWith('MS')) return javaDouble(text.slice(0, -2)) !== undefined
-    const share = upper.endsWith('PERCENTILE') ? javaDouble(text.slice(0, -'PERCENTILE'.length)) : undefined
-    return share !== undefined && share >= 0 && share <= 100
+    if (upper.endsWith('MS')) return parseJavaDouble(text.slice(0, -2)) !== undefined
+    const percentile = upper.endsWith('PERCENTILE') ? parseJavaDouble(text.slice(0, -'PERCENTILE'.length)) : undefined
+    return percentile !== undefined && percentile >= 0 && percentile <= 100
   }
   if (/^(?:always|never|none)$/i.test(text)) return true
-  const both = /^(?:min|max)\(([0-9.]+[a-z]+)\s*,\s*([0-9.]+[a-z]+)\)$/i.exec(text)
-  if (!both) return takesSingleSpeculation(text)
-  const [, one, other] = both
+  const hybrid = /^(?:min|max)\(([0-9.]+[a-z]+)\s*,\s*([0-9.]+[a-z]+)\)$/i.exec(text)
+  if (!hybrid) return isValidSinglePolicy(text)
+  const [, first, second] = hybrid
   return (
-    takesSingleSpeculation(one!) && takesSingleSpeculation(other!) && percentile.test(one!) !== percentile.test(other!)
+    isValidSinglePolicy(first!) &&
+    isValidSinglePolicy(second!) &&
+    percentilePattern.test(first!) !== percentilePattern.test(second!)
   )
 }
 
-function takesSingleSpeculation(text: string): boolean {
-  const share = percentile.exec(text)
-  if (!share) return javaDouble(milliseconds.exec(text)?.[1] ?? '') !== undefined
-  const number = javaDouble(share[1]!)
-  return number !== undefined && number > 0 && number < 100
+function isValidSinglePolicy(text: string): boolean {
+  const match = percentilePattern.exec(text)
+  if (!match) return parseJavaDouble(millisPattern.exec(text)?.[1] ?? '') !== undefined
+  const percentile = parseJavaDouble(match[1]!)
+  return percentile !== undefined && percentile > 0 && percentile < 100
 }

@@ -3,76 +3,84 @@
  * statement runs.
  */
 
-import { type Span, spanOf } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import type { CqlStatement } from '../../syntax/cql/file.ts'
-import { propertyOf } from './replication-map.ts'
+import { findCqlProperty } from './replication-map.ts'
 
 /** By the newest name of its switch. */
-export type SwitchedFeature =
+export type GatedFeature =
   | 'materialized_views_enabled'
   | 'user_defined_functions_enabled'
   | 'sasi_indexes_enabled'
   | 'drop_compact_storage_enabled'
   | 'cdc_enabled'
 
-export interface FeatureUse {
-  readonly feature: SwitchedFeature
-  readonly at: Span
+export interface GatedFeatureUse {
+  readonly feature: GatedFeature
+  readonly span: Span
   /** Undefined where USE decides. */
   readonly keyspace: string | undefined
   /** Of a function, in small letters. */
   readonly language?: string
 }
 
-export function featureOf(statement: CqlStatement): FeatureUse | undefined {
+export function findGatedFeatureUse(statement: CqlStatement): GatedFeatureUse | undefined {
   const { file, start, end } = statement.span
   const text = file.text.slice(start, Math.min(end, start + 2000))
   switch (statement.kind) {
     case 'create-view':
-      return useOf('materialized_views_enabled', statement.name?.span ?? statement.span, statement.keyspace?.text)
+      return createUse('materialized_views_enabled', statement.name?.span ?? statement.span, statement.keyspace?.text)
     case 'create-table':
     case 'alter-table': {
-      const cdc = propertyOf(statement.properties, 'cdc')?.value
-      const isOn = cdc?.kind === 'constant' && /^true$/i.test(cdc.text)
-      if (isOn) return useOf('cdc_enabled', cdc.span, statement.keyspace?.text)
+      const cdc = findCqlProperty(statement.properties, 'cdc')?.value
+      const isEnabled = cdc?.kind === 'constant' && /^true$/i.test(cdc.text)
+      if (isEnabled) return createUse('cdc_enabled', cdc.span, statement.keyspace?.text)
       const drop = statement.kind === 'alter-table' ? /\bdrop\s+compact\s+storage\b/i.exec(text) : null
       if (!drop) return undefined
-      const at = spanOf(file, start + drop.index, start + drop.index + drop[0].length)
-      return useOf('drop_compact_storage_enabled', at, statement.keyspace?.text)
+      const span = createSpan(file, start + drop.index, start + drop.index + drop[0].length)
+      return createUse('drop_compact_storage_enabled', span, statement.keyspace?.text)
     }
     case 'other':
-      return statement.placeholder ? undefined : featureOfText(text, statement.span)
+      return statement.placeholder ? undefined : findFeatureInText(text, statement.span)
     default:
       return undefined
   }
 }
 
-const useOf = (feature: SwitchedFeature, at: Span, keyspace: string | undefined): FeatureUse => ({
+const createUse = (feature: GatedFeature, span: Span, keyspace: string | undefined): GatedFeatureUse => ({
   feature,
-  at,
+  span,
   keyspace,
 })
 
-const sasi = 'org.apache.cassandra.index.sasi.SASIIndex'
+const sasiIndexClass = 'org.apache.cassandra.index.sasi.SASIIndex'
 
-function featureOfText(text: string, { file, start }: Span): FeatureUse | undefined {
-  const made =
+function findFeatureInText(text: string, { file, start }: Span): GatedFeatureUse | undefined {
+  const functionMatch =
     /^create\s+(?:or\s+replace\s+)?function\s+(?:if\s+not\s+exists\s+)?((?:("\w+"|\w+)\s*\.\s*)?"?\w+"?)/i.exec(text)
-  if (made) {
-    const at = spanOf(file, start + made[0].length - made[1]!.length, start + made[0].length)
-    const language = /\blanguage\s+(\w+)/i.exec(text.slice(made[0].length))?.[1]?.toLowerCase()
-    const use = useOf('user_defined_functions_enabled', at, nameIn(made[2]))
+  if (functionMatch) {
+    const span = createSpan(
+      file,
+      start + functionMatch[0].length - functionMatch[1]!.length,
+      start + functionMatch[0].length,
+    )
+    const language = /\blanguage\s+(\w+)/i.exec(text.slice(functionMatch[0].length))?.[1]?.toLowerCase()
+    const use = createUse('user_defined_functions_enabled', span, normalizeIdentifier(functionMatch[2]))
     return language === undefined ? use : { ...use, language }
   }
-  const quote = text.indexOf("'")
-  const head = text.slice(0, Math.max(0, quote))
+  const quoteIndex = text.indexOf("'")
+  const head = text.slice(0, Math.max(0, quoteIndex))
   const isIndex = /^create\s+custom\s+index\b/i.test(head) && !head.includes(';') && /\busing$/i.test(head.trimEnd())
-  if (!isIndex || !text.startsWith(`${sasi}'`, quote + 1)) return undefined
+  if (!isIndex || !text.startsWith(`${sasiIndexClass}'`, quoteIndex + 1)) return undefined
   const keyspace = /\bon\s+("\w+"|\w+)\s*\./i.exec(head)?.[1]
-  return useOf('sasi_indexes_enabled', spanOf(file, start + quote, start + quote + sasi.length + 2), nameIn(keyspace))
+  return createUse(
+    'sasi_indexes_enabled',
+    createSpan(file, start + quoteIndex, start + quoteIndex + sasiIndexClass.length + 2),
+    normalizeIdentifier(keyspace),
+  )
 }
 
 /** Lower case unless quoted. */
-function nameIn(written: string | undefined): string | undefined {
-  return written?.startsWith('"') ? written.slice(1, -1) : written?.toLowerCase()
+function normalizeIdentifier(identifier: string | undefined): string | undefined {
+  return identifier?.startsWith('"') ? identifier.slice(1, -1) : identifier?.toLowerCase()
 }

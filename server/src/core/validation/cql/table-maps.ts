@@ -1,37 +1,37 @@
 /** What the server answers to the maps among a table's options: compaction, compression, caching and auto_repair. */
 import {
-  anyCompressionOptions,
-  autoRepairOptions,
-  cachingOptions,
-  compactionOptions,
-  compressionOptions,
   compressorPackage,
-  compressorsOf,
-  defaultChunkLength,
-  defaultUnifiedTarget,
-  fastPathOptions,
-  leveledSizeForBound,
-  levelsAreBoundSince,
-  levelsBelowTheLast,
-  type MapOptionValue,
-  oldCompressionNames,
-  plainFastPaths,
-  tierDefaults,
+  defaultChunkLengthKb,
+  defaultTargetSstableBytes,
+  getAutoRepairOptions,
+  getCachingOptions,
+  getCommonCompressionOptions,
+  getCompactionOptions,
+  getCompressionOptions,
+  getFastPathOptions,
+  getLevelCheckSstableSize,
+  legacyCompressionNames,
+  levelSizeCheckSince,
+  listCompressors,
+  type MapOptionType,
+  maxCompactionLevel,
+  optionlessFastPaths,
+  sizeTieredDefaults,
 } from '../../catalog/cql-table-maps.ts'
-import { compactionPackage, compactionStrategiesOf } from '../../catalog/cql-table-options.ts'
+import { compactionPackage, listCompactionStrategies } from '../../catalog/cql-table-options.ts'
 import { isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { Span } from '../../source/span.ts'
-import { javaDouble, javaInteger } from '../../strings/java-number.ts'
+import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
 import type { CqlMap, CqlMapEntry } from '../../syntax/cql/file.ts'
-import { bytesOf, takesMapOption } from './map-option-value.ts'
-import { mapValue } from './replication-map.ts'
+import { isValidMapOption, parseCompactionSize } from './map-option-value.ts'
+import { findCqlMapValue } from './replication-map.ts'
 
 /** What is taken in place of what a map holds. */
-export type ExpectedInMap =
+export type ExpectedMapValue =
   | { readonly kind: 'map-with'; readonly key: string }
   | { readonly kind: 'compaction-strategy' | 'compressor'; readonly names: readonly string[] }
-  | { readonly kind: 'map-option'; readonly takes: MapOptionValue }
+  | { readonly kind: 'map-option'; readonly spec: MapOptionType }
   /** Another option of the same map or table, written or not, sets a bound. */
   | {
       readonly kind: 'compared'
@@ -44,109 +44,109 @@ export type ExpectedInMap =
   /** The option may not stand beside another one. */
   | { readonly kind: 'not-beside'; readonly other: string }
 
-export interface MapRefusal {
-  readonly at: Span
+export interface TableMapError {
+  readonly span: Span
   /** The option inside of the map; missing where the map or its class is refused. */
   readonly key?: string
-  readonly keyAt?: Span
+  readonly keySpan?: Span
   readonly value: string
   /** Missing where there is no such option. */
-  readonly expected?: ExpectedInMap
+  readonly expected?: ExpectedMapValue
   /** Options that there are, in place of one that is not, and the class that has them. */
-  readonly known?: KnownOptions
+  readonly knownOptions?: KnownMapOptions
 }
 
-export function judgeTableMap(option: string, map: CqlMap, line: ReleaseLine): readonly MapRefusal[] {
+export function validateTableMap(option: string, map: CqlMap, series: VersionSeries): readonly TableMapError[] {
   switch (option) {
     case 'compaction':
-      return judgeCompaction(map, line)
+      return validateCompaction(map, series)
     case 'compression':
-      return judgeCompression(map, line)
+      return validateCompression(map, series)
     case 'caching':
-      return judgeEntries(map, { options: cachingOptions(line) })
+      return validateEntries(map, { options: getCachingOptions(series) })
     case 'auto_repair': {
-      const options = autoRepairOptions(line)
+      const options = getAutoRepairOptions(series)
       // Names in other letters are taken, and their values are not looked at.
-      const written = map.entries.filter(
+      const checkedEntries = map.entries.filter(
         ({ key }) => key.text === key.text.toLowerCase() || !options.has(key.text.toLowerCase()),
       )
-      return judgeEntries({ ...map, entries: written }, { options })
+      return validateEntries({ ...map, entries: checkedEntries }, { options })
     }
     case 'fast_path':
-      return judgeFastPath(map, line)
+      return validateFastPath(map, series)
     default:
       return []
   }
 }
 
-export interface KnownOptions {
-  readonly options: ReadonlyMap<string, MapOptionValue>
+export interface KnownMapOptions {
+  readonly options: ReadonlyMap<string, MapOptionType>
   /** The class that has them. */
   readonly owner?: string
 }
 
 /** Options that are not known, and values that are not taken. `class` is judged elsewhere. */
-function judgeEntries({ entries }: CqlMap, known: KnownOptions): readonly MapRefusal[] {
-  const refusals: MapRefusal[] = []
+function validateEntries({ entries }: CqlMap, knownOptions: KnownMapOptions): readonly TableMapError[] {
+  const errors: TableMapError[] = []
   for (const entry of entries) {
     const { key, value, span } = entry
-    if (key.placeholder || (key.text === 'class' && known.owner !== undefined)) continue
-    const takes = known.options.get(key.text)
-    if (!takes) refusals.push({ at: span, key: key.text, keyAt: key.span, value: value?.text ?? '', known })
-    else if (value && !value.placeholder && !takesMapOption(value.text, takes))
-      refusals.push(refusedEntry(entry, { kind: 'map-option', takes }))
+    if (key.placeholder || (key.text === 'class' && knownOptions.owner !== undefined)) continue
+    const spec = knownOptions.options.get(key.text)
+    if (!spec) errors.push({ span, key: key.text, keySpan: key.span, value: value?.text ?? '', knownOptions })
+    else if (value && !value.placeholder && !isValidMapOption(value.text, spec))
+      errors.push(createEntryError(entry, { kind: 'map-option', spec }))
   }
-  return refusals
+  return errors
 }
 
-const hasUnknownName = ({ entries }: CqlMap): boolean => entries.some(({ key }) => key.placeholder)
+const hasPlaceholderKey = ({ entries }: CqlMap): boolean => entries.some(({ key }) => key.placeholder)
 
-function entryOf(map: CqlMap, name: string): CqlMapEntry | undefined {
+function findEntry(map: CqlMap, name: string): CqlMapEntry | undefined {
   return map.entries.findLast(({ key }) => key.text === name)
 }
 
 /** The name of a class of Cassandra's own; undefined for one of another package, which may be installed. */
-function ownClass(text: string, ownPackage: string): string | undefined {
-  const name = text.startsWith(ownPackage) ? text.slice(ownPackage.length) : text
+function toBundledClassName(text: string, bundledPackage: string): string | undefined {
+  const name = text.startsWith(bundledPackage) ? text.slice(bundledPackage.length) : text
   return name.includes('.') ? undefined : name
 }
 
-const lacks = (map: CqlMap, key: string): readonly MapRefusal[] =>
-  hasUnknownName(map) ? [] : [{ at: map.span, value: '{…}', expected: { kind: 'map-with', key } }]
+const reportMissingKey = (map: CqlMap, key: string): readonly TableMapError[] =>
+  hasPlaceholderKey(map) ? [] : [{ span: map.span, value: '{…}', expected: { kind: 'map-with', key } }]
 
-function judgeCompaction(map: CqlMap, line: ReleaseLine): readonly MapRefusal[] {
-  const written = mapValue(map, 'class')
-  if (!written) return entryOf(map, 'class') ? [] : lacks(map, 'class')
-  const strategy = written.placeholder ? undefined : ownClass(written.text, compactionPackage)
+function validateCompaction(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
+  const classValue = findCqlMapValue(map, 'class')
+  if (!classValue) return findEntry(map, 'class') ? [] : reportMissingKey(map, 'class')
+  const strategy = classValue.placeholder ? undefined : toBundledClassName(classValue.text, compactionPackage)
   if (strategy === undefined) return []
-  const names = compactionStrategiesOf(line)
+  const names = listCompactionStrategies(series)
   if (!names.includes(strategy))
-    return [{ at: written.span, value: written.text, expected: { kind: 'compaction-strategy', names } }]
-  const refusals = judgeEntries(map, { options: compactionOptions(strategy, line), owner: strategy })
-  if (refusals.length > 0) return refusals
+    return [{ span: classValue.span, value: classValue.text, expected: { kind: 'compaction-strategy', names } }]
+  const errors = validateEntries(map, { options: getCompactionOptions(strategy, series), owner: strategy })
+  if (errors.length > 0) return errors
   return [
-    ...comparedInCompaction(map, strategy),
-    ...(strategy === 'LeveledCompactionStrategy' ? levelBound(map, line) : []),
+    ...validateCompactionBounds(map, strategy),
+    ...(strategy === 'LeveledCompactionStrategy' ? validateLastLevelSize(map, series) : []),
   ]
 }
 
 /** Bounds that options set each other; each is taken by itself. */
-function comparedInCompaction(map: CqlMap, strategy: string): readonly MapRefusal[] {
-  if (strategy === 'UnifiedCompactionStrategy') return unifiedSizes(map)
-  const { bucketLow, bucketHigh, minThreshold, maxThreshold } = tierDefaults
-  const low = numberIn(map, 'bucket_low', bucketLow)
-  const high = numberIn(map, 'bucket_high', bucketHigh)
-  const least = numberIn(map, 'min_threshold', minThreshold)
-  const most = numberIn(map, 'max_threshold', maxThreshold)
+function validateCompactionBounds(map: CqlMap, strategy: string): readonly TableMapError[] {
+  if (strategy === 'UnifiedCompactionStrategy') return validateUnifiedSizes(map)
+  const { bucketLow, bucketHigh, minThreshold, maxThreshold } = sizeTieredDefaults
+  const low = readNumber(map, 'bucket_low', bucketLow)
+  const high = readNumber(map, 'bucket_high', bucketHigh)
+  const min = readNumber(map, 'min_threshold', minThreshold)
+  const max = readNumber(map, 'max_threshold', maxThreshold)
   return [
     ...(high !== undefined && low !== undefined && high <= low
-      ? comparedPair(map, ['bucket_high', 'above', 'bucket_low', low], ['bucket_low', 'below', 'bucket_high', high])
+      ? reportConflict(map, ['bucket_high', 'above', 'bucket_low', low], ['bucket_low', 'below', 'bucket_high', high])
       : []),
-    ...(least !== undefined && most !== undefined && least > most
-      ? comparedPair(
+    ...(min !== undefined && max !== undefined && min > max
+      ? reportConflict(
           map,
-          ['max_threshold', 'from', 'min_threshold', least],
-          ['min_threshold', 'to', 'max_threshold', most],
+          ['max_threshold', 'from', 'min_threshold', min],
+          ['min_threshold', 'to', 'max_threshold', max],
         )
       : []),
   ]
@@ -155,105 +155,115 @@ function comparedInCompaction(map: CqlMap, strategy: string): readonly MapRefusa
 type Comparison = readonly [option: string, relation: 'from' | 'to' | 'above' | 'below', other: string, value: number]
 
 /** Refuses the first of two options that is written. */
-function comparedPair(map: CqlMap, ...pair: readonly Comparison[]): readonly MapRefusal[] {
-  for (const [option, relation, other, value] of pair) {
-    const entry = entryOf(map, option)
-    if (entry) return [refusedEntry(entry, { kind: 'compared', relation, option: other, value })]
+function reportConflict(map: CqlMap, ...pair: readonly Comparison[]): readonly TableMapError[] {
+  for (const [option, relation, otherOption, value] of pair) {
+    const entry = findEntry(map, option)
+    if (entry) return [createEntryError(entry, { kind: 'compared', relation, option: otherOption, value })]
   }
   return []
 }
 
-const refusedEntry = ({ span, key, value }: CqlMapEntry, expected: ExpectedInMap): MapRefusal => ({
-  at: span,
+const createEntryError = ({ span, key, value }: CqlMapEntry, expected: ExpectedMapValue): TableMapError => ({
+  span,
   key: key.text,
-  keyAt: key.span,
+  keySpan: key.span,
   value: value?.text ?? '',
   expected,
 })
 
 /** A number of the map, or what stands for it; undefined where a template fills it in. */
-function numberIn(map: CqlMap, name: string, fallback: number): number | undefined {
-  const entry = entryOf(map, name)
+function readNumber(map: CqlMap, name: string, fallback: number): number | undefined {
+  const entry = findEntry(map, name)
   if (!entry) return fallback
-  return entry.value && !entry.value.placeholder ? javaDouble(entry.value.text) : undefined
+  return entry.value && !entry.value.placeholder ? parseJavaDouble(entry.value.text) : undefined
 }
 
-function unifiedSizes(map: CqlMap): readonly MapRefusal[] {
-  const smallest = entryOf(map, 'min_sstable_size')
-  const target = entryOf(map, 'target_sstable_size')?.value
-  if (!smallest?.value || smallest.value.placeholder || target?.placeholder) return []
-  const limit = Math.ceil((target ? bytesOf(target.text)! : defaultUnifiedTarget) * Math.SQRT1_2)
-  if (bytesOf(smallest.value.text)! < limit) return []
+function validateUnifiedSizes(map: CqlMap): readonly TableMapError[] {
+  const minSize = findEntry(map, 'min_sstable_size')
+  const target = findEntry(map, 'target_sstable_size')?.value
+  if (!minSize?.value || minSize.value.placeholder || target?.placeholder) return []
+  const limit = Math.ceil((target ? parseCompactionSize(target.text)! : defaultTargetSstableBytes) * Math.SQRT1_2)
+  if (parseCompactionSize(minSize.value.text)! < limit) return []
   const value = target?.text ?? '1GiB'
   const expected = { kind: 'compared', relation: 'below-70-percent-of', option: 'target_sstable_size', value } as const
-  return [refusedEntry(smallest, expected)]
+  return [createEntryError(minSize, expected)]
 }
 
 /** The last level must be countable in bytes. */
-function levelBound(map: CqlMap, line: ReleaseLine): readonly MapRefusal[] {
-  if (!isSince(line, levelsAreBoundSince)) return []
-  const fanout = numberIn(map, 'fanout_size', 10)
-  const size = numberIn(map, 'sstable_size_in_mb', leveledSizeForBound(line))
+function validateLastLevelSize(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
+  if (!isSince(series, levelSizeCheckSince)) return []
+  const fanout = readNumber(map, 'fanout_size', 10)
+  const size = readNumber(map, 'sstable_size_in_mb', getLevelCheckSstableSize(series))
   if (fanout === undefined || size === undefined) return []
-  const largest = 2 ** 63 / 1_048_576
-  if (size * fanout ** levelsBelowTheLast < largest) return []
-  const entry = entryOf(map, fanout > 10 ? 'fanout_size' : 'sstable_size_in_mb')!
-  const most = fanout > 10 ? (largest / size) ** (1 / levelsBelowTheLast) : largest / fanout ** levelsBelowTheLast
-  return [refusedEntry(entry, { kind: 'map-option', takes: { kind: 'integer', least: 1, most: Math.floor(most) } })]
+  const maxMebibytes = 2 ** 63 / 1_048_576
+  if (size * fanout ** maxCompactionLevel < maxMebibytes) return []
+  const entry = findEntry(map, fanout > 10 ? 'fanout_size' : 'sstable_size_in_mb')!
+  const max =
+    fanout > 10 ? (maxMebibytes / size) ** (1 / maxCompactionLevel) : maxMebibytes / fanout ** maxCompactionLevel
+  return [createEntryError(entry, { kind: 'map-option', spec: { kind: 'integer', min: 1, max: Math.floor(max) } })]
 }
 
-function judgeCompression(map: CqlMap, line: ReleaseLine): readonly MapRefusal[] {
+function validateCompression(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
   if (map.entries.length === 0) return []
-  const enabled = entryOf(map, 'enabled')
+  const enabled = findEntry(map, 'enabled')
   if (enabled && (!enabled.value || enabled.value.placeholder)) return []
   if (enabled && enabled.value!.text.toLowerCase() !== 'true') {
-    const other = map.entries.find(({ key }) => key.text !== 'enabled')
-    return other ? [refusedEntry(other, { kind: 'not-beside', other: `'enabled': '${enabled.value!.text}'` })] : []
+    const otherEntry = map.entries.find(({ key }) => key.text !== 'enabled')
+    return otherEntry
+      ? [createEntryError(otherEntry, { kind: 'not-beside', other: `'enabled': '${enabled.value!.text}'` })]
+      : []
   }
-  const known = anyCompressionOptions(line)
-  for (const [old, newer] of oldCompressionNames) {
-    const entry = known.has(old) ? entryOf(map, old) : undefined
-    if (entry && entryOf(map, newer)) return [refusedEntry(entry, { kind: 'not-beside', other: `'${newer}'` })]
+  const knownOptions = getCommonCompressionOptions(series)
+  for (const [oldName, newName] of legacyCompressionNames) {
+    const entry = knownOptions.has(oldName) ? findEntry(map, oldName) : undefined
+    if (entry && findEntry(map, newName))
+      return [createEntryError(entry, { kind: 'not-beside', other: `'${newName}'` })]
   }
-  const old = entryOf(map, 'sstable_compression')
-  const named = entryOf(map, 'class') ?? old
-  if (!named) return lacks(map, 'class')
-  if (named === old && !known.has('sstable_compression')) return [refusedEntry(old, { kind: 'renamed', to: 'class' })]
-  return named === old && old.value?.text === '' ? judgeUncompressed(map, known) : judgeCompressor(map, named, line)
+  const legacyEntry = findEntry(map, 'sstable_compression')
+  const classEntry = findEntry(map, 'class') ?? legacyEntry
+  if (!classEntry) return reportMissingKey(map, 'class')
+  if (classEntry === legacyEntry && !knownOptions.has('sstable_compression'))
+    return [createEntryError(legacyEntry, { kind: 'renamed', to: 'class' })]
+  return classEntry === legacyEntry && legacyEntry.value?.text === ''
+    ? validateUncompressed(map, knownOptions)
+    : validateCompressor(map, classEntry, series)
 }
 
-function judgeCompressor(map: CqlMap, { value }: CqlMapEntry, line: ReleaseLine): readonly MapRefusal[] {
-  const compressor = !value || value.placeholder ? undefined : ownClass(value.text, compressorPackage)
+function validateCompressor(map: CqlMap, { value }: CqlMapEntry, series: VersionSeries): readonly TableMapError[] {
+  const compressor = !value || value.placeholder ? undefined : toBundledClassName(value.text, compressorPackage)
   if (compressor === undefined) return []
-  const names = compressorsOf(line)
+  const names = listCompressors(series)
   if (!names.includes(compressor))
-    return [{ at: value!.span, value: value!.text, expected: { kind: 'compressor', names } }]
-  const refusals = judgeEntries(map, { options: compressionOptions(compressor, line), owner: compressor })
-  return refusals.length > 0 ? refusals : compressRatio(map)
+    return [{ span: value!.span, value: value!.text, expected: { kind: 'compressor', names } }]
+  const errors = validateEntries(map, { options: getCompressionOptions(compressor, series), owner: compressor })
+  return errors.length > 0 ? errors : validateCompressRatio(map)
 }
 
 /** An empty `sstable_compression` turned it off; the options of every compressor but one may stand beside it. */
-function judgeUncompressed(map: CqlMap, known: ReadonlyMap<string, MapOptionValue>): readonly MapRefusal[] {
-  const options = new Map(known)
+function validateUncompressed(map: CqlMap, knownOptions: ReadonlyMap<string, MapOptionType>): readonly TableMapError[] {
+  const options = new Map(knownOptions)
   options.delete('crc_check_chance')
-  return judgeEntries(map, { options })
+  return validateEntries(map, { options })
 }
 
 /** 0, or what leaves a chunk no longer than it was. */
-function compressRatio(map: CqlMap): readonly MapRefusal[] {
-  const entry = entryOf(map, 'min_compress_ratio')
+function validateCompressRatio(map: CqlMap): readonly TableMapError[] {
+  const entry = findEntry(map, 'min_compress_ratio')
   if (!entry?.value || entry.value.placeholder) return []
-  const chunk = 1024 * (javaInteger(mapValue(map, 'chunk_length_in_kb')?.text ?? '', 32) ?? defaultChunkLength)
-  const longest = Math.ceil(Math.min(chunk / javaDouble(entry.value.text)!, 2_147_483_647))
-  if (!(longest < 0) && !(longest > chunk && longest < 2_147_483_647)) return []
-  return [refusedEntry(entry, { kind: 'map-option', takes: { kind: 'compress-ratio' } })]
+  const chunkBytes =
+    1024 * (parseJavaInteger(findCqlMapValue(map, 'chunk_length_in_kb')?.text ?? '', 32) ?? defaultChunkLengthKb)
+  const maxCompressed = Math.ceil(Math.min(chunkBytes / parseJavaDouble(entry.value.text)!, 2_147_483_647))
+  if (!(maxCompressed < 0) && !(maxCompressed > chunkBytes && maxCompressed < 2_147_483_647)) return []
+  return [createEntryError(entry, { kind: 'map-option', spec: { kind: 'compress-ratio' } })]
 }
 
 /** Of Accord, from 6.0 on. */
-function judgeFastPath(map: CqlMap, line: ReleaseLine): readonly MapRefusal[] {
-  const kind = entryOf(map, 'kind')
-  const named = kind?.value?.text.toLowerCase() ?? ''
-  if (kind && (!kind.value || kind.value.placeholder || plainFastPaths.has(named))) return []
-  if (map.entries.length === (kind ? 1 : 0) && named !== 'parameterized') return []
-  return entryOf(map, 'size') ? judgeEntries(map, { options: fastPathOptions(line) }) : lacks(map, 'size')
+function validateFastPath(map: CqlMap, series: VersionSeries): readonly TableMapError[] {
+  const kind = findEntry(map, 'kind')
+  const kindName = kind?.value?.text.toLowerCase() ?? ''
+  if (kind && (!kind.value || kind.value.placeholder || optionlessFastPaths.has(kindName))) return []
+  if (map.entries.length === (kind ? 1 : 0) && kindName !== 'parameterized') return []
+  return findEntry(map, 'size')
+    ? validateEntries(map, { options: getFastPathOptions(series) })
+    : reportMissingKey(map, 'size')
 }

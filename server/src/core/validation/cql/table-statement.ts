@@ -2,32 +2,35 @@
  * What the server answers to the options of CREATE and ALTER TABLE and MATERIALIZED VIEW: those it refuses, with the
  * reason.
  */
-import { falseWords, longestKeyspaceName, trueWords } from '../../catalog/cql-replication.ts'
+import { cqlFalseValues, cqlTrueValues, maxKeyspaceNameLength } from '../../catalog/cql-replication.ts'
 import {
+  acceptsTableOption,
   defaultIndexIntervals,
+  findTableOption,
   longTableNamesSince,
-  type TableOptionValue,
-  tableOption,
-  takesTableOption,
+  type TableOptionType,
 } from '../../catalog/cql-table-options.ts'
 import { isSince } from '../../catalog/release.ts'
-import type { ReleaseLine } from '../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../catalog/releases/release-lines.ts'
 import type { Span } from '../../source/span.ts'
-import { javaDouble, javaInteger } from '../../strings/java-number.ts'
+import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
 import type { CqlConstant, CqlMap, CqlProperty, CqlTableStatement } from '../../syntax/cql/file.ts'
-import { propertyOf } from './replication-map.ts'
-import { takesSpeculation } from './speculation.ts'
-import { type ExpectedInMap, judgeTableMap, type KnownOptions } from './table-maps.ts'
+import { findCqlProperty } from './replication-map.ts'
+import { isValidSpeculativeRetry } from './speculation.ts'
+import { type ExpectedMapValue, type KnownMapOptions, validateTableMap } from './table-maps.ts'
 
 /** Options that 3.11 takes with a warning: deprecated ones that are not 0. */
-export function deprecatedOptions({ properties }: CqlTableStatement, line: ReleaseLine): readonly CqlProperty[] {
+export function findDeprecatedTableOptions(
+  { properties }: CqlTableStatement,
+  series: VersionSeries,
+): readonly CqlProperty[] {
   return properties.filter(({ name, value }) => {
-    if (!tableOption(name.value)?.deprecated || !takesTableOption(name.value, line)) return false
+    if (!findTableOption(name.value)?.deprecated || !acceptsTableOption(name.value, series)) return false
     return value?.kind === 'constant' && !value.placeholder && Number(value.text) !== 0
   })
 }
 
-export type TableRefusalKind =
+export type TableErrorKind =
   | 'unknown-option'
   | 'removed-option'
   | 'option-from-another-release'
@@ -40,188 +43,192 @@ export type TableRefusalKind =
   | 'long-name'
 
 /** What an option takes in place of the value that is refused. */
-export type ExpectedValue =
+export type ExpectedOptionValue =
   | { readonly kind: 'map' | 'single-value' | 'boolean' }
-  | { readonly kind: 'integer'; readonly least: number; readonly most: number }
+  | { readonly kind: 'integer'; readonly min: number; readonly max: number }
   /** `above`: not the least itself. */
-  | { readonly kind: 'number'; readonly least: number; readonly most: number; readonly above: boolean }
+  | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly above: boolean }
   | { readonly kind: 'words'; readonly words: readonly string[] }
-  | { readonly kind: 'speculation'; readonly line: ReleaseLine }
-  | ExpectedInMap
+  | { readonly kind: 'speculation'; readonly series: VersionSeries }
+  | ExpectedMapValue
 
-export interface TableRefusal {
-  readonly kind: TableRefusalKind
-  readonly at: Span
+export interface TableError {
+  readonly kind: TableErrorKind
+  readonly span: Span
   /** The option or name. */
   readonly option: string
   /** The option inside of its map that is refused. */
   readonly key?: string
-  readonly keyAt?: Span
+  readonly keySpan?: Span
   /** The value that is refused. */
   readonly value?: string
   /** What would be taken, of a bad value. */
-  readonly expected?: ExpectedValue
+  readonly expected?: ExpectedOptionValue
   /** The name that stands or should stand in its place: a removed option's successor, a clustering column. */
-  readonly instead?: string
+  readonly replacement?: string
   readonly property?: CqlProperty
   /** What there is in place of an unknown option of a map. */
-  readonly known?: KnownOptions
+  readonly knownOptions?: KnownMapOptions
 }
 
 /** Options of a table statement that the release refuses; only what the statement alone proves. */
-export function judgeTableStatement(statement: CqlTableStatement, line: ReleaseLine): readonly TableRefusal[] {
+export function validateTableStatement(statement: CqlTableStatement, series: VersionSeries): readonly TableError[] {
   return [
-    ...nameRefusals(statement, line),
-    ...keyRefusals(statement),
-    ...statement.properties.flatMap(property => optionRefusals(property, statement, line)),
-    ...indexIntervalRefusals(statement),
+    ...validateNameAndKey(statement, series),
+    ...validateKeyColumns(statement),
+    ...statement.properties.flatMap(property => validateOption(property, statement, series)),
+    ...validateIndexIntervals(statement),
   ]
 }
 
-function nameRefusals(statement: CqlTableStatement, line: ReleaseLine): readonly TableRefusal[] {
+function validateNameAndKey(statement: CqlTableStatement, series: VersionSeries): readonly TableError[] {
   const { kind, name, placeholder, columns, partitionKey } = statement
   if (kind !== 'create-table' || !name || name.placeholder) return []
-  const refusals: TableRefusal[] = []
+  const errors: TableError[] = []
   if (!placeholder && columns.length > 0 && partitionKey.length === 0)
-    refusals.push({ kind: 'no-primary-key', at: name.span, option: name.text })
-  if (name.text.length > longestKeyspaceName && !isSince(line, longTableNamesSince))
-    refusals.push({ kind: 'long-name', at: name.span, option: name.text })
-  return refusals
+    errors.push({ kind: 'no-primary-key', span: name.span, option: name.text })
+  if (name.text.length > maxKeyspaceNameLength && !isSince(series, longTableNamesSince))
+    errors.push({ kind: 'long-name', span: name.span, option: name.text })
+  return errors
 }
 
-function optionRefusals(
+function validateOption(
   property: CqlProperty,
   { properties }: CqlTableStatement,
-  line: ReleaseLine,
-): readonly TableRefusal[] {
+  series: VersionSeries,
+): readonly TableError[] {
   const { name, value } = property
   const option = name.value
-  if (!takesTableOption(option, line)) {
-    const instead = tableOption(option)?.successor
-    const kind = kindOfUntakenOption(option, line)
-    return [{ kind, at: name.span, option, property, ...(instead === undefined ? {} : { instead }) }]
+  if (!acceptsTableOption(option, series)) {
+    const replacement = findTableOption(option)?.successor
+    const kind = classifyUnsupportedOption(option, series)
+    return [{ kind, span: name.span, option, property, ...(replacement === undefined ? {} : { replacement }) }]
   }
-  const wants = tableOption(option)!.value
-  if (!value || wants.kind === 'any') return []
-  if (value.kind === 'map' && takesMap(wants))
-    return judgeTableMap(option, value, line)
-      .filter(({ key, value, known }) => known || !isOverruledChance(key, value, properties))
-      .map(refusal => ({ kind: refusal.known ? 'unknown-map-option' : 'bad-value', option, property, ...refusal }))
-  const expected = expectedInstead(value, wants, line)
-  const written = value.kind === 'map' ? '{…}' : value.text
-  return expected ? [{ kind: 'bad-value', at: value.span, option, value: written, expected, property }] : []
+  const spec = findTableOption(option)!.value
+  if (!value || spec.kind === 'any') return []
+  if (value.kind === 'map' && acceptsMap(spec))
+    return validateTableMap(option, value, series)
+      .filter(({ key, value, knownOptions }) => knownOptions || !isOverriddenCrcChance(key, value, properties))
+      .map(error => ({ kind: error.knownOptions ? 'unknown-map-option' : 'bad-value', option, property, ...error }))
+  const expected = validateValue(value, spec, series)
+  const text = value.kind === 'map' ? '{…}' : value.text
+  return expected ? [{ kind: 'bad-value', span: value.span, option, value: text, expected, property }] : []
 }
 
-const takesMap = ({ kind }: TableOptionValue): boolean => kind === 'map' || kind === 'words-or-map'
+const acceptsMap = ({ kind }: TableOptionType): boolean => kind === 'map' || kind === 'words-or-map'
 
 /** A table's own crc_check_chance holds, not the old one in its compression. */
-function isOverruledChance(key: string | undefined, value: string, properties: readonly CqlProperty[]): boolean {
+function isOverriddenCrcChance(key: string | undefined, value: string, properties: readonly CqlProperty[]): boolean {
   return (
     key === 'crc_check_chance' &&
-    propertyOf(properties, 'crc_check_chance') !== undefined &&
-    javaDouble(value) !== undefined
+    findCqlProperty(properties, 'crc_check_chance') !== undefined &&
+    parseJavaDouble(value) !== undefined
   )
 }
 
-function kindOfUntakenOption(option: string, line: ReleaseLine): TableRefusalKind {
-  const fact = tableOption(option)
-  if (!fact) return 'unknown-option'
-  return fact.until !== undefined && isSince(line, fact.until) ? 'removed-option' : 'option-from-another-release'
+function classifyUnsupportedOption(option: string, series: VersionSeries): TableErrorKind {
+  const definition = findTableOption(option)
+  if (!definition) return 'unknown-option'
+  return definition.until !== undefined && isSince(series, definition.until)
+    ? 'removed-option'
+    : 'option-from-another-release'
 }
 
 /** ALTER is held to it, too, with the defaults for what it does not say. */
-function indexIntervalRefusals({ properties }: CqlTableStatement): readonly TableRefusal[] {
-  const [least, most] = ['min_index_interval', 'max_index_interval'].map(name => propertyOf(properties, name))
-  const leastValue = least ? integerOf(least) : defaultIndexIntervals.least
-  const mostValue = most ? integerOf(most) : defaultIndexIntervals.most
-  if (leastValue === undefined || mostValue === undefined || leastValue < 1 || mostValue >= leastValue) return []
-  const property = (most ?? least)!
+function validateIndexIntervals({ properties }: CqlTableStatement): readonly TableError[] {
+  const [minProperty, maxProperty] = ['min_index_interval', 'max_index_interval'].map(name =>
+    findCqlProperty(properties, name),
+  )
+  const min = minProperty ? readInteger(minProperty) : defaultIndexIntervals.min
+  const max = maxProperty ? readInteger(maxProperty) : defaultIndexIntervals.max
+  if (min === undefined || max === undefined || min < 1 || max >= min) return []
+  const property = (maxProperty ?? minProperty)!
   return [
     {
       kind: 'bad-value',
-      at: property.value!.span,
+      span: property.value!.span,
       option: property.name.value,
-      value: String(most ? mostValue : leastValue),
-      expected: most
-        ? { kind: 'compared', relation: 'from', option: 'min_index_interval', value: leastValue }
-        : { kind: 'compared', relation: 'to', option: 'max_index_interval', value: mostValue },
+      value: String(maxProperty ? max : min),
+      expected: maxProperty
+        ? { kind: 'compared', relation: 'from', option: 'min_index_interval', value: min }
+        : { kind: 'compared', relation: 'to', option: 'max_index_interval', value: max },
     },
   ]
 }
 
 /** Columns that the keys and CLUSTERING ORDER BY name: the same in every release. */
-function keyRefusals(statement: CqlTableStatement): readonly TableRefusal[] {
+function validateKeyColumns(statement: CqlTableStatement): readonly TableError[] {
   const { kind, columns, partitionKey, clusteringKey, placeholder } = statement
   if (kind !== 'create-table' || placeholder || columns.length === 0 || partitionKey.length === 0) return []
-  const refusals: TableRefusal[] = []
-  const named = new Set(columns.map(({ name }) => name.text))
+  const errors: TableError[] = []
+  const columnNames = new Set(columns.map(({ name }) => name.text))
   for (const { text, span } of [...partitionKey, ...clusteringKey])
-    if (!named.has(text)) refusals.push({ kind: 'unknown-key-column', at: span, option: text })
+    if (!columnNames.has(text)) errors.push({ kind: 'unknown-key-column', span, option: text })
   const misplaced = statement.clusteringOrder.findIndex(({ text }, i) => text !== clusteringKey[i]?.text)
   if (misplaced >= 0) {
     const { text, span } = statement.clusteringOrder[misplaced]!
-    const instead = clusteringKey[misplaced]?.text
-    refusals.push({ kind: 'clustering-order', at: span, option: text, ...(instead === undefined ? {} : { instead }) })
+    const replacement = clusteringKey[misplaced]?.text
+    errors.push({ kind: 'clustering-order', span, option: text, ...(replacement === undefined ? {} : { replacement }) })
   }
-  const fixed = columns.find(({ isStatic }) => isStatic)
-  if (fixed && clusteringKey.length === 0)
-    refusals.push({ kind: 'static-without-clustering', at: fixed.name.span, option: fixed.name.text })
-  return refusals
+  const staticColumn = columns.find(({ isStatic }) => isStatic)
+  if (staticColumn && clusteringKey.length === 0)
+    errors.push({ kind: 'static-without-clustering', span: staticColumn.name.span, option: staticColumn.name.text })
+  return errors
 }
 
-function integerOf({ value }: CqlProperty): number | undefined {
-  return value?.kind === 'constant' && !value.placeholder ? javaInteger(value.text, 32) : undefined
+function readInteger({ value }: CqlProperty): number | undefined {
+  return value?.kind === 'constant' && !value.placeholder ? parseJavaInteger(value.text, 32) : undefined
 }
 
 /** What an option takes, when it does not take its value; undefined when it does or nobody can tell. */
-function expectedInstead(
+function validateValue(
   value: CqlConstant | CqlMap,
-  wants: TableOptionValue,
-  line: ReleaseLine,
-): ExpectedValue | undefined {
+  spec: TableOptionType,
+  series: VersionSeries,
+): ExpectedOptionValue | undefined {
   if (value.kind === 'map') return { kind: 'single-value' }
   if (value.placeholder) return undefined
-  return wants.kind === 'map' ? { kind: 'map' } : expectedConstant(value.text, wants, line)
+  return spec.kind === 'map' ? { kind: 'map' } : validateConstant(value.text, spec, series)
 }
 
-function expectedConstant(text: string, wants: TableOptionValue, line: ReleaseLine): ExpectedValue | undefined {
-  switch (wants.kind) {
+function validateConstant(text: string, spec: TableOptionType, series: VersionSeries): ExpectedOptionValue | undefined {
+  switch (spec.kind) {
     case 'integer':
-      return expectedInteger(text, wants.least ?? -2_147_483_648, wants.most ?? 2_147_483_647)
+      return validateInteger(text, spec.min ?? -2_147_483_648, spec.max ?? 2_147_483_647)
     case 'number':
-      return expectedNumber(text, wants, line)
+      return validateNumber(text, spec, series)
     case 'boolean':
-      return !isSince(line, '4.0') || isTruthWord(text.toLowerCase()) ? undefined : { kind: 'boolean' }
+      return !isSince(series, '4.0') || isBooleanKeyword(text.toLowerCase()) ? undefined : { kind: 'boolean' }
     case 'words':
     case 'words-or-map': {
-      const word = (wants.kind === 'words' ? text : text.trim()).toLowerCase()
-      const isTaken = wants.words.includes(word) || (wants.kind === 'words' && wants.unjudged?.test(text))
-      return isTaken ? undefined : { kind: 'words', words: wants.words }
+      const keyword = (spec.kind === 'words' ? text : text.trim()).toLowerCase()
+      const isValid = spec.words.includes(keyword) || (spec.kind === 'words' && spec.unchecked?.test(text))
+      return isValid ? undefined : { kind: 'words', words: spec.words }
     }
     case 'speculation':
-      return takesSpeculation(text, line) ? undefined : { kind: 'speculation', line }
+      return isValidSpeculativeRetry(text, series) ? undefined : { kind: 'speculation', series }
     default:
       return undefined
   }
 }
 
-function expectedInteger(text: string, least: number, most: number): ExpectedValue | undefined {
-  const number = javaInteger(text, 32)
-  return number !== undefined && number >= least && number <= most ? undefined : { kind: 'integer', least, most }
+function validateInteger(text: string, min: number, max: number): ExpectedOptionValue | undefined {
+  const number = parseJavaInteger(text, 32)
+  return number !== undefined && number >= min && number <= max ? undefined : { kind: 'integer', min, max }
 }
 
 /** Compared as Java does: what is no number (NaN) lies within any bounds. */
-function expectedNumber(
+function validateNumber(
   text: string,
-  { least, most, above = false, unset }: TableOptionValue & { readonly kind: 'number' },
-  line: ReleaseLine,
-): ExpectedValue | undefined {
-  const number = javaDouble(text)
-  if (unset && number === unset[0] && isSince(line, unset[1])) return undefined
-  const isOutside = number === undefined || number > most || (above ? number <= least : number < least)
-  return isOutside ? { kind: 'number', least, most, above } : undefined
+  { min, max, exclusiveMin = false, unset }: TableOptionType & { readonly kind: 'number' },
+  series: VersionSeries,
+): ExpectedOptionValue | undefined {
+  const number = parseJavaDouble(text)
+  if (unset && number === unset[0] && isSince(series, unset[1])) return undefined
+  const isOutOfRange = number === undefined || number > max || (exclusiveMin ? number <= min : number < min)
+  return isOutOfRange ? { kind: 'number', min, max, above: exclusiveMin } : undefined
 }
 
-function isTruthWord(word: string): boolean {
-  return trueWords.has(word) || falseWords.has(word)
+function isBooleanKeyword(keyword: string): boolean {
+  return cqlTrueValues.has(keyword) || cqlFalseValues.has(keyword)
 }

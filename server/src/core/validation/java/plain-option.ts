@@ -2,18 +2,18 @@
  * Options of `java` from 9 on that are no `-XX` flags. One that is neither OpenJDK's nor another virtual machine's is
  * refused by all; some take a few words only.
  */
-import { refusedPartOfLogOption } from './log-option.ts'
+import { findInvalidXlogPart } from './log-option.ts'
 
-export type PlainRefusal =
+export type LauncherOptionError =
   | { readonly kind: 'unknown-option'; readonly name: string }
   /** `words` is empty where there are too many to name. */
   | { readonly kind: 'unknown-word'; readonly name: string; readonly value: string; readonly words: readonly string[] }
   | { readonly kind: 'without-modules'; readonly name: string }
 
-const words = (text: string): readonly string[] => text.trim().split(/\s+/)
+const splitWords = (text: string): readonly string[] => text.trim().split(/\s+/)
 
 /** How options behind `-X` begin: those of OpenJDK, then those of OpenJ9 and JRockit. */
-const beginningsOfX = words(`
+const extraOptionPrefixes = splitWords(`
   batch bootclasspath/a: check: comp concurrentio debug diag dock future int loggc maxf maxjitcodesize minf mixed
   noagent noclassgc prof rs run share: showSettings verify
   aggressive alwaysclassgc aot argencoding ca ci co dump enableexcessivegc fastresolve gc gp jit jni
@@ -21,8 +21,8 @@ const beginningsOfX = words(`
 `)
 
 /** Whole names, with one or two dashes. */
-const names: ReadonlySet<string> = new Set(
-  words(`
+const optionNames: ReadonlySet<string> = new Set(
+  splitWords(`
     -server -client -zero -cp -classpath -p -m -d -jar -h -help -? -X -J -version -showversion
     -fullversion -verbose -ea -da -enableassertions -disableassertions -esa -dsa -enablesystemassertions
     -disablesystemassertions -D -agentlib -agentpath -javaagent -splash
@@ -34,33 +34,34 @@ const names: ReadonlySet<string> = new Set(
 )
 
 /** The words behind the colon or equals sign. */
-const choices: { readonly [option: string]: readonly string[] } = {
+const valuesByOption: { readonly [option: string]: readonly string[] } = {
   '-Xshare': ['auto', 'on', 'off', 'dump'],
   '-Xverify': ['all', 'remote', 'none'],
   '-Xcheck': ['jni'],
 }
 
-const wantsModules = /^--(?:add-(?:exports|modules|opens|reads)|limit-modules|patch-module)(?:=|$)/
+const moduleOptionPattern = /^--(?:add-(?:exports|modules|opens|reads)|limit-modules|patch-module)(?:=|$)/
 
-export function refusalOfPlainOption(text: string): PlainRefusal | undefined {
-  const [name = '', value] = splitOnce(text)
-  if (wantsModules.test(text) && !value) return { kind: 'without-modules', name }
+export function validateLauncherOption(text: string): LauncherOptionError | undefined {
+  const [name = '', value] = splitNameAndValue(text)
+  if (moduleOptionPattern.test(text) && !value) return { kind: 'without-modules', name }
   if (name === '-Xlog') {
-    const refused = value === undefined ? undefined : refusedPartOfLogOption(value)
-    return refused === undefined ? undefined : { kind: 'unknown-word', name, value: refused, words: [] }
+    const invalidPart = value === undefined ? undefined : findInvalidXlogPart(value)
+    return invalidPart === undefined ? undefined : { kind: 'unknown-word', name, value: invalidPart, words: [] }
   }
-  const taken = choices[name]
-  if (taken && value !== undefined && !taken.includes(value)) return { kind: 'unknown-word', name, value, words: taken }
-  return isKnown(name, text) ? undefined : { kind: 'unknown-option', name }
+  const validValues = valuesByOption[name]
+  if (validValues && value !== undefined && !validValues.includes(value))
+    return { kind: 'unknown-word', name, value, words: validValues }
+  return isKnownOption(name, text) ? undefined : { kind: 'unknown-option', name }
 }
 
 /** At the first colon, equals sign or blank. */
-function splitOnce(text: string): readonly [string, string?] {
-  const at = text.search(/[:=\s]/)
-  return at < 0 ? [text] : [text.slice(0, at), text.slice(at + 1).trim()]
+function splitNameAndValue(text: string): readonly [string, string?] {
+  const index = text.search(/[:=\s]/)
+  return index < 0 ? [text] : [text.slice(0, index), text.slice(index + 1).trim()]
 }
 
-function isKnown(name: string, text: string): boolean {
-  if (/^-(?:D|J|m[sx]\d|ss\d|X(?:m[sxn]|ss|X:))/.test(text) || names.has(name)) return true
-  return text.startsWith('-X') && beginningsOfX.some(beginning => text.startsWith(beginning, 2))
+function isKnownOption(name: string, text: string): boolean {
+  if (/^-(?:D|J|m[sx]\d|ss\d|X(?:m[sxn]|ss|X:))/.test(text) || optionNames.has(name)) return true
+  return text.startsWith('-X') && extraOptionPrefixes.some(prefix => text.startsWith(prefix, 2))
 }

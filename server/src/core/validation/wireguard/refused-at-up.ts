@@ -1,46 +1,46 @@
 /** What ip(8) refuses when wg-quick brings an interface up: wg-quick then takes the whole interface away again. */
 
-import { memo } from '../../cache/memo.ts'
-import { showAddress } from '../../ip/ip-network.ts'
+import { memoize } from '../../cache/memo.ts'
+import { formatIpAddress } from '../../ip/ip-network.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/file.ts'
 
-export interface RefusedAtUp {
+export interface WgQuickUpError {
   readonly kind: 'address' | 'repeated-address' | 'mtu' | 'table'
   readonly span: Span
   readonly value: string
   /** The name of the table in its right case. */
-  readonly meant?: string
+  readonly suggestion?: string
 }
 
-export const refusedAtUp: (parsed: ParsedWireGuard) => readonly RefusedAtUp[] = memo(parsed => {
-  const { addresses, refusedAddresses, settings } = parsed.interface
-  const found: RefusedAtUp[] = refusedAddresses.map(({ text, span }) => ({ kind: 'address', span, value: text }))
+export const findWgQuickUpErrors: (parsed: ParsedWireGuard) => readonly WgQuickUpError[] = memoize(parsed => {
+  const { addresses, invalidAddresses, settings } = parsed.interface
+  const errors: WgQuickUpError[] = invalidAddresses.map(({ text, span }) => ({ kind: 'address', span, value: text }))
   const seen = new Set<string>()
   for (const address of addresses) {
-    const value = `${showAddress(address)}/${address.length}`
-    if (seen.has(value)) found.push({ kind: 'repeated-address', span: address.span, value })
+    const value = `${formatIpAddress(address)}/${address.length}`
+    if (seen.has(value)) errors.push({ kind: 'repeated-address', span: address.span, value })
     seen.add(value)
   }
   for (const setting of settings) {
     if (setting.empty || setting.placeholder) continue
-    if (setting.key === 'MTU') found.push(...refusedMtu(setting))
-    else if (setting.key === 'Table') found.push(...refusedTable(setting))
+    if (setting.key === 'MTU') errors.push(...validateMtu(setting))
+    else if (setting.key === 'Table') errors.push(...validateTable(setting))
   }
-  return found
+  return errors
 })
 
-function refusedMtu({ value, valueSpan: span }: WireGuardSetting): readonly RefusedAtUp[] {
-  const size = /^(?:0x[0-9a-f]+|\d+)$/i.test(value) ? Number(value) : Number.NaN
-  return size >= 68 && size <= 65535 ? [] : [{ kind: 'mtu', span, value }]
+function validateMtu({ value, valueSpan: span }: WireGuardSetting): readonly WgQuickUpError[] {
+  const mtu = /^(?:0x[0-9a-f]+|\d+)$/i.test(value) ? Number(value) : Number.NaN
+  return mtu >= 68 && mtu <= 65535 ? [] : [{ kind: 'mtu', span, value }]
 }
 
-const tables = new Set(['off', 'auto', 'main', 'default', 'local'])
-const noTables = new Set(['none', 'no', 'false', 'true', 'yes', 'on'])
+const builtInTables = new Set(['off', 'auto', 'main', 'default', 'local'])
+const invalidTables = new Set(['none', 'no', 'false', 'true', 'yes', 'on'])
 
 /** Names of tables are case-sensitive; a name of its own may stand in rt_tables. */
-function refusedTable({ value, valueSpan: span }: WireGuardSetting): readonly RefusedAtUp[] {
+function validateTable({ value, valueSpan: span }: WireGuardSetting): readonly WgQuickUpError[] {
   const lower = value.toLowerCase()
-  if (value !== lower && tables.has(lower)) return [{ kind: 'table', span, value, meant: lower }]
-  return noTables.has(lower) || /^-\d+$/.test(value) ? [{ kind: 'table', span, value }] : []
+  if (value !== lower && builtInTables.has(lower)) return [{ kind: 'table', span, value, suggestion: lower }]
+  return invalidTables.has(lower) || /^-\d+$/.test(value) ? [{ kind: 'table', span, value }] : []
 }

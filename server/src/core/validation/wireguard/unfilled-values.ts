@@ -1,7 +1,7 @@
 /** Values that an example or a cleaned file leaves to its reader: `SERVER_KEY`, `x.x.x.x`, `hostname:port`, nothing. */
 
-import { type Span, textAt } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardKey, WireGuardRefusal } from '../../syntax/wireguard/file.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+import type { ParsedWireGuard, WireGuardError, WireGuardKey } from '../../syntax/wireguard/file.ts'
 
 export interface UnfilledValue {
   readonly key: string
@@ -10,7 +10,7 @@ export interface UnfilledValue {
 }
 
 /** Whoever copies a file fills these in; other empty values are mistakes of their own. */
-const filledInByHand: ReadonlySet<string> = new Set<WireGuardKey>([
+const userSuppliedKeys: ReadonlySet<string> = new Set<WireGuardKey>([
   'PrivateKey',
   'PublicKey',
   'PresharedKey',
@@ -18,45 +18,45 @@ const filledInByHand: ReadonlySet<string> = new Set<WireGuardKey>([
   'AllowedIPs',
 ])
 
-const inCapitals = /^[A-Z][A-Z0-9]*(?:[_-][A-Z0-9]*)+$|^[A-Z]{2,}$/
-const crossedOut = /(?:^|[.:])x{1,4}(?:[.:/]|$)/i
-const namedPart = /^(?:your|my|the)[\w.-]*$|^(?:ip|port|host|hostname|address|server|client|peer)$/i
+const uppercaseNamePattern = /^[A-Z][A-Z0-9]*(?:[_-][A-Z0-9]*)+$|^[A-Z]{2,}$/
+const maskedAddressPattern = /(?:^|[.:])x{1,4}(?:[.:/]|$)/i
+const genericNamePattern = /^(?:your|my|the)[\w.-]*$|^(?:ip|port|host|hostname|address|server|client|peer)$/i
 
 /** In file order. All of them are refused: what wg takes is no such value. */
-export function unfilledValues(parsed: ParsedWireGuard): readonly UnfilledValue[] {
-  const refused = parsed.refusals
-    .filter(isUnfilled)
+export function findUnfilledValues(parsed: ParsedWireGuard): readonly UnfilledValue[] {
+  const rejected = parsed.errors
+    .filter(isUnfilledValue)
     .map(({ word, span, kind }) => ({ key: word, span, empty: kind === 'empty-value' }))
-  const addresses = parsed.interface.refusedAddresses
-    .filter(({ text }) => isLeftOpen(text))
+  const addresses = parsed.interface.invalidAddresses
+    .filter(({ text }) => isUnfilledAddress(text))
     .map(({ span }) => ({ key: 'Address', span, empty: false }))
-  return [...refused, ...addresses].sort((a, b) => a.span.start - b.span.start)
+  return [...rejected, ...addresses].sort((a, b) => a.span.start - b.span.start)
 }
 
 /** Whether wg refuses a line only because nobody has filled it in yet. */
-export function isUnfilled({ kind, word, span }: WireGuardRefusal): boolean {
+export function isUnfilledValue({ kind, word, span }: WireGuardError): boolean {
   switch (kind) {
     case 'empty-value':
-      return filledInByHand.has(word)
+      return userSuppliedKeys.has(word)
     // A key that was cut short or mistyped is longer.
     case 'key-format':
-      return textAt(span).trim().length <= 30
+      return getSpanText(span).trim().length <= 30
     case 'listen-port':
     case 'endpoint-host':
     case 'endpoint-port':
     case 'endpoint-without-port':
     case 'allowed-address':
-      return isLeftOpen(textAt(span))
+      return isUnfilledAddress(getSpanText(span))
     default:
       return false
   }
 }
 
 /** An address, an endpoint or a port of which some part is a word that stands for it. */
-export function isLeftOpen(value: string): boolean {
+export function isUnfilledAddress(value: string): boolean {
   // No address is longer; a list of nothing but commas is looked at for each of them.
   if (value.length > 300) return false
   const text = value.trim()
-  if (crossedOut.test(text)) return true
-  return text.split(/[:/]/).some(part => inCapitals.test(part) || namedPart.test(part))
+  if (maskedAddressPattern.test(text)) return true
+  return text.split(/[:/]/).some(part => uppercaseNamePattern.test(part) || genericNamePattern.test(part))
 }

@@ -2,135 +2,140 @@
  * The variables that a host has, by Ansible's precedence, and what templates see beside them: groups, other hosts.
  * Facts are unknown; what no file sets is undefined, unless a file that cannot be read may set it.
  */
-import { filled } from '../jinja/filling.ts'
-import type { Budget, Evaluation } from '../jinja/filter.ts'
-import { list, text, undefinedValue, unknownValue, type Value, whole } from '../jinja/value.ts'
+import { renderValue } from '../jinja/filling.ts'
+import type { EvaluationBudget, EvaluationContext } from '../jinja/filter.ts'
+import { integerValue, type JinjaValue, listValue, stringValue, undefinedValue, unknownValue } from '../jinja/value.ts'
 import type { InventoryHost } from './inventory.ts'
-import type { Site } from './site.ts'
+import type { VariableStore } from './site.ts'
 
 /** What a host's texts were made from: they are made anew when one of these is another object. */
-export interface Reads {
+export interface VariableReads {
   /** Of the host itself. */
-  readonly own: Map<string, Value | undefined>
+  readonly local: Map<string, JinjaValue | undefined>
   /** Variables of any host. */
-  readonly ofAll: Map<string, unknown>
+  readonly crossHost: Map<string, unknown>
 }
 
 /** Variables of a play: those of its roles, its own, and what only a run tells. */
 export interface PlayVariables {
-  readonly defaults: ReadonlyMap<string, Value>
-  readonly overrides: ReadonlyMap<string, Value>
+  readonly defaults: ReadonlyMap<string, JinjaValue>
+  readonly overrides: ReadonlyMap<string, JinjaValue>
   /** Something sets variables that cannot be read. */
-  readonly isClosed: boolean
+  readonly hasUnknownVariables: boolean
 }
 
-export interface HostView {
-  readonly site: Site
+export interface HostScope {
+  readonly store: VariableStore
   readonly host: InventoryHost
   /** Missing where another host is asked: `hostvars` knows no variables of roles and plays. */
   readonly play: PlayVariables | undefined
   /** All hosts of the play in order; none where that is not known. */
   readonly playHosts: readonly InventoryHost[]
-  readonly budget: Budget
-  readonly reads: Reads
+  readonly budget: EvaluationBudget
+  readonly reads: VariableReads
 }
 
-const deepest = 25
+const maxLookupDepth = 25
 
 /** How a host's templates look names up. */
-export function evaluationOf(view: HostView): Evaluation {
+export function createHostContext(scope: HostScope): EvaluationContext {
   let depth = 0
-  const evaluation: Evaluation = {
-    budget: view.budget,
+  const context: EvaluationContext = {
+    budget: scope.budget,
     lookup(name) {
       const magic = Object.hasOwn(magicVariables, name) ? magicVariables[name] : undefined
-      if (magic) return magic(view, evaluation)
-      const value = rawVariable(view, name)
-      if (value === undefined) return missing(view, name)
-      if (depth > deepest || --view.budget.steps < 0) return unknownValue
+      if (magic) return magic(scope, context)
+      const value = readRawVariable(scope, name)
+      if (value === undefined) return resolveUnsetVariable(scope, name)
+      if (depth > maxLookupDepth || --scope.budget.steps < 0) return unknownValue
       depth++
-      const whole = filled(value, evaluation)
+      const rendered = renderValue(value, context)
       depth--
       // Who writes a variable of facts counts on them.
-      return whole.kind === 'unknown' && whole.doubt === 'fact' ? { ...unknownValue, at: value.at } : whole
+      return rendered.kind === 'unknown' && rendered.maybeUndefined === 'fact'
+        ? { ...unknownValue, span: value.span }
+        : rendered
     },
   }
-  return evaluation
+  return context
 }
 
 /** A variable as it is written, remembered as one that was read. */
-function rawVariable({ site, host, play, reads }: HostView, name: string): Value | undefined {
+function readRawVariable({ store, host, play, reads }: HostScope, name: string): JinjaValue | undefined {
   if (!play) {
-    if (!reads.ofAll.has(name)) reads.ofAll.set(name, site.column(name))
-    return site.variable(host, name)
+    if (!reads.crossHost.has(name)) reads.crossHost.set(name, store.getChangeToken(name))
+    return store.getVariable(host, name)
   }
-  const value = play.overrides.get(name) ?? site.variable(host, name) ?? play.defaults.get(name)
-  reads.own.set(name, value)
+  const value = play.overrides.get(name) ?? store.getVariable(host, name) ?? play.defaults.get(name)
+  reads.local.set(name, value)
   return value
 }
 
 /** Whether a host's variables are still the very same. */
-export function isUnchanged(
-  { own, ofAll }: Reads,
-  { site, host, play }: Pick<HostView, 'site' | 'host' | 'play'>,
+export function areReadsUnchanged(
+  { local, crossHost }: VariableReads,
+  { store, host, play }: Pick<HostScope, 'store' | 'host' | 'play'>,
 ): boolean {
-  for (const [name, value] of own) {
-    if ((play?.overrides.get(name) ?? site.variable(host, name) ?? play?.defaults.get(name)) !== value) return false
+  for (const [name, value] of local) {
+    if ((play?.overrides.get(name) ?? store.getVariable(host, name) ?? play?.defaults.get(name)) !== value) return false
   }
-  for (const [name, column] of ofAll) if (site.column(name) !== column) return false
+  for (const [name, token] of crossHost) if (store.getChangeToken(name) !== token) return false
   return true
 }
 
-function missing({ site, host, play }: HostView, name: string): Value {
-  if (name === 'ansible_host' && play) return text(host.name, host.span)
+function resolveUnsetVariable({ store, host, play }: HostScope, name: string): JinjaValue {
+  if (name === 'ansible_host' && play) return stringValue(host.name, host.span)
   // Facts, and what a run knows of itself. Of another host, `ansible_host` is what the inventory says, or nothing.
-  if ((name.startsWith('ansible_') && name !== 'ansible_host') || fromRun.has(name))
-    return { ...unknownValue, doubt: 'fact' }
-  return play?.isClosed || site.isClosed(host) ? { ...unknownValue, doubt: 'file' } : undefinedValue
+  if ((name.startsWith('ansible_') && name !== 'ansible_host') || runtimeVariables.has(name))
+    return { ...unknownValue, maybeUndefined: 'fact' }
+  return play?.hasUnknownVariables || store.hasUnknownVariables(host)
+    ? { ...unknownValue, maybeUndefined: 'file' }
+    : undefinedValue
 }
 
-const fromRun: ReadonlySet<string> = new Set(
+const runtimeVariables: ReadonlySet<string> = new Set(
   [
     'playbook_dir role_path role_name inventory_dir inventory_file environment template_path template_fullpath',
     'template_host template_uid template_mtime template_destpath template_run_date',
   ].flatMap(names => names.split(' ')),
 )
 
-type Magic = (view: HostView, evaluation: Evaluation) => Value
+type MagicVariable = (scope: HostScope, context: EvaluationContext) => JinjaValue
 
-const namesOf = (hosts: readonly InventoryHost[]): Value => list(hosts.map(({ name, span }) => text(name, span)))
+const toHostNameList = (hosts: readonly InventoryHost[]): JinjaValue =>
+  listValue(hosts.map(({ name, span }) => stringValue(name, span)))
 
-const hostsOfPlay: Magic = ({ site, playHosts, reads }) => {
-  reads.ofAll.set('groups', site.column('groups'))
-  return playHosts.length > 0 ? namesOf(playHosts) : unknownValue
+const getPlayHosts: MagicVariable = ({ store, playHosts, reads }) => {
+  reads.crossHost.set('groups', store.getChangeToken('groups'))
+  return playHosts.length > 0 ? toHostNameList(playHosts) : unknownValue
 }
 
-const magicVariables: { readonly [name: string]: Magic } = {
-  inventory_hostname: ({ host }) => text(host.name, host.span),
+const magicVariables: { readonly [name: string]: MagicVariable } = {
+  inventory_hostname: ({ host }) => stringValue(host.name, host.span),
   inventory_hostname_short: ({ host }) => {
     const isAddress = /^[\d.]+$|:/.test(host.name)
-    return isAddress ? text(host.name, host.span) : text(host.name.split('.')[0]!, host.span)
+    return isAddress ? stringValue(host.name, host.span) : stringValue(host.name.split('.')[0]!, host.span)
   },
   group_names: ({ host }) =>
-    list(
+    listValue(
       host.groups
         .map(({ name }) => name)
         .sort()
-        .map(name => text(name)),
+        .map(name => stringValue(name)),
     ),
-  groups: ({ site, reads }) => {
-    reads.ofAll.set('groups', site.column('groups'))
-    return site.groups
+  groups: ({ store, reads }) => {
+    reads.crossHost.set('groups', store.getChangeToken('groups'))
+    return store.groups
   },
-  hostvars: view => hostVariables(view),
-  ansible_play_hosts: hostsOfPlay,
-  ansible_play_hosts_all: hostsOfPlay,
-  ansible_play_batch: hostsOfPlay,
-  play_hosts: hostsOfPlay,
-  ansible_managed: view => rawVariable(view, 'ansible_managed') ?? text('Ansible managed'),
+  hostvars: scope => createHostvars(scope),
+  ansible_play_hosts: getPlayHosts,
+  ansible_play_hosts_all: getPlayHosts,
+  ansible_play_batch: getPlayHosts,
+  play_hosts: getPlayHosts,
+  ansible_managed: scope => readRawVariable(scope, 'ansible_managed') ?? stringValue('Ansible managed'),
   omit: () => unknownValue,
   vars: (_, { lookup }) => ({ kind: 'thing', names: () => [], get: lookup }),
-  range: () => ({ kind: 'routine', call: ({ positional }) => rangeOf(positional) }),
+  range: () => ({ kind: 'routine', call: ({ positional }) => evaluateRange(positional) }),
   lookup: (_, { lookup }) => ({
     kind: 'routine',
     call: ({ positional: [plugin, name], named }) => {
@@ -143,29 +148,29 @@ const magicVariables: { readonly [name: string]: Magic } = {
 }
 
 /** `hostvars[name].variable`, each filled in with that host's own variables. */
-function hostVariables({ site, budget, reads }: HostView): Value {
-  const { hosts } = site.inventory
+function createHostvars({ store, budget, reads }: HostScope): JinjaValue {
+  const { hosts } = store.inventory
   return {
     kind: 'thing',
     names: () => [...hosts.keys()],
     get(name) {
       const host = hosts.get(name)
       if (!host) return undefinedValue
-      const { lookup } = evaluationOf({ site, host, play: undefined, playHosts: [], budget, reads })
+      const { lookup } = createHostContext({ store, host, play: undefined, playHosts: [], budget, reads })
       return { kind: 'thing', names: () => [], get: lookup }
     },
   }
 }
 
-const mostNumbers = 10_000
+const maxRangeLength = 10_000
 
-function rangeOf(given: readonly Value[]): Value {
-  const numbers = given.map(value => (value.kind === 'whole' ? Number(value.value) : Number.NaN))
+function evaluateRange(args: readonly JinjaValue[]): JinjaValue {
+  const numbers = args.map(value => (value.kind === 'whole' ? Number(value.value) : Number.NaN))
   if (numbers.length === 0 || numbers.some(Number.isNaN)) return unknownValue
   const [from, to] = numbers.length === 1 ? [0, numbers[0]!] : [numbers[0]!, numbers[1]!]
   const step = numbers[2] ?? 1
   const count = Math.max(0, Math.ceil((to - from) / step))
-  return step === 0 || count > mostNumbers
+  return step === 0 || count > maxRangeLength
     ? unknownValue
-    : list(Array.from({ length: count }, (_, i) => whole(from + i * step)))
+    : listValue(Array.from({ length: count }, (_, i) => integerValue(from + i * step)))
 }

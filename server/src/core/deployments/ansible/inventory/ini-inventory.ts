@@ -4,19 +4,19 @@
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
-import { memo } from '../../../cache/memo.ts'
-import { excerptsOf, wholeExcerpt } from '../../../source/excerpt.ts'
+import { memoize } from '../../../cache/memo.ts'
+import { createExcerptFactory, getExcerptSpan } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { type Span, spanOf } from '../../../source/span.ts'
-import { type Value, whole } from '../jinja/value.ts'
-import { readHostPattern } from './host-range.ts'
-import type { HostLine, InventoryPart } from './inventory-parts.ts'
-import { iniValue } from './python-literal.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import { integerValue, type JinjaValue } from '../jinja/value.ts'
+import { parseHostRange } from './host-range.ts'
+import type { HostEntry, InventoryEntry } from './inventory-parts.ts'
+import { parseIniValue } from './python-literal.ts'
 
-const section = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/
-const groupName = /^([^:\]\s]+)\s*(?:#|$)/
+const sectionPattern = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/
+const groupNamePattern = /^([^:\]\s]+)\s*(?:#|$)/
 
-const isFitting: { readonly [state: string]: (line: string) => boolean } = {
+const lineValidators: { readonly [sectionKind: string]: (line: string) => boolean } = {
   hosts: line => /^[\w.:[\]-]+(?:\s+(?:[\w.]+=|#)|$)/.test(line) && !/^-{3}|:$/.test(line),
   children: () => true,
   vars: line => line.includes('='),
@@ -24,79 +24,85 @@ const isFitting: { readonly [state: string]: (line: string) => boolean } = {
 
 /** Whether a text is an inventory of this form: hosts or groups, and no line of another kind of file. */
 export function looksLikeIniInventory(text: string): boolean {
-  let state = 'hosts'
-  let hosts = 0
+  let sectionKind = 'hosts'
+  let hostCount = 0
   for (const line of text
     .slice(0, 100_000)
     .split('\n')
     .map(line => line.trim())) {
     if (line === '' || /^[#;]/.test(line)) continue
-    const header = section.exec(line)
-    if (header) state = header[2] ?? 'hosts'
-    else if (/^\[.*\]$/.test(line) || !isFitting[state]?.(line)) return false
-    else if (state === 'hosts') hosts++
+    const header = sectionPattern.exec(line)
+    if (header) sectionKind = header[2] ?? 'hosts'
+    else if (/^\[.*\]$/.test(line) || !lineValidators[sectionKind]?.(line)) return false
+    else if (sectionKind === 'hosts') hostCount++
   }
-  return hosts > 0 && Object.hasOwn(isFitting, state)
+  return hostCount > 0 && Object.hasOwn(lineValidators, sectionKind)
 }
 
-export function readIniInventory(file: SourceFile, cache: GenerationalCache): readonly InventoryPart[] {
-  const excerpt = excerptsOf(file, cache)
-  const parts: InventoryPart[] = []
-  let [group, state] = ['ungrouped', 'hosts']
-  for (const found of file.text.matchAll(/[^\r\n]+/g)) {
-    const line = found[0].trim()
+export function parseIniInventory(file: SourceFile, cache: GenerationalCache): readonly InventoryEntry[] {
+  const excerpt = createExcerptFactory(file, cache)
+  const parts: InventoryEntry[] = []
+  let [group, sectionKind] = ['ungrouped', 'hosts']
+  for (const match of file.text.matchAll(/[^\r\n]+/g)) {
+    const line = match[0].trim()
     if (line === '' || line[0] === '#' || line[0] === ';') continue
-    const header = section.exec(line)
+    const header = sectionPattern.exec(line)
     if (header) {
-      ;[, group = '', state = 'hosts'] = header
-      const name = found.index + found[0].indexOf('[') + 1
-      const span = wholeExcerpt(excerpt(name, name + group.length))
-      parts.push({ kind: 'group', name: group, span, isOnlyNamed: state === 'vars' })
+      ;[, group = '', sectionKind = 'hosts'] = header
+      const nameStart = match.index + match[0].indexOf('[') + 1
+      const span = getExcerptSpan(excerpt(nameStart, nameStart + group.length))
+      parts.push({ kind: 'group', name: group, span, isVarsOnly: sectionKind === 'vars' })
       continue
     }
-    const start = found.index + found[0].indexOf(line)
-    const part = excerpt(start, start + line.length)
-    if (state === 'hosts') {
-      const host = hostLine(part, cache)
+    const start = match.index + match[0].indexOf(line)
+    const lineExcerpt = excerpt(start, start + line.length)
+    if (sectionKind === 'hosts') {
+      const host = parseHostLine(lineExcerpt, cache)
       if (host) parts.push({ kind: 'hosts', group, ...host })
-    } else if (state === 'vars') parts.push({ kind: 'variables', group, variables: variableLine(part) })
+    } else if (sectionKind === 'vars')
+      parts.push({ kind: 'variables', group, variables: parseVariableLine(lineExcerpt) })
     else {
-      const name = groupName.exec(line)?.[1]
+      const name = groupNamePattern.exec(line)?.[1]
       if (name) parts.push({ kind: 'child', group, name })
     }
   }
   return parts
 }
 
-const variableLine = memo((line: SourceFile): ReadonlyMap<string, Value> => {
-  const at = line.text.indexOf('=')
-  if (at < 0) return new Map()
-  const value = line.text.slice(at + 1).trim()
+const parseVariableLine = memoize((line: SourceFile): ReadonlyMap<string, JinjaValue> => {
+  const equalsIndex = line.text.indexOf('=')
+  if (equalsIndex < 0) return new Map()
+  const value = line.text.slice(equalsIndex + 1).trim()
   const start = line.text.length - value.length
-  return new Map([[line.text.slice(0, at).trim(), iniValue(value, spanOf(line, start, line.text.length))]])
+  return new Map([
+    [line.text.slice(0, equalsIndex).trim(), parseIniValue(value, createSpan(line, start, line.text.length))],
+  ])
 })
 
 /** Each word is an excerpt, too: another rack leaves the address as it was. */
-function hostLine(line: SourceFile, cache: GenerationalCache): Omit<HostLine, 'group'> | undefined {
+function parseHostLine(line: SourceFile, cache: GenerationalCache): Omit<HostEntry, 'group'> | undefined {
   return cache.getOrCompute(`host of ${line.path}\n${line.text}`, [line], () => {
-    const [first, ...others] = shellWords(line)
+    const [first, ...assignments] = splitShellWords(line)
     if (!first) return undefined
-    const excerpt = excerptsOf(line, cache, first.text)
-    const { names, port } = readHostPattern(first.text)
-    const span = wholeExcerpt(excerpt(first.start, first.end))
-    const variables = new Map<string, Value>(port === undefined ? [] : [['ansible_port', whole(port, span)]])
-    for (const word of others) {
-      const at = word.text.indexOf('=')
-      if (at >= 0) variables.set(word.text.slice(0, at), valueOfWord(excerpt(word.start, word.end)))
+    const excerpt = createExcerptFactory(line, cache, first.text)
+    const { names, port } = parseHostRange(first.text)
+    const span = getExcerptSpan(excerpt(first.start, first.end))
+    const variables = new Map<string, JinjaValue>(
+      port === undefined ? [] : [['ansible_port', integerValue(port, span)]],
+    )
+    for (const word of assignments) {
+      const equalsIndex = word.text.indexOf('=')
+      if (equalsIndex >= 0)
+        variables.set(word.text.slice(0, equalsIndex), parseAssignedValue(excerpt(word.start, word.end)))
     }
     return { names, variables, span }
-  }) as Omit<HostLine, 'group'> | undefined
+  }) as Omit<HostEntry, 'group'> | undefined
 }
 
-const valueOfWord = memo((part: SourceFile): Value => {
-  const word = shellWord(part, 0)
-  const at = word.text.indexOf('=') + 1
-  return iniValue(word.text.slice(at), word.spanOf(at))
+const parseAssignedValue = memoize((excerpt: SourceFile): JinjaValue => {
+  const word = readShellWord(excerpt, 0)
+  const valueStart = word.text.indexOf('=') + 1
+  return parseIniValue(word.text.slice(valueStart), word.getSpanFrom(valueStart))
 })
 
 interface ShellWord {
@@ -104,48 +110,48 @@ interface ShellWord {
   readonly start: number
   readonly end: number
   /** The rest of the word from an offset of its text; exact where no quotes stand in between. */
-  readonly spanOf: (from: number) => Span
+  readonly getSpanFrom: (from: number) => Span
 }
 
 /** As Python's `shlex.split` with comments: quotes and backslashes taken out, `#` ends the line. */
-function shellWords(line: SourceFile): readonly ShellWord[] {
+function splitShellWords(line: SourceFile): readonly ShellWord[] {
   const words: ShellWord[] = []
   const { text } = line
-  let at = 0
-  while (at < text.length) {
-    while (/\s/.test(text[at] ?? '')) at++
-    if (at >= text.length || text[at] === '#') break
-    const word = shellWord(line, at)
+  let offset = 0
+  while (offset < text.length) {
+    while (/\s/.test(text[offset] ?? '')) offset++
+    if (offset >= text.length || text[offset] === '#') break
+    const word = readShellWord(line, offset)
     words.push(word)
-    at = word.end
-    if (text[at] === '#') break
+    offset = word.end
+    if (text[offset] === '#') break
   }
   return words
 }
 
-function shellWord(line: SourceFile, start: number): ShellWord {
+function readShellWord(line: SourceFile, start: number): ShellWord {
   const { text } = line
-  let written = ''
+  let unquoted = ''
   const offsets: number[] = []
   let quote = ''
-  let at = start
-  for (; at < text.length; at++) {
-    const character = text[at]!
+  let offset = start
+  for (; offset < text.length; offset++) {
+    const character = text[offset]!
     if (quote === '' && /[\s#]/.test(character)) break
     if (character === quote) quote = ''
     else if (quote === '' && (character === '"' || character === "'")) quote = character
     else {
-      if (character === '\\' && quote !== "'" && (quote === '' || /["\\]/.test(text[at + 1] ?? ''))) at++
-      offsets.push(at)
-      written += text[at] ?? ''
+      if (character === '\\' && quote !== "'" && (quote === '' || /["\\]/.test(text[offset + 1] ?? ''))) offset++
+      offsets.push(offset)
+      unquoted += text[offset] ?? ''
     }
   }
-  const end = at
-  const exactOrAll = (from: number): Span => {
+  const end = offset
+  const getSpanFrom = (from: number): Span => {
     const first = offsets[from] ?? end
     const last = offsets.at(-1) ?? first
     const isExact = from < offsets.length && last - first === offsets.length - 1 - from
-    return isExact ? spanOf(line, first, last + 1) : spanOf(line, Math.min(first, end), end)
+    return isExact ? createSpan(line, first, last + 1) : createSpan(line, Math.min(first, end), end)
   }
-  return { text: written, start, end, spanOf: exactOrAll }
+  return { text: unquoted, start, end, getSpanFrom }
 }

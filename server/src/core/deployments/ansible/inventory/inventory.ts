@@ -1,17 +1,17 @@
 /** Hosts and groups of an inventory, put together from its files in Ansible's order. */
 
-import { addTo } from '../../../collections/groups.ts'
+import { addToGroup } from '../../../collections/groups.ts'
 import type { Span } from '../../../source/span.ts'
-import type { Value } from '../jinja/value.ts'
-import { mostHosts } from './host-range.ts'
-import type { HostLine, InventoryPart } from './inventory-parts.ts'
+import type { JinjaValue } from '../jinja/value.ts'
+import { maxInventoryHosts } from './host-range.ts'
+import type { HostEntry, InventoryEntry } from './inventory-parts.ts'
 
 export interface InventoryHost {
   readonly name: string
   /** Where it is named first. */
   readonly span: Span
   /** Variables beside its name, of each place in order. */
-  readonly variables: readonly ReadonlyMap<string, Value>[]
+  readonly variables: readonly ReadonlyMap<string, JinjaValue>[]
   /** All groups that it is in, `all` left out, those whose variables count least first. */
   readonly groups: readonly InventoryGroup[]
 }
@@ -20,7 +20,7 @@ export interface InventoryGroup {
   readonly name: string
   /** Where its hosts or children are listed first; missing for one that is only spoken of. */
   readonly span?: Span
-  readonly variables: readonly ReadonlyMap<string, Value>[]
+  readonly variables: readonly ReadonlyMap<string, JinjaValue>[]
   /** Its hosts and those of its children, in the order that templates see. */
   readonly hosts: readonly InventoryHost[]
 }
@@ -35,119 +35,119 @@ interface Group {
   span?: Span
   readonly children: Group[]
   readonly parents: Group[]
-  readonly own: Set<Host>
-  readonly variables: ReadonlyMap<string, Value>[]
+  readonly directHosts: Set<Host>
+  readonly variables: ReadonlyMap<string, JinjaValue>[]
   readonly hosts: InventoryHost[]
   depth: number
 }
 
 interface Host extends InventoryHost {
-  readonly variables: ReadonlyMap<string, Value>[]
+  readonly variables: ReadonlyMap<string, JinjaValue>[]
   readonly groups: Group[]
 }
 
-interface Assembly {
+interface InventoryBuilder {
   readonly groups: Map<string, Group>
   readonly hosts: Map<string, Host>
   /** Children that are named before they are groups, with their parents. */
-  readonly pending: Map<string, string[]>
+  readonly pendingChildren: Map<string, string[]>
 }
 
-export function assembleInventory(parts: readonly InventoryPart[]): Inventory {
-  const assembly: Assembly = { groups: new Map(), hosts: new Map(), pending: new Map() }
-  addChild(groupOf(assembly, 'all'), groupOf(assembly, 'ungrouped'))
-  for (const part of parts) addPart(assembly, part)
-  for (const [child, parents] of assembly.pending)
-    for (const parent of parents) addChild(groupOf(assembly, parent), groupOf(assembly, child))
-  const all = groupOf(assembly, 'all')
-  const ungrouped = groupOf(assembly, 'ungrouped')
-  for (const group of assembly.groups.values()) if (group !== all && group.parents.length === 0) addChild(all, group)
+export function assembleInventory(entries: readonly InventoryEntry[]): Inventory {
+  const builder: InventoryBuilder = { groups: new Map(), hosts: new Map(), pendingChildren: new Map() }
+  addChild(getOrCreateGroup(builder, 'all'), getOrCreateGroup(builder, 'ungrouped'))
+  for (const entry of entries) addEntry(builder, entry)
+  for (const [child, parents] of builder.pendingChildren)
+    for (const parent of parents) addChild(getOrCreateGroup(builder, parent), getOrCreateGroup(builder, child))
+  const all = getOrCreateGroup(builder, 'all')
+  const ungrouped = getOrCreateGroup(builder, 'ungrouped')
+  for (const group of builder.groups.values()) if (group !== all && group.parents.length === 0) addChild(all, group)
   const grouped = new Set<Host>()
-  for (const group of assembly.groups.values())
-    if (group !== all && group !== ungrouped) for (const host of group.own) grouped.add(host)
-  for (const host of assembly.hosts.values()) {
-    if (grouped.has(host)) ungrouped.own.delete(host)
-    else ungrouped.own.add(host)
+  for (const group of builder.groups.values())
+    if (group !== all && group !== ungrouped) for (const host of group.directHosts) grouped.add(host)
+  for (const host of builder.hosts.values()) {
+    if (grouped.has(host)) ungrouped.directHosts.delete(host)
+    else ungrouped.directHosts.add(host)
   }
-  for (const group of assembly.groups.values()) group.hosts.push(...hostsBelow(group))
-  groupHosts(assembly)
-  return assembly
+  for (const group of builder.groups.values()) group.hosts.push(...collectHosts(group))
+  assignGroupsToHosts(builder)
+  return builder
 }
 
-function groupOf({ groups }: Assembly, name: string): Group {
-  const there = groups.get(name)
-  if (there) return there
-  const group: Group = { name, children: [], parents: [], own: new Set(), variables: [], hosts: [], depth: 0 }
+function getOrCreateGroup({ groups }: InventoryBuilder, name: string): Group {
+  const existing = groups.get(name)
+  if (existing) return existing
+  const group: Group = { name, children: [], parents: [], directHosts: new Set(), variables: [], hosts: [], depth: 0 }
   groups.set(name, group)
   return group
 }
 
-function addPart(assembly: Assembly, part: InventoryPart): void {
-  const { groups, pending } = assembly
-  if (part.kind === 'group') {
-    const group = groupOf(assembly, part.name)
-    if (part.isOnlyNamed) return
-    group.span ??= part.span
-    for (const parent of pending.get(part.name) ?? []) addChild(groupOf(assembly, parent), group)
-    pending.delete(part.name)
-  } else if (part.kind === 'child') {
-    const child = groups.get(part.name)
-    if (child) addChild(groupOf(assembly, part.group), child)
-    else addTo(pending, part.name, part.group)
-  } else if (part.kind === 'variables') groupOf(assembly, part.group).variables.push(part.variables)
-  else addHosts(assembly, part)
+function addEntry(builder: InventoryBuilder, entry: InventoryEntry): void {
+  const { groups, pendingChildren } = builder
+  if (entry.kind === 'group') {
+    const group = getOrCreateGroup(builder, entry.name)
+    if (entry.isVarsOnly) return
+    group.span ??= entry.span
+    for (const parent of pendingChildren.get(entry.name) ?? []) addChild(getOrCreateGroup(builder, parent), group)
+    pendingChildren.delete(entry.name)
+  } else if (entry.kind === 'child') {
+    const child = groups.get(entry.name)
+    if (child) addChild(getOrCreateGroup(builder, entry.group), child)
+    else addToGroup(pendingChildren, entry.name, entry.group)
+  } else if (entry.kind === 'variables') getOrCreateGroup(builder, entry.group).variables.push(entry.variables)
+  else addHosts(builder, entry)
 }
 
-function addHosts(assembly: Assembly, { names, group, variables, span }: HostLine): void {
-  const { hosts } = assembly
+function addHosts(builder: InventoryBuilder, { names, group, variables, span }: HostEntry): void {
+  const { hosts } = builder
   for (const name of names) {
-    if (hosts.size >= mostHosts && !hosts.has(name)) return
+    if (hosts.size >= maxInventoryHosts && !hosts.has(name)) return
     const host = hosts.get(name) ?? { name, span, variables: [], groups: [] }
     hosts.set(name, host)
     if (variables.size > 0) host.variables.push(variables)
-    groupOf(assembly, group).own.add(host)
+    getOrCreateGroup(builder, group).directHosts.add(host)
   }
 }
 
-const deepest = 100
+const maxGroupDepth = 100
 
 /** A group is never below itself. */
 function addChild(parent: Group, child: Group): void {
-  if (parent.depth >= deepest || parent.children.includes(child) || below(child).includes(parent)) return
+  if (parent.depth >= maxGroupDepth || parent.children.includes(child) || listSubtree(child).includes(parent)) return
   parent.children.push(child)
   child.parents.push(parent)
-  deepen(child, parent.depth + 1)
+  propagateDepth(child, parent.depth + 1)
 }
 
-function deepen(group: Group, depth: number): void {
-  if (group.depth >= depth || depth > deepest) return
+function propagateDepth(group: Group, depth: number): void {
+  if (group.depth >= depth || depth > maxGroupDepth) return
   group.depth = depth
-  for (const child of group.children) deepen(child, depth + 1)
+  for (const child of group.children) propagateDepth(child, depth + 1)
 }
 
 /** The group and all below it, level by level. */
-function below(group: Group): readonly Group[] {
-  const all = new Set([group])
-  for (const one of all) for (const child of one.children) all.add(child)
-  return [...all]
+function listSubtree(group: Group): readonly Group[] {
+  const visited = new Set([group])
+  for (const parent of visited) for (const child of parent.children) visited.add(child)
+  return [...visited]
 }
 
-function hostsBelow(group: Group): ReadonlySet<Host> {
+function collectHosts(group: Group): ReadonlySet<Host> {
   const hosts = new Set<Host>()
-  for (const one of below(group)) for (const host of one.own) hosts.add(host)
+  for (const descendant of listSubtree(group)) for (const host of descendant.directHosts) hosts.add(host)
   return hosts
 }
 
 /** By depth, priority and name: later groups win. */
-function groupHosts({ groups }: Assembly): void {
-  const priorityOf = ({ variables }: Group): number => {
-    const value = variables.findLast(one => one.has('ansible_group_priority'))?.get('ansible_group_priority')
+function assignGroupsToHosts({ groups }: InventoryBuilder): void {
+  const getPriority = ({ variables }: Group): number => {
+    const value = variables.findLast(map => map.has('ansible_group_priority'))?.get('ansible_group_priority')
     if (value?.kind === 'text') return Number(value.text) || 1
     return value?.kind === 'whole' ? Number(value.value) : 1
   }
   const ordered = [...groups.values()]
     .filter(({ name }) => name !== 'all')
-    .map(group => ({ group, priority: priorityOf(group) }))
+    .map(group => ({ group, priority: getPriority(group) }))
     .sort((a, b) => a.group.depth - b.group.depth || a.priority - b.priority || (a.group.name < b.group.name ? -1 : 1))
   for (const { group } of ordered) for (const host of group.hosts) (host as Host).groups.push(group)
 }

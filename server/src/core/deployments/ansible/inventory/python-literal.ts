@@ -1,74 +1,75 @@
 /** Values in an INI inventory: Python literals where they are one, else texts. */
 import type { Span } from '../../../source/span.ts'
-import { withoutAround } from '../../../strings/text-ends.ts'
-import { parseExpression } from '../jinja/expression-parser.ts'
-import type { Expression } from '../jinja/expression-tree.ts'
-import { dictionary, list, nothing, type Value, whole } from '../jinja/value.ts'
-import { textOrTemplate } from './variables-file.ts'
+import { trimChars } from '../../../strings/text-ends.ts'
+import { parseJinjaExpression } from '../jinja/expression-parser.ts'
+import type { JinjaExpression } from '../jinja/expression-tree.ts'
+import { dictValue, integerValue, type JinjaValue, listValue, noneValue } from '../jinja/value.ts'
+import { toStringOrTemplate } from './variables-file.ts'
 
-const wholeNumber = /^[-+]?(?:0(?:_?0)*|[1-9](?:_?\d)*)$/
-const fraction = /^[-+]?(?:\d(?:_?\d)*\.(?:\d(?:_?\d)*)?|\.\d(?:_?\d)*|\d(?:_?\d)*(?=[eE]))(?:[eE][-+]?\d(?:_?\d)*)?$/
-const otherBases = /^0(?:[xX](?:_?[0-9a-fA-F])+|[oO](?:_?[0-7])+|[bB](?:_?[01])+)$/
+const integerPattern = /^[-+]?(?:0(?:_?0)*|[1-9](?:_?\d)*)$/
+const floatPattern =
+  /^[-+]?(?:\d(?:_?\d)*\.(?:\d(?:_?\d)*)?|\.\d(?:_?\d)*|\d(?:_?\d)*(?=[eE]))(?:[eE][-+]?\d(?:_?\d)*)?$/
+const radixIntegerPattern = /^0(?:[xX](?:_?[0-9a-fA-F])+|[oO](?:_?[0-7])+|[bB](?:_?[01])+)$/
 
-export function iniValue(written: string, at: Span): Value {
+export function parseIniValue(text: string, span: Span): JinjaValue {
   // Python takes a comment out, where the rest is a value.
-  const comment = written.indexOf('#', Math.max(written.lastIndexOf("'"), written.lastIndexOf('"')) + 1)
-  const bare = withoutAround(comment < 0 ? written : written.slice(0, comment), ' \t')
-  if (wholeNumber.test(bare)) return whole(BigInt(bare.replaceAll('_', '').replace('+', '')), at)
-  if (otherBases.test(bare)) return whole(BigInt(bare.replaceAll('_', '').toLowerCase()), at)
-  if (fraction.test(bare)) return { kind: 'fraction', value: Number(bare.replaceAll('_', '')), at }
-  if (bare === 'True' || bare === 'False') return { kind: 'truth', value: bare === 'True', at }
-  if (bare === 'None') return { ...nothing, at }
-  if (/^['"[{(]/.test(bare)) {
-    const source = { text: written, spanOf: (start: number, end: number) => within(written, at, start, end) }
-    const expression = parseExpression(source, 0, written.length)
-    const value = expression && literalOf(expression, source.text)
+  const commentStart = text.indexOf('#', Math.max(text.lastIndexOf("'"), text.lastIndexOf('"')) + 1)
+  const literal = trimChars(commentStart < 0 ? text : text.slice(0, commentStart), ' \t')
+  if (integerPattern.test(literal)) return integerValue(BigInt(literal.replaceAll('_', '').replace('+', '')), span)
+  if (radixIntegerPattern.test(literal)) return integerValue(BigInt(literal.replaceAll('_', '').toLowerCase()), span)
+  if (floatPattern.test(literal)) return { kind: 'fraction', value: Number(literal.replaceAll('_', '')), span }
+  if (literal === 'True' || literal === 'False') return { kind: 'truth', value: literal === 'True', span }
+  if (literal === 'None') return { ...noneValue, span }
+  if (/^['"[{(]/.test(literal)) {
+    const source = { text, getSpan: (start: number, end: number) => sliceSpan(text, span, start, end) }
+    const expression = parseJinjaExpression(source, 0, text.length)
+    const value = expression && evaluateLiteral(expression, source.text)
     if (value) return value
   }
-  return textOrTemplate(written, at)
+  return toStringOrTemplate(text, span)
 }
 
-function within(written: string, at: Span, start: number, end: number): Span {
-  const isExact = at.end - at.start === written.length
-  return isExact ? { file: at.file, start: at.start + start, end: at.start + end } : at
+function sliceSpan(text: string, span: Span, start: number, end: number): Span {
+  const isExact = span.end - span.start === text.length
+  return isExact ? { file: span.file, start: span.start + start, end: span.start + end } : span
 }
 
 /** Undefined where Python's `literal_eval` refuses: a name stands in it. */
-function literalOf(expression: Expression, source: string): Value | undefined {
+function evaluateLiteral(expression: JinjaExpression, source: string): JinjaValue | undefined {
   switch (expression.kind) {
     case 'constant':
-      return constantOf(expression.value, source)
+      return evaluateConstant(expression.value, source)
     case 'list': {
-      const items = expression.items.map(item => literalOf(item, source))
-      return items.every(item => item !== undefined) ? list(items, expression.span) : undefined
+      const items = expression.items.map(item => evaluateLiteral(item, source))
+      return items.every(item => item !== undefined) ? listValue(items, expression.span) : undefined
     }
     case 'dictionary':
-      return dictionaryOf(expression.entries, expression.span, source)
+      return evaluateDict(expression.entries, expression.span, source)
     default:
       return undefined
   }
 }
 
 /** Python writes True, Jinja also true. */
-function constantOf(value: Value, source: string): Value | undefined {
-  if (value.kind === 'text' && value.at) return textOrTemplate(value.text, value.at)
-  const isName = value.kind === 'truth' || value.kind === 'nothing'
-  return isName && /\b(?:true|false|none)\b/.test(source) ? undefined : value
+function evaluateConstant(value: JinjaValue, source: string): JinjaValue | undefined {
+  if (value.kind === 'text' && value.span) return toStringOrTemplate(value.text, value.span)
+  const isKeyword = value.kind === 'truth' || value.kind === 'nothing'
+  return isKeyword && /\b(?:true|false|none)\b/.test(source) ? undefined : value
 }
 
-function dictionaryOf(
-  written: readonly (readonly [Expression, Expression])[],
-  at: Span,
+function evaluateDict(
+  pairs: readonly (readonly [JinjaExpression, JinjaExpression])[],
+  span: Span,
   source: string,
-): Value | undefined {
-  const entries = new Map<string, Value>()
-  const keys = new Map<string, Value>()
-  for (const [key, item] of written) {
-    const [name, value] = [literalOf(key, source), literalOf(item, source)]
+): JinjaValue | undefined {
+  const entries = new Map<string, JinjaValue>()
+  const keys = new Map<string, JinjaValue>()
+  for (const [key, item] of pairs) {
+    const [name, value] = [evaluateLiteral(key, source), evaluateLiteral(item, source)]
     if (!value || (name?.kind !== 'text' && name?.kind !== 'whole')) return undefined
-    const word = name.kind === 'text' ? name.text : String(name.value)
-    keys.set(word, name)
-    entries.set(word, value)
+    const keyText = name.kind === 'text' ? name.text : String(name.value)
+    keys.set(keyText, name)
+    entries.set(keyText, value)
   }
-  return dictionary(entries, keys, at)
+  return dictValue(entries, keys, span)
 }

@@ -4,117 +4,117 @@
  */
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { dictionary, list, text, type Value } from '../jinja/value.ts'
+import { dictValue, type JinjaValue, listValue, stringValue } from '../jinja/value.ts'
 import type { Inventory, InventoryGroup, InventoryHost } from './inventory.ts'
-import { readVariables, type Variables } from './variables-file.ts'
+import { readVariablesFile, type VariableSet } from './variables-file.ts'
 
-export interface Site {
+export interface VariableStore {
   /** Of the inventory. */
   readonly path: string
   readonly inventory: Inventory
   /** As written, by precedence of hosts over groups; undefined where neither has it. */
-  readonly variable: (host: InventoryHost, name: string) => Value | undefined
+  readonly getVariable: (host: InventoryHost, name: string) => JinjaValue | undefined
   /** Encrypted files set variables of this host. */
-  readonly isClosed: (host: InventoryHost) => boolean
+  readonly hasUnknownVariables: (host: InventoryHost) => boolean
   /** The magic variable `groups`. */
-  readonly groups: Value
+  readonly groups: JinjaValue
   /** The same object as long as no host's variable of that name is another one. */
-  readonly column: (name: string) => unknown
+  readonly getChangeToken: (name: string) => unknown
 }
 
 /** Files of variables of a group or a host, in the order in which they count. */
-export type VariableFiles = (kind: 'group_vars' | 'host_vars', name: string) => readonly SourceFile[]
+export type VariableFileLookup = (kind: 'group_vars' | 'host_vars', name: string) => readonly SourceFile[]
 
 interface Layer {
-  readonly values: ReadonlyMap<string, Value>
-  readonly isClosed: boolean
+  readonly values: ReadonlyMap<string, JinjaValue>
+  readonly hasUnknownVariables: boolean
 }
 
 /** `folders`: files beside the inventory first, then those beside the playbook, which win. */
-export function makeSite(
-  name: string,
+export function createVariableStore(
+  path: string,
   inventory: Inventory,
-  folders: readonly VariableFiles[],
+  folders: readonly VariableFileLookup[],
   cache: GenerationalCache,
-): Site {
-  const shared = new Map<string, Layer>()
-  const layers = new Map<InventoryHost, readonly [Layer, Layer]>()
-  const read = (kind: 'group_vars' | 'host_vars', of: string) =>
-    folders.map(files => files(kind, of).map(file => readVariables(file, cache)))
-  const ofAll = read('group_vars', 'all')
-  const layerOfGroups = (groups: readonly InventoryGroup[]): Layer => {
+): VariableStore {
+  const groupLayers = new Map<string, Layer>()
+  const hostLayers = new Map<InventoryHost, readonly [Layer, Layer]>()
+  const readFiles = (kind: 'group_vars' | 'host_vars', owner: string) =>
+    folders.map(lookup => lookup(kind, owner).map(file => readVariablesFile(file, cache)))
+  const allGroupFiles = readFiles('group_vars', 'all')
+  const getGroupLayer = (groups: readonly InventoryGroup[]): Layer => {
     const key = groups.map(group => group.name).join(' ')
-    const there = shared.get(key)
-    if (there) return there
-    const ofGroups = groups.map(group => read('group_vars', group.name))
-    const layer = merged(`groups ${key} of ${name}`, cache, [
-      ...[inventory.groups.get('all')!, ...groups].flatMap(group => group.variables.map(open)),
-      ...ofAll.flat(),
-      ...folders.flatMap((_, i) => ofGroups.flatMap(files => files[i]!)),
+    const cached = groupLayers.get(key)
+    if (cached) return cached
+    const groupFiles = groups.map(group => readFiles('group_vars', group.name))
+    const layer = mergeLayers(`groups ${key} of ${path}`, cache, [
+      ...[inventory.groups.get('all')!, ...groups].flatMap(group => group.variables.map(toVariables)),
+      ...allGroupFiles.flat(),
+      ...folders.flatMap((_, i) => groupFiles.flatMap(files => files[i]!)),
     ])
-    shared.set(key, layer)
+    groupLayers.set(key, layer)
     return layer
   }
-  const layersOf = (host: InventoryHost): readonly [Layer, Layer] => {
-    const there = layers.get(host)
-    if (there) return there
-    const own = merged(`host ${host.name} of ${name}`, cache, [
-      ...host.variables.map(open),
-      ...read('host_vars', host.name).flat(),
+  const getHostLayers = (host: InventoryHost): readonly [Layer, Layer] => {
+    const cached = hostLayers.get(host)
+    if (cached) return cached
+    const hostLayer = mergeLayers(`host ${host.name} of ${path}`, cache, [
+      ...host.variables.map(toVariables),
+      ...readFiles('host_vars', host.name).flat(),
     ])
-    const both = [own, layerOfGroups(host.groups)] as const
-    layers.set(host, both)
-    return both
+    const pair = [hostLayer, getGroupLayer(host.groups)] as const
+    hostLayers.set(host, pair)
+    return pair
   }
-  const variable = (host: InventoryHost, variableName: string) => {
-    const [own, groups] = layersOf(host)
-    return own.values.get(variableName) ?? groups.values.get(variableName)
+  const getVariable = (host: InventoryHost, variableName: string) => {
+    const [hostLayer, groupLayer] = getHostLayers(host)
+    return hostLayer.values.get(variableName) ?? groupLayer.values.get(variableName)
   }
-  const groups = groupsValue(name, inventory, cache)
-  const columns = new Map<string, unknown>([['groups', groups]])
+  const groups = createGroupsValue(path, inventory, cache)
+  const changeTokens = new Map<string, unknown>([['groups', groups]])
   return {
-    path: name,
+    path,
     inventory,
-    variable,
+    getVariable,
     groups,
-    isClosed: host => layersOf(host).some(layer => layer.isClosed),
-    column(variableName) {
-      const there = columns.get(variableName)
-      if (there) return there
-      const values = [...inventory.hosts.values()].map(host => variable(host, variableName))
-      const column = cache.getOrCompute(`${variableName} of all of ${name}`, values, () => ({}))
-      columns.set(variableName, column)
-      return column
+    hasUnknownVariables: host => getHostLayers(host).some(layer => layer.hasUnknownVariables),
+    getChangeToken(variableName) {
+      const cached = changeTokens.get(variableName)
+      if (cached) return cached
+      const values = [...inventory.hosts.values()].map(host => getVariable(host, variableName))
+      const token = cache.getOrCompute(`${variableName} of all of ${path}`, values, () => ({}))
+      changeTokens.set(variableName, token)
+      return token
     },
   }
 }
 
-const open = (values: ReadonlyMap<string, Value>): Variables => ({ values, isClosed: false })
+const toVariables = (values: ReadonlyMap<string, JinjaValue>): VariableSet => ({ values, hasUnknownVariables: false })
 
 /** Later ones win, each variable as a whole. */
-function merged(key: string, cache: GenerationalCache, all: readonly Variables[]): Layer {
-  if (all.length === 1) return all[0]!
+function mergeLayers(key: string, cache: GenerationalCache, layers: readonly VariableSet[]): Layer {
+  if (layers.length === 1) return layers[0]!
   return cache.getOrCompute(
     `variables of ${key}`,
-    all.flatMap(one => [one.values, one.isClosed]),
+    layers.flatMap(layer => [layer.values, layer.hasUnknownVariables]),
     () => {
-      const values = new Map<string, Value>()
-      for (const one of all) for (const [name, value] of one.values) values.set(name, value)
-      return { values, isClosed: all.some(one => one.isClosed) }
+      const values = new Map<string, JinjaValue>()
+      for (const layer of layers) for (const [name, value] of layer.values) values.set(name, value)
+      return { values, hasUnknownVariables: layers.some(layer => layer.hasUnknownVariables) }
     },
   )
 }
 
-function groupsValue(name: string, { groups }: Inventory, cache: GenerationalCache): Value {
+function createGroupsValue(path: string, { groups }: Inventory, cache: GenerationalCache): JinjaValue {
   const names = [...groups.keys()]
   const lists = names.map(group => {
     const { hosts } = groups.get(group)!
-    const spans = hosts.flatMap(host => [host.name, host.span])
-    return cache.getOrCompute(`hosts of ${group} of ${name}`, spans, () =>
-      list(hosts.map(host => text(host.name, host.span))),
+    const inputs = hosts.flatMap(host => [host.name, host.span])
+    return cache.getOrCompute(`hosts of ${group} of ${path}`, inputs, () =>
+      listValue(hosts.map(host => stringValue(host.name, host.span))),
     )
   })
-  return cache.getOrCompute(`groups of ${name}`, [...names, ...lists], () =>
-    dictionary(new Map(names.map((group, i) => [group, lists[i]!]))),
+  return cache.getOrCompute(`groups of ${path}`, [...names, ...lists], () =>
+    dictValue(new Map(names.map((group, i) => [group, lists[i]!]))),
   )
 }

@@ -4,113 +4,122 @@
  */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
-import { memo } from '../../../cache/memo.ts'
-import { type Excerpts, excerptsOf } from '../../../source/excerpt.ts'
+import { memoize } from '../../../cache/memo.ts'
+import { createExcerptFactory, type ExcerptFactory } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { type Span, spanOf } from '../../../source/span.ts'
-import { readBoolean, readInteger } from '../../../syntax/yaml/snake-yaml.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import { parseYamlBoolean, parseYamlInteger } from '../../../syntax/yaml/snake-yaml.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { plainType } from '../jinja/python-yaml.ts'
-import { dictionary, list, nothing, text, truth, unknownValue, type Value, whole } from '../jinja/value.ts'
+import { resolvePyYamlType } from '../jinja/python-yaml.ts'
+import {
+  booleanValue,
+  dictValue,
+  integerValue,
+  type JinjaValue,
+  listValue,
+  noneValue,
+  stringValue,
+  unknownValue,
+} from '../jinja/value.ts'
 
-export interface Variables {
-  readonly values: ReadonlyMap<string, Value>
+export interface VariableSet {
+  readonly values: ReadonlyMap<string, JinjaValue>
   /** Encrypted, or no mapping: any variable may be set there. */
-  readonly isClosed: boolean
+  readonly hasUnknownVariables: boolean
 }
 
 const isEncrypted = (file: SourceFile): boolean => file.text.startsWith('$ANSIBLE_VAULT')
 
-export function readVariables(file: SourceFile, cache: GenerationalCache): Variables {
+export function readVariablesFile(file: SourceFile, cache: GenerationalCache): VariableSet {
   return cache.getOrCompute(`variables ${file.path}`, [file], () => {
-    if (isEncrypted(file)) return { values: new Map(), isClosed: true }
+    if (isEncrypted(file)) return { values: new Map(), hasUnknownVariables: true }
     const { root } = parseYamlDocument(file)
-    if (root?.kind !== 'mapping') return { values: new Map(), isClosed: root !== undefined && !isNull(root) }
-    return { values: valuesOf(root, excerptsOf(file, cache)), isClosed: false }
+    if (root?.kind !== 'mapping') return { values: new Map(), hasUnknownVariables: root !== undefined && !isNull(root) }
+    return { values: readVariableMapping(root, createExcerptFactory(file, cache)), hasUnknownVariables: false }
   })
 }
 
 const isNull = (node: YamlNode): boolean => node.kind === 'scalar' && node.text.trim() === ''
 
 /** Names and values of a mapping, the last of each name. */
-export function valuesOf(mapping: YamlMapping, excerpt: Excerpts): ReadonlyMap<string, Value> {
-  const values = new Map<string, Value>()
+export function readVariableMapping(mapping: YamlMapping, excerpt: ExcerptFactory): ReadonlyMap<string, JinjaValue> {
+  const values = new Map<string, JinjaValue>()
   for (const { key, value, span } of mapping.entries) {
     const { start, end } = span
-    const isOwn = key.span.file === span.file && key.span.start === start
-    const part = isOwn && !/(?:^|[\s[{,:-])[*&][\w-]|<<\s*:/.test(span.file.text.slice(start, end))
+    const startsAtKey = key.span.file === span.file && key.span.start === start
+    const isSelfContained = startsAtKey && !/(?:^|[\s[{,:-])[*&][\w-]|<<\s*:/.test(span.file.text.slice(start, end))
     // An alias needs what it names, which stands elsewhere.
-    values.set(key.text, part ? valueOfExcerpt(excerpt(start, end)) : valueOfNode(value))
+    values.set(key.text, isSelfContained ? parseExcerptValue(excerpt(start, end)) : toJinjaValue(value))
   }
   return values
 }
 
-const valueOfExcerpt = memo((excerpt: SourceFile): Value => {
+const parseExcerptValue = memoize((excerpt: SourceFile): JinjaValue => {
   const { root } = parseYamlDocument(excerpt)
-  return root?.kind === 'mapping' ? valueOfNode(root.entries[0]?.value) : nothing
+  return root?.kind === 'mapping' ? toJinjaValue(root.entries[0]?.value) : noneValue
 })
 
 /** What a node of a file of variables means to Ansible. */
-export function valueOfNode(node: YamlNode | undefined): Value {
-  if (!node) return nothing
-  return node.kind === 'scalar' ? scalarValue(node) : valueOfCollection(node)
+export function toJinjaValue(node: YamlNode | undefined): JinjaValue {
+  if (!node) return noneValue
+  return node.kind === 'scalar' ? convertScalar(node) : convertCollection(node)
 }
 
 /** Once for each, however many aliases name it. */
-const valueOfCollection = memo((node: YamlMapping | YamlSequence): Value => {
-  if (node.kind === 'sequence') return list(node.items.map(valueOfNode), node.span)
-  const entries = new Map<string, Value>()
-  const keys = new Map<string, Value>()
+const convertCollection = memoize((node: YamlMapping | YamlSequence): JinjaValue => {
+  if (node.kind === 'sequence') return listValue(node.items.map(toJinjaValue), node.span)
+  const entries = new Map<string, JinjaValue>()
+  const keys = new Map<string, JinjaValue>()
   for (const { key, value } of node.entries) {
-    keys.set(key.text, key.style === 'plain' ? scalarValue(key) : textValue(key))
-    entries.set(key.text, valueOfNode(value))
+    keys.set(key.text, key.style === 'plain' ? convertScalar(key) : convertString(key))
+    entries.set(key.text, toJinjaValue(value))
   }
-  return dictionary(entries, keys, node.span)
+  return dictValue(entries, keys, node.span)
 })
 
-function scalarValue(scalar: YamlScalar): Value {
+function convertScalar(scalar: YamlScalar): JinjaValue {
   const { style, tag, span } = scalar
-  if (tag === '!vault' || tag === '!vault-encrypted') return { ...unknownValue, at: span }
-  if (tag === '!unsafe') return text(scalar.text, exactSpan(scalar))
-  return style === 'plain' && tag !== '!!str' ? plainValue(scalar) : textValue(scalar)
+  if (tag === '!vault' || tag === '!vault-encrypted') return { ...unknownValue, span }
+  if (tag === '!unsafe') return stringValue(scalar.text, getContentSpan(scalar))
+  return style === 'plain' && tag !== '!!str' ? convertPlainScalar(scalar) : convertString(scalar)
 }
 
-function plainValue(scalar: YamlScalar): Value {
-  const { text: written, span } = scalar
-  switch (plainType(written)) {
+function convertPlainScalar(scalar: YamlScalar): JinjaValue {
+  const { text, span } = scalar
+  switch (resolvePyYamlType(text)) {
     case 'float':
-      return { kind: 'fraction', value: Number(written.replaceAll('_', '')), at: span }
+      return { kind: 'fraction', value: Number(text.replaceAll('_', '')), span }
     case 'special':
-      return written === '=' ? textValue(scalar) : { ...unknownValue, at: span }
+      return text === '=' ? convertString(scalar) : { ...unknownValue, span }
     case 'bool':
-      return truth(readBoolean(written) ?? false, span)
+      return booleanValue(parseYamlBoolean(text) ?? false, span)
     case 'null':
-      return { ...nothing, at: span }
+      return { ...noneValue, span }
     case 'int': {
-      const number = readInteger(written)
-      return number === undefined ? { ...unknownValue, at: span } : whole(number, span)
+      const number = parseYamlInteger(text)
+      return number === undefined ? { ...unknownValue, span } : integerValue(number, span)
     }
     case 'timestamp':
       // A day is written as it was; a time is not.
-      return written.length === 10 ? textValue(scalar) : { ...unknownValue, at: span }
+      return text.length === 10 ? convertString(scalar) : { ...unknownValue, span }
     default:
-      return textValue(scalar)
+      return convertString(scalar)
   }
 }
 
 /** What Ansible fills in when it is read, or a text as it is. */
-export function textOrTemplate(written: string, at: Span): Value {
-  if (!/\{[{%#]/.test(written)) return text(written, at)
-  const isExact = at.end - at.start === written.length && at.file.text.startsWith(written, at.start)
-  return { kind: 'template', text: written, at, isExact }
+export function toStringOrTemplate(text: string, span: Span): JinjaValue {
+  if (!/\{[{%#]/.test(text)) return stringValue(text, span)
+  const isExact = span.end - span.start === text.length && span.file.text.startsWith(text, span.start)
+  return { kind: 'template', text, span, isExact }
 }
 
-const textValue = (scalar: YamlScalar): Value => textOrTemplate(scalar.text, exactSpan(scalar))
+const convertString = (scalar: YamlScalar): JinjaValue => toStringOrTemplate(scalar.text, getContentSpan(scalar))
 
 /** The characters alone where they stand as they are, else the whole scalar. */
-function exactSpan({ text: written, span, style }: YamlScalar): Span {
+function getContentSpan({ text, span, style }: YamlScalar): Span {
   if (style !== 'single-quoted' && style !== 'double-quoted') return span
-  const inner = spanOf(span.file, span.start + 1, Math.max(span.start + 1, span.end - 1))
-  return span.file.text.startsWith(written, inner.start) && inner.end - inner.start === written.length ? inner : span
+  const inner = createSpan(span.file, span.start + 1, Math.max(span.start + 1, span.end - 1))
+  return span.file.text.startsWith(text, inner.start) && inner.end - inner.start === text.length ? inner : span
 }

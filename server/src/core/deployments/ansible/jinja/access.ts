@@ -1,15 +1,15 @@
 /** What stands in a value: entries, items, characters, methods. */
-import { methodOf } from './methods.ts'
-import { pythonText } from './python-text.ts'
-import { isOpen, text, undefinedValue, unknownValue, type Value } from './value.ts'
+import { findMethod } from './methods.ts'
+import { formatPythonStr } from './python-text.ts'
+import { isIndeterminate, type JinjaValue, stringValue, undefinedValue, unknownValue } from './value.ts'
 
 /** How a key is held: texts and numbers of equal writing are one, which files never tell apart. */
-export function keyOf(value: Value): string | undefined {
-  return isOpen(value) ? undefined : pythonText(value)
+export function toDictKey(value: JinjaValue): string | undefined {
+  return isIndeterminate(value) ? undefined : formatPythonStr(value)
 }
 
 /** `value.name`: an entry first for dictionaries, a method for texts and lists. */
-export function attributeOf(value: Value, name: string): Value {
+export function getAttribute(value: JinjaValue, name: string): JinjaValue {
   switch (value.kind) {
     case 'unknown':
     case 'undefined':
@@ -17,24 +17,24 @@ export function attributeOf(value: Value, name: string): Value {
     case 'thing':
       return value.get(name)
     case 'dictionary':
-      return methodOf(value, name) ?? value.entries.get(name) ?? undefinedValue
+      return findMethod(value, name) ?? value.entries.get(name) ?? undefinedValue
     default:
-      return methodOf(value, name) ?? undefinedValue
+      return findMethod(value, name) ?? undefinedValue
   }
 }
 
 /** `value[key]` */
-export function itemOf(value: Value, key: Value): Value {
-  if (isOpen(value)) return value
-  if (isOpen(key)) return unknownValue
-  const written = keyOf(key)
-  if (written === undefined) return unknownValue
-  if (value.kind === 'thing') return value.get(written)
-  if (value.kind === 'dictionary') return value.entries.get(written) ?? methodOf(value, written) ?? undefinedValue
-  if (key.kind !== 'whole') return methodOf(value, written) ?? undefinedValue
-  const at = Number(key.value)
-  if (value.kind === 'list') return value.items.at(at) ?? undefinedValue
+export function getItem(value: JinjaValue, key: JinjaValue): JinjaValue {
+  if (isIndeterminate(value)) return value
+  if (isIndeterminate(key)) return unknownValue
+  const keyText = toDictKey(key)
+  if (keyText === undefined) return unknownValue
+  if (value.kind === 'thing') return value.get(keyText)
+  if (value.kind === 'dictionary') return value.entries.get(keyText) ?? findMethod(value, keyText) ?? undefinedValue
+  if (key.kind !== 'whole') return findMethod(value, keyText) ?? undefinedValue
+  const index = Number(key.value)
+  if (value.kind === 'list') return value.items.at(index) ?? undefinedValue
   if (value.kind !== 'text') return unknownValue
-  const character = [...value.text].at(at)
-  return character === undefined ? undefinedValue : text(character, value.at)
+  const character = [...value.text].at(index)
+  return character === undefined ? undefinedValue : stringValue(character, value.span)
 }

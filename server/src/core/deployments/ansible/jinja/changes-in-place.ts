@@ -1,35 +1,35 @@
 /** Calls that change a list or a dictionary where it lies: `{% set _ = seeds.append(host) %}`. */
-import { memo } from '../../../cache/memo.ts'
-import type { Expression } from './expression-tree.ts'
-import { changesInPlace } from './methods.ts'
+import { memoize } from '../../../cache/memo.ts'
+import type { JinjaExpression } from './expression-tree.ts'
+import { mutatingMethods } from './methods.ts'
 
-export interface ChangeInPlace {
+export interface Mutation {
   /** The variable that holds what is changed. */
   readonly name: string
   /** What is added at the end of the list that the variable is; missing for all other changes. */
-  readonly added: Expression | undefined
+  readonly appended: JinjaExpression | undefined
 }
 
 /** Without recursion: hostile expressions are deep. */
-export const changesIn = memo((expression: Expression): readonly ChangeInPlace[] => {
-  const all = [expression]
+export const findMutations = memoize((expression: JinjaExpression): readonly Mutation[] => {
+  const nodes = [expression]
   // What is found is looked through in its turn.
-  for (const one of all) for (const part of partsOf(one)) all.push(part)
-  return all.flatMap(one => changeOf(one) ?? [])
+  for (const node of nodes) for (const child of getChildren(node)) nodes.push(child)
+  return nodes.flatMap(node => toMutation(node) ?? [])
 })
 
-function changeOf(expression: Expression): ChangeInPlace | undefined {
-  if (expression.kind !== 'call' || expression.of.kind !== 'attribute') return undefined
-  const { of, name } = expression.of
-  let holder = of
-  while (holder.kind === 'attribute' || holder.kind === 'item') holder = holder.of
-  if (!changesInPlace.has(name) || holder.kind !== 'name') return undefined
-  const [first, ...others] = expression.arguments
-  const isAppended = name === 'append' && of === holder && others.length === 0
-  return { name: holder.name, added: isAppended ? first?.value : undefined }
+function toMutation(expression: JinjaExpression): Mutation | undefined {
+  if (expression.kind !== 'call' || expression.target.kind !== 'attribute') return undefined
+  const { target, name } = expression.target
+  let root = target
+  while (root.kind === 'attribute' || root.kind === 'item') root = root.target
+  if (!mutatingMethods.has(name) || root.kind !== 'name') return undefined
+  const [first, ...extraArgs] = expression.arguments
+  const isAppended = name === 'append' && target === root && extraArgs.length === 0
+  return { name: root.name, appended: isAppended ? first?.value : undefined }
 }
 
-function partsOf(expression: Expression): readonly Expression[] {
+function getChildren(expression: JinjaExpression): readonly JinjaExpression[] {
   switch (expression.kind) {
     case 'constant':
     case 'name':
@@ -41,16 +41,16 @@ function partsOf(expression: Expression): readonly Expression[] {
     case 'call':
     case 'filter':
     case 'test':
-      return [expression.of, ...expression.arguments.map(({ value }) => value)]
+      return [expression.target, ...expression.arguments.map(({ value }) => value)]
     case 'binary':
       return [expression.left, expression.right]
     case 'comparison':
-      return [expression.first, ...expression.others.map(([, other]) => other)]
+      return [expression.first, ...expression.rest.map(([, operand]) => operand)]
     case 'condition':
       return [expression.test, expression.then, ...(expression.otherwise ? [expression.otherwise] : [])]
     case 'item':
-      return [expression.of, expression.key]
+      return [expression.target, expression.key]
     default:
-      return [expression.of]
+      return [expression.target]
   }
 }

@@ -2,235 +2,256 @@
  * Expressions of Jinja in three values: what files tell is worked out as Ansible does, what depends on facts, secrets
  * or anything that is not followed here is unknown. Bounded in steps; never throws.
  */
-import { attributeOf, itemOf, keyOf } from './access.ts'
-import type { Argument, Expression } from './expression-tree.ts'
-import { type Evaluation, paidFor } from './filter.ts'
-import { filters } from './filters.ts'
-import { arithmetic, compare, contains } from './operators.ts'
-import { writtenOut } from './python-text.ts'
-import { tests } from './tests.ts'
+import { getAttribute, getItem, toDictKey } from './access.ts'
+import type { ArgumentNode, JinjaExpression } from './expression-tree.ts'
+import { chargeForSize, type EvaluationContext } from './filter.ts'
+import { jinjaFilters } from './filters.ts'
+import { applyArithmetic, applyComparison, containsValue } from './operators.ts'
+import { toStringValue } from './python-text.ts'
+import { jinjaTests } from './tests.ts'
 import {
-  dictionary,
-  type Given,
-  joinedText,
-  list,
-  nothing,
-  type Text,
-  text,
-  truth,
-  truthOf,
+  booleanValue,
+  type CallArguments,
+  concatStrings,
+  dictValue,
+  isTruthy,
+  type JinjaValue,
+  listValue,
+  noneValue,
+  type StringValue,
+  stringValue,
   undefinedValue,
   unknownValue,
-  type Value,
 } from './value.ts'
 
 /** What is built up deeper than that is not followed. */
-const deepest = 400
+const maxDepth = 400
 
-export function evaluate(expression: Expression, evaluation: Evaluation): Value {
-  return paidFor(inOneStep(expression, evaluation), evaluation.budget)
+export function evaluateExpression(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
+  return chargeForSize(evaluateStep(expression, context), context.budget)
 }
 
 /** To take a member of a list or a dictionary costs the same whatever its size. */
-function ownerOf(expression: Expression, evaluation: Evaluation): Value {
-  const value = inOneStep(expression, evaluation)
-  const isAtHand = value.kind !== 'text' && ['name', 'attribute', 'item'].includes(expression.kind)
-  return isAtHand ? value : paidFor(value, evaluation.budget)
+function evaluateTarget(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
+  const value = evaluateStep(expression, context)
+  const isReference = value.kind !== 'text' && ['name', 'attribute', 'item'].includes(expression.kind)
+  return isReference ? value : chargeForSize(value, context.budget)
 }
 
-function inOneStep(expression: Expression, evaluation: Evaluation): Value {
-  const { budget } = evaluation
-  if (--budget.steps < 0 || budget.depth > deepest) return unknownValue
+function evaluateStep(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
+  const { budget } = context
+  if (--budget.steps < 0 || budget.depth > maxDepth) return unknownValue
   budget.depth++
-  const value = valueOfExpression(expression, evaluation)
+  const value = computeValue(expression, context)
   budget.depth--
   return value
 }
 
-function valueOfExpression(expression: Expression, evaluation: Evaluation): Value {
+function computeValue(expression: JinjaExpression, context: EvaluationContext): JinjaValue {
   switch (expression.kind) {
     case 'constant':
       return expression.value
     case 'name':
-      return evaluation.lookup(expression.name)
+      return context.lookup(expression.name)
     case 'list':
-      return list(expression.items.map(item => evaluate(item, evaluation)))
+      return listValue(expression.items.map(item => evaluateExpression(item, context)))
     case 'dictionary':
-      return dictionaryOf(expression.entries, evaluation)
+      return evaluateDict(expression.entries, context)
     case 'attribute':
-      return attributeOf(ownerOf(expression.of, evaluation), expression.name)
+      return getAttribute(evaluateTarget(expression.target, context), expression.name)
     case 'item':
-      return itemOf(ownerOf(expression.of, evaluation), evaluate(expression.key, evaluation))
+      return getItem(evaluateTarget(expression.target, context), evaluateExpression(expression.key, context))
     case 'slice':
-      return sliceOf(
-        evaluate(expression.of, evaluation),
-        expression.bounds.map(bound => bound && evaluate(bound, evaluation)),
+      return applySlice(
+        evaluateExpression(expression.target, context),
+        expression.bounds.map(bound => bound && evaluateExpression(bound, context)),
       )
     case 'call':
-      return callOf(expression.of, givenOf(expression.arguments, evaluation), evaluation)
+      return evaluateCall(expression.target, evaluateArguments(expression.arguments, context), context)
     case 'filter':
-      return filterOf(expression, evaluation)
+      return applyFilter(expression, context)
     case 'binary':
-      return binaryOf(expression, evaluation)
+      return evaluateBinary(expression, context)
     case 'condition':
-      return conditionOf(expression, evaluation)
+      return evaluateConditional(expression, context)
     default:
-      return truthValue(decide(expression, evaluation))
+      return toBooleanOrUnknown(evaluateCondition(expression, context))
   }
 }
 
 /** Whether an expression holds; undefined where files do not tell. */
-export function decide(expression: Expression, evaluation: Evaluation): boolean | undefined {
-  const { budget } = evaluation
-  if (--budget.steps < 0 || budget.depth > deepest) return undefined
+export function evaluateCondition(expression: JinjaExpression, context: EvaluationContext): boolean | undefined {
+  const { budget } = context
+  if (--budget.steps < 0 || budget.depth > maxDepth) return undefined
   budget.depth++
-  const is = truthOfExpression(expression, evaluation)
+  const result = computeTruth(expression, context)
   budget.depth--
-  return is
+  return result
 }
 
-function truthOfExpression(expression: Expression, evaluation: Evaluation): boolean | undefined {
+function computeTruth(expression: JinjaExpression, context: EvaluationContext): boolean | undefined {
   switch (expression.kind) {
     case 'unary': {
       if (expression.operator !== 'not') break
-      const inner = decide(expression.of, evaluation)
+      const inner = evaluateCondition(expression.target, context)
       return inner === undefined ? undefined : !inner
     }
     case 'binary': {
       const { operator } = expression
       if (operator !== 'and' && operator !== 'or') break
-      const left = decide(expression.left, evaluation)
+      const left = evaluateCondition(expression.left, context)
       // What decides alone ends it: `x is defined and x.y` asks no further.
       if (left === (operator === 'or')) return left
-      const right = decide(expression.right, evaluation)
+      const right = evaluateCondition(expression.right, context)
       if (left !== undefined) return right
-      return right === (operator === 'or') && !isUndefined(expression.left, evaluation) ? right : undefined
+      return right === (operator === 'or') && !isUndefined(expression.left, context) ? right : undefined
     }
     case 'test':
-      return testOf(expression, evaluation)
+      return applyTest(expression, context)
     case 'comparison':
-      return comparisonOf(expression, evaluation)
+      return evaluateComparison(expression, context)
   }
-  if (expression.kind === 'unary') return truthOf(signed(expression, evaluation))
-  return truthOf(evaluate(expression, evaluation))
+  if (expression.kind === 'unary') return isTruthy(evaluateSign(expression, context))
+  return isTruthy(evaluateExpression(expression, context))
 }
 
 /** A variable that nobody sets ends the whole template, whatever comes behind it. */
-const isUndefined = (expression: Expression, evaluation: Evaluation): boolean =>
-  ['name', 'attribute', 'item'].includes(expression.kind) && evaluate(expression, evaluation).kind === 'undefined'
+const isUndefined = (expression: JinjaExpression, context: EvaluationContext): boolean =>
+  ['name', 'attribute', 'item'].includes(expression.kind) &&
+  evaluateExpression(expression, context).kind === 'undefined'
 
-const truthValue = (value: boolean | undefined): Value => (value === undefined ? unknownValue : truth(value))
+const toBooleanOrUnknown = (value: boolean | undefined): JinjaValue =>
+  value === undefined ? unknownValue : booleanValue(value)
 
-function signed(expression: Expression & { readonly kind: 'unary' }, evaluation: Evaluation): Value {
-  const zero: Value = { kind: 'whole', value: 0n }
-  return arithmetic(expression.operator === '-' ? '-' : '+', zero, evaluate(expression.of, evaluation))
+function evaluateSign(
+  expression: JinjaExpression & { readonly kind: 'unary' },
+  context: EvaluationContext,
+): JinjaValue {
+  const zero: JinjaValue = { kind: 'whole', value: 0n }
+  return applyArithmetic(expression.operator === '-' ? '-' : '+', zero, evaluateExpression(expression.target, context))
 }
 
-function dictionaryOf(entries: readonly (readonly [Expression, Expression])[], evaluation: Evaluation): Value {
-  const values = new Map<string, Value>()
-  const keys = new Map<string, Value>()
+function evaluateDict(
+  entries: readonly (readonly [JinjaExpression, JinjaExpression])[],
+  context: EvaluationContext,
+): JinjaValue {
+  const values = new Map<string, JinjaValue>()
+  const keys = new Map<string, JinjaValue>()
   for (const [key, value] of entries) {
-    const name = evaluate(key, evaluation)
-    const written = keyOf(name)
-    if (written === undefined) return unknownValue
-    keys.set(written, name)
-    values.set(written, evaluate(value, evaluation))
+    const name = evaluateExpression(key, context)
+    const keyText = toDictKey(name)
+    if (keyText === undefined) return unknownValue
+    keys.set(keyText, name)
+    values.set(keyText, evaluateExpression(value, context))
   }
-  return dictionary(values, keys)
+  return dictValue(values, keys)
 }
 
-function sliceOf(value: Value, bounds: readonly (Value | undefined)[]): Value {
+function applySlice(value: JinjaValue, bounds: readonly (JinjaValue | undefined)[]): JinjaValue {
   if (value.kind !== 'list' && value.kind !== 'text') return unknownValue
   const numbers = bounds.map(bound => (bound?.kind === 'whole' ? Number(bound.value) : undefined))
   if (bounds.some((bound, i) => bound && bound.kind !== 'nothing' && numbers[i] === undefined)) return unknownValue
   const [from, to, step = 1] = numbers
   if (step === 0) return undefinedValue
-  const pick = <T>(all: readonly T[]): readonly T[] => {
-    if (step === 1) return all.slice(from, to)
-    if (step > 0) return all.slice(from, to).filter((_, i) => i % step === 0)
-    const clip = (bound: number | undefined, usual: number) => {
-      if (bound === undefined) return usual
-      return Math.min(all.length - 1, bound < 0 ? Math.max(-1, bound + all.length) : bound)
+  const pick = <T>(items: readonly T[]): readonly T[] => {
+    if (step === 1) return items.slice(from, to)
+    if (step > 0) return items.slice(from, to).filter((_, i) => i % step === 0)
+    const clamp = (bound: number | undefined, fallback: number) => {
+      if (bound === undefined) return fallback
+      return Math.min(items.length - 1, bound < 0 ? Math.max(-1, bound + items.length) : bound)
     }
     const picked: T[] = []
-    for (let i = clip(from, all.length - 1); i > clip(to, -1); i += step) picked.push(all[i]!)
+    for (let i = clamp(from, items.length - 1); i > clamp(to, -1); i += step) picked.push(items[i]!)
     return picked
   }
-  return value.kind === 'list' ? list(pick(value.items)) : text(pick([...value.text]).join(''), value.at)
+  return value.kind === 'list' ? listValue(pick(value.items)) : stringValue(pick([...value.text]).join(''), value.span)
 }
 
-export function givenOf(given: readonly Argument[], evaluation: Evaluation): Given {
-  const named = new Map<string, Value>()
-  const positional: Value[] = []
-  for (const { name, value } of given) {
-    const evaluated = evaluate(value, evaluation)
+export function evaluateArguments(args: readonly ArgumentNode[], context: EvaluationContext): CallArguments {
+  const named = new Map<string, JinjaValue>()
+  const positional: JinjaValue[] = []
+  for (const { name, value } of args) {
+    const evaluated = evaluateExpression(value, context)
     if (name === undefined) positional.push(evaluated)
     else named.set(name, evaluated)
   }
   return { positional, named }
 }
 
-function callOf(of: Expression, given: Given, evaluation: Evaluation): Value {
-  const called = evaluate(of, evaluation)
-  return called.kind === 'routine' ? called.call(given) : unknownValue
+function evaluateCall(callee: JinjaExpression, args: CallArguments, context: EvaluationContext): JinjaValue {
+  const fn = evaluateExpression(callee, context)
+  return fn.kind === 'routine' ? fn.call(args) : unknownValue
 }
 
 /** Ansible's own may be called by their full names. */
-const shortName = (name: string): string => name.replace(/^ansible\.builtin\./, '')
+const stripBuiltinPrefix = (name: string): string => name.replace(/^ansible\.builtin\./, '')
 
-function filterOf(expression: Expression & { readonly kind: 'filter' }, evaluation: Evaluation): Value {
-  const name = shortName(expression.name)
-  const filter = Object.hasOwn(filters, name) ? filters[name] : undefined
-  const value = evaluate(expression.of, evaluation)
+function applyFilter(
+  expression: JinjaExpression & { readonly kind: 'filter' },
+  context: EvaluationContext,
+): JinjaValue {
+  const name = stripBuiltinPrefix(expression.name)
+  const filter = Object.hasOwn(jinjaFilters, name) ? jinjaFilters[name] : undefined
+  const value = evaluateExpression(expression.target, context)
   if (!filter) return unknownValue
-  return filter(value, givenOf(expression.arguments, evaluation), evaluation)
+  return filter(value, evaluateArguments(expression.arguments, context), context)
 }
 
-function testOf(expression: Expression & { readonly kind: 'test' }, evaluation: Evaluation): boolean | undefined {
-  const name = shortName(expression.name)
-  const test = Object.hasOwn(tests, name) ? tests[name] : undefined
-  return test?.(evaluate(expression.of, evaluation), givenOf(expression.arguments, evaluation))
-}
-
-function comparisonOf(
-  { first, others }: Expression & { readonly kind: 'comparison' },
-  evaluation: Evaluation,
+function applyTest(
+  expression: JinjaExpression & { readonly kind: 'test' },
+  context: EvaluationContext,
 ): boolean | undefined {
-  let left = evaluate(first, evaluation)
-  let answer: boolean | undefined = true
-  for (const [operator, expression] of others) {
-    const right = evaluate(expression, evaluation)
-    const holds = operator === 'in' || operator === 'not in' ? contains(right, left) : compare(operator, left, right)
-    const is = operator === 'not in' && holds !== undefined ? !holds : holds
-    if (is === false) return false
-    if (is === undefined) answer = undefined
+  const name = stripBuiltinPrefix(expression.name)
+  const test = Object.hasOwn(jinjaTests, name) ? jinjaTests[name] : undefined
+  return test?.(evaluateExpression(expression.target, context), evaluateArguments(expression.arguments, context))
+}
+
+function evaluateComparison(
+  { first, rest }: JinjaExpression & { readonly kind: 'comparison' },
+  context: EvaluationContext,
+): boolean | undefined {
+  let left = evaluateExpression(first, context)
+  let chainResult: boolean | undefined = true
+  for (const [operator, expression] of rest) {
+    const right = evaluateExpression(expression, context)
+    const matches =
+      operator === 'in' || operator === 'not in' ? containsValue(right, left) : applyComparison(operator, left, right)
+    const result = operator === 'not in' && matches !== undefined ? !matches : matches
+    if (result === false) return false
+    if (result === undefined) chainResult = undefined
     left = right
   }
-  return answer
+  return chainResult
 }
 
-function binaryOf(expression: Expression & { readonly kind: 'binary' }, evaluation: Evaluation): Value {
+function evaluateBinary(
+  expression: JinjaExpression & { readonly kind: 'binary' },
+  context: EvaluationContext,
+): JinjaValue {
   const { operator } = expression
-  const left = evaluate(expression.left, evaluation)
+  const left = evaluateExpression(expression.left, context)
   if (operator === 'and' || operator === 'or') {
-    const is = truthOf(left)
-    if (is === undefined) return unknownValue
-    return is === (operator === 'or') ? left : evaluate(expression.right, evaluation)
+    const isLeftTruthy = isTruthy(left)
+    if (isLeftTruthy === undefined) return unknownValue
+    return isLeftTruthy === (operator === 'or') ? left : evaluateExpression(expression.right, context)
   }
-  const right = evaluate(expression.right, evaluation)
-  if (operator !== '~') return arithmetic(operator, left, right)
-  const parts = [writtenOut(left), writtenOut(right)]
-  return parts.every(part => part !== undefined) ? joinedText(parts) : unknownValue
+  const right = evaluateExpression(expression.right, context)
+  if (operator !== '~') return applyArithmetic(operator, left, right)
+  const parts = [toStringValue(left), toStringValue(right)]
+  return parts.every(part => part !== undefined) ? concatStrings(parts) : unknownValue
 }
 
-function conditionOf(expression: Expression & { readonly kind: 'condition' }, evaluation: Evaluation): Value {
-  const is = decide(expression.test, evaluation)
-  if (is === undefined) return unknownValue
-  if (is) return evaluate(expression.then, evaluation)
-  return expression.otherwise ? evaluate(expression.otherwise, evaluation) : nothing
+function evaluateConditional(
+  expression: JinjaExpression & { readonly kind: 'condition' },
+  context: EvaluationContext,
+): JinjaValue {
+  const result = evaluateCondition(expression.test, context)
+  if (result === undefined) return unknownValue
+  if (result) return evaluateExpression(expression.then, context)
+  return expression.otherwise ? evaluateExpression(expression.otherwise, context) : noneValue
 }
 
 /** A value as a template puts it into a text: as Python writes it, but nothing for None. */
-export function textOf(value: Value): Text | undefined {
-  return value.kind === 'nothing' ? text('', value.at) : writtenOut(value)
+export function toOutputString(value: JinjaValue): StringValue | undefined {
+  return value.kind === 'nothing' ? stringValue('', value.span) : toStringValue(value)
 }

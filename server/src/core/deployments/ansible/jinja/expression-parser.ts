@@ -1,219 +1,229 @@
 /** Jinja's expressions, by its own order of operators. Whatever it would refuse, and what is too deep, has no tree. */
-import { type Span, spanOf } from '../../../source/span.ts'
-import { expressionTokens, type JinjaSource, type JinjaToken } from './expression-tokens.ts'
-import type { Argument, BinaryOperator, Comparison, Expression } from './expression-tree.ts'
-import { nothing, text, truth, type Value, whole } from './value.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import { type JinjaSource, type JinjaToken, tokenizeJinjaExpression } from './expression-tokens.ts'
+import type { ArgumentNode, BinaryOperator, ComparisonOperator, JinjaExpression } from './expression-tree.ts'
+import { booleanValue, integerValue, type JinjaValue, noneValue, stringValue } from './value.ts'
 
 /** A tree without its place. */
-type Bare = Expression extends infer Each ? (Each extends { span: Span } ? Omit<Each, 'span'> : never) : never
+type NodeWithoutSpan = JinjaExpression extends infer Variant
+  ? Variant extends { span: Span }
+    ? Omit<Variant, 'span'>
+    : never
+  : never
 
-export interface TokenReader {
+export interface TokenStream {
   readonly source: JinjaSource
   readonly tokens: readonly JinjaToken[]
-  next: number
+  index: number
   depth: number
 }
 
 /** Caught where a whole expression or statement is read. */
-export class Unreadable extends Error {}
+export class JinjaSyntaxError extends Error {}
 
-const deepest = 60
+const maxDepth = 60
 
-export function tokenReader(source: JinjaSource, from: number, to: number): TokenReader | undefined {
-  const tokens = expressionTokens(source.text, from, to)
-  return tokens && { source, tokens, next: 0, depth: 0 }
+export function createTokenStream(source: JinjaSource, from: number, to: number): TokenStream | undefined {
+  const tokens = tokenizeJinjaExpression(source.text, from, to)
+  return tokens && { source, tokens, index: 0, depth: 0 }
 }
 
 /** The expression that a part of a text is; undefined where it is none. */
-export function parseExpression(source: JinjaSource, from: number, to: number): Expression | undefined {
-  const reader = tokenReader(source, from, to)
-  return reader && readable(() => atEnd(reader, readTuple(reader)))
+export function parseJinjaExpression(source: JinjaSource, from: number, to: number): JinjaExpression | undefined {
+  const stream = createTokenStream(source, from, to)
+  return stream && tryParse(() => expectEnd(stream, parseTuple(stream)))
 }
 
 /** What a reading gives, or undefined where it cannot go on. */
-export function readable<T>(read: () => T): T | undefined {
+export function tryParse<T>(parse: () => T): T | undefined {
   try {
-    return read()
+    return parse()
   } catch (error) {
-    if (error instanceof Unreadable) return undefined
+    if (error instanceof JinjaSyntaxError) return undefined
     throw error
   }
 }
 
-export function atEnd<T>(reader: TokenReader, value: T): T {
-  if (peek(reader).kind !== 'end') throw new Unreadable()
+export function expectEnd<T>(stream: TokenStream, value: T): T {
+  if (peekToken(stream).kind !== 'end') throw new JinjaSyntaxError()
   return value
 }
 
-export const peek = (reader: TokenReader, ahead = 0): JinjaToken =>
-  reader.tokens[reader.next + ahead] ?? reader.tokens.at(-1)!
+export const peekToken = (stream: TokenStream, ahead = 0): JinjaToken =>
+  stream.tokens[stream.index + ahead] ?? stream.tokens.at(-1)!
 
-export function take(reader: TokenReader): JinjaToken {
-  const token = peek(reader)
-  if (token.kind === 'end') throw new Unreadable()
-  reader.next++
+export function takeToken(stream: TokenStream): JinjaToken {
+  const token = peekToken(stream)
+  if (token.kind === 'end') throw new JinjaSyntaxError()
+  stream.index++
   return token
 }
 
 /** Whether this sign or word comes next. */
-export function comes(reader: TokenReader, ...texts: readonly string[]): boolean {
-  const { kind, text: written } = peek(reader)
-  return (kind === 'operator' || kind === 'name') && texts.includes(written)
+export function isNextToken(stream: TokenStream, ...texts: readonly string[]): boolean {
+  const { kind, text } = peekToken(stream)
+  return (kind === 'operator' || kind === 'name') && texts.includes(text)
 }
 
-export function takeIf(reader: TokenReader, written: string): boolean {
-  if (!comes(reader, written)) return false
-  reader.next++
+export function acceptToken(stream: TokenStream, text: string): boolean {
+  if (!isNextToken(stream, text)) return false
+  stream.index++
   return true
 }
 
-export function expect(reader: TokenReader, written: string): void {
-  if (!takeIf(reader, written)) throw new Unreadable()
+export function expectToken(stream: TokenStream, text: string): void {
+  if (!acceptToken(stream, text)) throw new JinjaSyntaxError()
 }
 
-function placed(reader: TokenReader, start: number, bare: Bare): Expression {
-  const end = reader.tokens[Math.max(0, reader.next - 1)]!.end
-  return { ...bare, span: reader.source.spanOf(start, Math.max(start, end)) } as Expression
+function finishNode(stream: TokenStream, start: number, node: NodeWithoutSpan): JinjaExpression {
+  const end = stream.tokens[Math.max(0, stream.index - 1)]!.end
+  return { ...node, span: stream.source.getSpan(start, Math.max(start, end)) } as JinjaExpression
 }
 
 /** Several expressions with commas between them are a list. */
-export function readTuple(reader: TokenReader, isEnd: () => boolean = () => false): Expression {
-  const { start } = peek(reader)
-  const first = readCondition(reader)
-  if (!comes(reader, ',')) return first
+export function parseTuple(stream: TokenStream, isEnd: () => boolean = () => false): JinjaExpression {
+  const { start } = peekToken(stream)
+  const first = parseConditional(stream)
+  if (!isNextToken(stream, ',')) return first
   const items = [first]
-  while (takeIf(reader, ',')) {
-    if (peek(reader).kind === 'end' || comes(reader, ')') || isEnd()) break
-    items.push(readCondition(reader))
+  while (acceptToken(stream, ',')) {
+    if (peekToken(stream).kind === 'end' || isNextToken(stream, ')') || isEnd()) break
+    items.push(parseConditional(stream))
   }
-  return placed(reader, start, { kind: 'list', items })
+  return finishNode(stream, start, { kind: 'list', items })
 }
 
-export function readCondition(reader: TokenReader): Expression {
-  if (++reader.depth > deepest) throw new Unreadable()
-  const { start } = peek(reader)
-  let then = readOr(reader)
-  while (takeIf(reader, 'if')) {
-    const test = readOr(reader)
-    const otherwise = takeIf(reader, 'else') ? readCondition(reader) : undefined
-    then = placed(reader, start, { kind: 'condition', test, then, otherwise })
+export function parseConditional(stream: TokenStream): JinjaExpression {
+  if (++stream.depth > maxDepth) throw new JinjaSyntaxError()
+  const { start } = peekToken(stream)
+  let then = parseOr(stream)
+  while (acceptToken(stream, 'if')) {
+    const test = parseOr(stream)
+    const otherwise = acceptToken(stream, 'else') ? parseConditional(stream) : undefined
+    then = finishNode(stream, start, { kind: 'condition', test, then, otherwise })
   }
-  reader.depth--
+  stream.depth--
   return then
 }
 
 /** From the loosest to the tightest; `not` and comparisons stand between the first two and the others. */
-const readOr = binaryLevel(['or'], reader => readAnd(reader))
-const readAnd = binaryLevel(['and'], reader => readNot(reader))
-const readSum = binaryLevel(['+', '-'], reader => readConcatenation(reader))
-const readConcatenation = binaryLevel(['~'], reader => readProduct(reader))
-const readProduct = binaryLevel(['*', '/', '//', '%'], reader => readPower(reader))
-const readPower = binaryLevel(['**'], reader => readUnary(reader, true))
+const parseOr = createBinaryParser(['or'], stream => parseAnd(stream))
+const parseAnd = createBinaryParser(['and'], stream => parseNot(stream))
+const parseSum = createBinaryParser(['+', '-'], stream => parseConcatenation(stream))
+const parseConcatenation = createBinaryParser(['~'], stream => parseProduct(stream))
+const parseProduct = createBinaryParser(['*', '/', '//', '%'], stream => parsePower(stream))
+const parsePower = createBinaryParser(['**'], stream => parseUnary(stream, true))
 
-function binaryLevel(operators: readonly BinaryOperator[], operand: (reader: TokenReader) => Expression) {
-  return (reader: TokenReader): Expression => {
-    const { start } = peek(reader)
-    let left = operand(reader)
-    while (comes(reader, ...operators)) {
-      const operator = take(reader).text as BinaryOperator
-      left = placed(reader, start, { kind: 'binary', operator, left, right: operand(reader) })
+function createBinaryParser(
+  operators: readonly BinaryOperator[],
+  parseOperand: (stream: TokenStream) => JinjaExpression,
+) {
+  return (stream: TokenStream): JinjaExpression => {
+    const { start } = peekToken(stream)
+    let left = parseOperand(stream)
+    while (isNextToken(stream, ...operators)) {
+      const operator = takeToken(stream).text as BinaryOperator
+      left = finishNode(stream, start, { kind: 'binary', operator, left, right: parseOperand(stream) })
     }
     return left
   }
 }
 
-function readNot(reader: TokenReader): Expression {
-  const { start } = peek(reader)
-  if (!takeIf(reader, 'not')) return readComparison(reader)
-  if (++reader.depth > deepest) throw new Unreadable()
-  const of = readNot(reader)
-  reader.depth--
-  return placed(reader, start, { kind: 'unary', operator: 'not', of })
+function parseNot(stream: TokenStream): JinjaExpression {
+  const { start } = peekToken(stream)
+  if (!acceptToken(stream, 'not')) return parseComparison(stream)
+  if (++stream.depth > maxDepth) throw new JinjaSyntaxError()
+  const target = parseNot(stream)
+  stream.depth--
+  return finishNode(stream, start, { kind: 'unary', operator: 'not', target })
 }
 
-const comparisons: readonly string[] = ['==', '!=', '<', '<=', '>', '>=', 'in']
+const comparisonOperators: readonly string[] = ['==', '!=', '<', '<=', '>', '>=', 'in']
 
-function readComparison(reader: TokenReader): Expression {
-  const { start } = peek(reader)
-  const first = readSum(reader)
-  const others: [Comparison, Expression][] = []
+function parseComparison(stream: TokenStream): JinjaExpression {
+  const { start } = peekToken(stream)
+  const first = parseSum(stream)
+  const rest: [ComparisonOperator, JinjaExpression][] = []
   for (;;) {
-    if (comes(reader, ...comparisons)) {
-      const operator = take(reader).text as Comparison
-      others.push([operator, readSum(reader)])
-    } else if (comes(reader, 'not') && peek(reader, 1).text === 'in') {
-      reader.next += 2
-      others.push(['not in', readSum(reader)])
+    if (isNextToken(stream, ...comparisonOperators)) {
+      const operator = takeToken(stream).text as ComparisonOperator
+      rest.push([operator, parseSum(stream)])
+    } else if (isNextToken(stream, 'not') && peekToken(stream, 1).text === 'in') {
+      stream.index += 2
+      rest.push(['not in', parseSum(stream)])
     } else break
   }
-  return others.length === 0 ? first : placed(reader, start, { kind: 'comparison', first, others })
+  return rest.length === 0 ? first : finishNode(stream, start, { kind: 'comparison', first, rest })
 }
 
-function readUnary(reader: TokenReader, takesFilters: boolean): Expression {
-  if (++reader.depth > deepest) throw new Unreadable()
-  const { start } = peek(reader)
-  const isSigned = comes(reader, '-', '+')
-  const operator = isSigned && (take(reader).text as '-' | '+')
+function parseUnary(stream: TokenStream, allowsFilters: boolean): JinjaExpression {
+  if (++stream.depth > maxDepth) throw new JinjaSyntaxError()
+  const { start } = peekToken(stream)
+  const isSigned = isNextToken(stream, '-', '+')
+  const operator = isSigned && (takeToken(stream).text as '-' | '+')
   const operand = operator
-    ? placed(reader, start, { kind: 'unary', operator, of: readUnary(reader, false) })
-    : readPrimary(reader)
-  const whole = readPostfix(reader, operand, start)
-  reader.depth--
-  return takesFilters ? readFilters(reader, whole, start) : whole
+    ? finishNode(stream, start, { kind: 'unary', operator, target: parseUnary(stream, false) })
+    : parsePrimary(stream)
+  const expression = parsePostfix(stream, operand, start)
+  stream.depth--
+  return allowsFilters ? parseFilters(stream, expression, start) : expression
 }
 
-const constants: { readonly [name: string]: (at: Span) => Value } = {
-  true: at => truth(true, at),
-  True: at => truth(true, at),
-  false: at => truth(false, at),
-  False: at => truth(false, at),
-  none: () => nothing,
-  None: () => nothing,
+const constants: { readonly [name: string]: (span: Span) => JinjaValue } = {
+  true: span => booleanValue(true, span),
+  True: span => booleanValue(true, span),
+  false: span => booleanValue(false, span),
+  False: span => booleanValue(false, span),
+  none: () => noneValue,
+  None: () => noneValue,
 }
 
-function readPrimary(reader: TokenReader): Expression {
-  const token = take(reader)
+function parsePrimary(stream: TokenStream): JinjaExpression {
+  const token = takeToken(stream)
   const { start, end } = token
-  const at = reader.source.spanOf(start, end)
-  const constant = (value: Value) => placed(reader, start, { kind: 'constant', value })
+  const span = stream.source.getSpan(start, end)
+  const constant = (value: JinjaValue) => finishNode(stream, start, { kind: 'constant', value })
   switch (token.kind) {
     case 'name': {
-      const known = Object.hasOwn(constants, token.text) ? constants[token.text] : undefined
-      return known ? constant(known(at)) : placed(reader, start, { kind: 'name', name: token.text })
+      const createConstant = Object.hasOwn(constants, token.text) ? constants[token.text] : undefined
+      return createConstant
+        ? constant(createConstant(span))
+        : finishNode(stream, start, { kind: 'name', name: token.text })
     }
     case 'text':
-      return constant(readText(reader, token))
+      return constant(parseString(stream, token))
     case 'whole':
-      return constant(whole(BigInt(token.text.replaceAll('_', '').toLowerCase()), at))
+      return constant(integerValue(BigInt(token.text.replaceAll('_', '').toLowerCase()), span))
     case 'fraction':
-      return constant({ kind: 'fraction', value: Number(token.text.replaceAll('_', '')), at })
+      return constant({ kind: 'fraction', value: Number(token.text.replaceAll('_', '')), span })
   }
   if (token.text === '(') {
-    if (takeIf(reader, ')')) return placed(reader, start, { kind: 'list', items: [] })
-    const inner = readTuple(reader)
-    expect(reader, ')')
+    if (acceptToken(stream, ')')) return finishNode(stream, start, { kind: 'list', items: [] })
+    const inner = parseTuple(stream)
+    expectToken(stream, ')')
     return inner
   }
-  if (token.text === '[') return placed(reader, start, { kind: 'list', items: readItems(reader, ']', readCondition) })
-  if (token.text !== '{') throw new Unreadable()
-  const entries = readItems(reader, '}', inside => {
-    const key = readCondition(inside)
-    expect(inside, ':')
-    return [key, readCondition(inside)] as const
+  if (token.text === '[')
+    return finishNode(stream, start, { kind: 'list', items: parseItems(stream, ']', parseConditional) })
+  if (token.text !== '{') throw new JinjaSyntaxError()
+  const entries = parseItems(stream, '}', stream => {
+    const key = parseConditional(stream)
+    expectToken(stream, ':')
+    return [key, parseConditional(stream)] as const
   })
-  return placed(reader, start, { kind: 'dictionary', entries })
+  return finishNode(stream, start, { kind: 'dictionary', entries })
 }
 
 /** Texts behind one another are one. */
-function readText(reader: TokenReader, first: JinjaToken): Value {
+function parseString(stream: TokenStream, first: JinjaToken): JinjaValue {
   const parts = [first]
-  while (peek(reader).kind === 'text') parts.push(take(reader))
+  while (peekToken(stream).kind === 'text') parts.push(takeToken(stream))
   const last = parts.at(-1)!
-  const at =
+  const span =
     parts.length === 1
-      ? reader.source.spanOf(first.start + 1, first.end - 1)
-      : reader.source.spanOf(first.start, last.end)
-  return text(parts.map(part => unescaped(part.text.slice(1, -1))).join(''), at)
+      ? stream.source.getSpan(first.start + 1, first.end - 1)
+      : stream.source.getSpan(first.start, last.end)
+  return stringValue(parts.map(part => unescapeString(part.text.slice(1, -1))).join(''), span)
 }
 
 const escapes: { readonly [letter: string]: string } = {
@@ -227,115 +237,119 @@ const escapes: { readonly [letter: string]: string } = {
   '\n': '',
 }
 
-function unescaped(written: string): string {
-  if (!written.includes('\\')) return written
-  return written.replace(/\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|[0-7]{1,3}|[\s\S])/g, (all, word: string) => {
-    if (/^[xu]./.test(word)) return String.fromCharCode(Number.parseInt(word.slice(1), 16))
-    if (/^[0-7]/.test(word)) return String.fromCharCode(Number.parseInt(word, 8))
-    return /^[\\'"]$/.test(word) ? word : (escapes[word] ?? all)
+function unescapeString(text: string): string {
+  if (!text.includes('\\')) return text
+  return text.replace(/\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|[0-7]{1,3}|[\s\S])/g, (match, sequence: string) => {
+    if (/^[xu]./.test(sequence)) return String.fromCharCode(Number.parseInt(sequence.slice(1), 16))
+    if (/^[0-7]/.test(sequence)) return String.fromCharCode(Number.parseInt(sequence, 8))
+    return /^[\\'"]$/.test(sequence) ? sequence : (escapes[sequence] ?? match)
   })
 }
 
-function readItems<T>(reader: TokenReader, close: string, read: (reader: TokenReader) => T): readonly T[] {
+function parseItems<T>(stream: TokenStream, close: string, parse: (stream: TokenStream) => T): readonly T[] {
   const items: T[] = []
-  while (!takeIf(reader, close)) {
-    if (items.length > 0) expect(reader, ',')
-    if (takeIf(reader, close)) break
-    items.push(read(reader))
+  while (!acceptToken(stream, close)) {
+    if (items.length > 0) expectToken(stream, ',')
+    if (acceptToken(stream, close)) break
+    items.push(parse(stream))
   }
   return items
 }
 
 /** `.name`, `[key]`, `(…)` behind an expression. */
-function readPostfix(reader: TokenReader, first: Expression, start: number): Expression {
-  let of = first
+function parsePostfix(stream: TokenStream, first: JinjaExpression, start: number): JinjaExpression {
+  let target = first
   for (;;) {
-    if (takeIf(reader, '.')) {
-      const token = take(reader)
-      if (token.kind === 'name') of = placed(reader, start, { kind: 'attribute', of, name: token.text })
+    if (acceptToken(stream, '.')) {
+      const token = takeToken(stream)
+      if (token.kind === 'name') target = finishNode(stream, start, { kind: 'attribute', target, name: token.text })
       else if (token.kind === 'whole') {
-        const at = reader.source.spanOf(token.start, token.end)
-        const key = placed(reader, token.start, { kind: 'constant', value: whole(BigInt(token.text), at) })
-        of = placed(reader, start, { kind: 'item', of, key })
-      } else throw new Unreadable()
-    } else if (takeIf(reader, '[')) of = readSubscript(reader, of, start)
-    else if (takeIf(reader, '('))
-      of = placed(reader, start, { kind: 'call', of, arguments: readItems(reader, ')', readArgument) })
-    else return of
+        const span = stream.source.getSpan(token.start, token.end)
+        const key = finishNode(stream, token.start, { kind: 'constant', value: integerValue(BigInt(token.text), span) })
+        target = finishNode(stream, start, { kind: 'item', target, key })
+      } else throw new JinjaSyntaxError()
+    } else if (acceptToken(stream, '[')) target = parseSubscript(stream, target, start)
+    else if (acceptToken(stream, '('))
+      target = finishNode(stream, start, { kind: 'call', target, arguments: parseItems(stream, ')', parseArgument) })
+    else return target
   }
 }
 
-function readSubscript(reader: TokenReader, of: Expression, start: number): Expression {
-  const bounds: (Expression | undefined)[] = []
+function parseSubscript(stream: TokenStream, target: JinjaExpression, start: number): JinjaExpression {
+  const bounds: (JinjaExpression | undefined)[] = []
   let colons = 0
-  let bound: Expression | undefined
-  while (!takeIf(reader, ']')) {
-    if (takeIf(reader, ':')) {
+  let bound: JinjaExpression | undefined
+  while (!acceptToken(stream, ']')) {
+    if (acceptToken(stream, ':')) {
       colons++
       bounds.push(bound)
       bound = undefined
-    } else if (bound) throw new Unreadable()
-    else bound = readCondition(reader)
+    } else if (bound) throw new JinjaSyntaxError()
+    else bound = parseConditional(stream)
   }
   if (colons === 0) {
-    if (!bound) throw new Unreadable()
-    return placed(reader, start, { kind: 'item', of, key: bound })
+    if (!bound) throw new JinjaSyntaxError()
+    return finishNode(stream, start, { kind: 'item', target, key: bound })
   }
-  return placed(reader, start, { kind: 'slice', of, bounds: [...bounds, bound] })
+  return finishNode(stream, start, { kind: 'slice', target, bounds: [...bounds, bound] })
 }
 
-function readArgument(reader: TokenReader): Argument {
+function parseArgument(stream: TokenStream): ArgumentNode {
   // `*list` and `**dictionary` are not followed.
-  if (comes(reader, '*', '**')) throw new Unreadable()
-  if (peek(reader).kind === 'name' && peek(reader, 1).text === '=' && peek(reader, 1).kind === 'operator') {
-    const name = take(reader).text
-    reader.next++
-    return { name, value: readCondition(reader) }
+  if (isNextToken(stream, '*', '**')) throw new JinjaSyntaxError()
+  if (
+    peekToken(stream).kind === 'name' &&
+    peekToken(stream, 1).text === '=' &&
+    peekToken(stream, 1).kind === 'operator'
+  ) {
+    const name = takeToken(stream).text
+    stream.index++
+    return { name, value: parseConditional(stream) }
   }
-  return { value: readCondition(reader) }
+  return { value: parseConditional(stream) }
 }
 
 /** `| filter`, `is test` and calls behind an expression. */
-export function readFilters(reader: TokenReader, first: Expression, start: number): Expression {
-  let of = first
+export function parseFilters(stream: TokenStream, first: JinjaExpression, start: number): JinjaExpression {
+  let target = first
   for (;;) {
-    if (takeIf(reader, '|')) {
-      const name = readDottedName(reader)
-      const given = takeIf(reader, '(') ? readItems(reader, ')', readArgument) : []
-      of = placed(reader, start, { kind: 'filter', of, name, arguments: given })
-    } else if (takeIf(reader, 'is')) of = readTest(reader, of, start)
-    else if (takeIf(reader, '('))
-      of = placed(reader, start, { kind: 'call', of, arguments: readItems(reader, ')', readArgument) })
-    else return of
+    if (acceptToken(stream, '|')) {
+      const name = parseDottedName(stream)
+      const args = acceptToken(stream, '(') ? parseItems(stream, ')', parseArgument) : []
+      target = finishNode(stream, start, { kind: 'filter', target, name, arguments: args })
+    } else if (acceptToken(stream, 'is')) target = parseTest(stream, target, start)
+    else if (acceptToken(stream, '('))
+      target = finishNode(stream, start, { kind: 'call', target, arguments: parseItems(stream, ')', parseArgument) })
+    else return target
   }
 }
 
-function readDottedName(reader: TokenReader): string {
-  const first = take(reader)
-  if (first.kind !== 'name') throw new Unreadable()
+function parseDottedName(stream: TokenStream): string {
+  const first = takeToken(stream)
+  if (first.kind !== 'name') throw new JinjaSyntaxError()
   let name = first.text
-  while (takeIf(reader, '.')) name += `.${take(reader).text}`
+  while (acceptToken(stream, '.')) name += `.${takeToken(stream).text}`
   return name
 }
 
-function readTest(reader: TokenReader, of: Expression, start: number): Expression {
-  const isNegated = takeIf(reader, 'not')
-  const name = readDottedName(reader)
-  const test = placed(reader, start, { kind: 'test', of, name, arguments: readTestArguments(reader) })
-  return isNegated ? placed(reader, start, { kind: 'unary', operator: 'not', of: test }) : test
+function parseTest(stream: TokenStream, target: JinjaExpression, start: number): JinjaExpression {
+  const isNegated = acceptToken(stream, 'not')
+  const name = parseDottedName(stream)
+  const test = finishNode(stream, start, { kind: 'test', target, name, arguments: parseTestArguments(stream) })
+  return isNegated ? finishNode(stream, start, { kind: 'unary', operator: 'not', target: test }) : test
 }
 
 /** One argument needs no parentheses. */
-function readTestArguments(reader: TokenReader): readonly Argument[] {
-  if (takeIf(reader, '(')) return readItems(reader, ')', readArgument)
-  const { kind } = peek(reader)
-  const begins = kind === 'operator' ? comes(reader, '[', '{') : kind !== 'end'
-  if (!begins || comes(reader, 'else', 'or', 'and', 'is', 'if', 'in', 'not')) return []
-  const { start } = peek(reader)
-  return [{ value: readPostfix(reader, readPrimary(reader), start) }]
+function parseTestArguments(stream: TokenStream): readonly ArgumentNode[] {
+  if (acceptToken(stream, '(')) return parseItems(stream, ')', parseArgument)
+  const { kind } = peekToken(stream)
+  const startsArgument = kind === 'operator' ? isNextToken(stream, '[', '{') : kind !== 'end'
+  if (!startsArgument || isNextToken(stream, 'else', 'or', 'and', 'is', 'if', 'in', 'not')) return []
+  const { start } = peekToken(stream)
+  return [{ value: parsePostfix(stream, parsePrimary(stream), start) }]
 }
 
 /** Offsets of a file as places of its own. */
-export function wholeFile(file: Span['file']): JinjaSource {
-  return { text: file.text, spanOf: (start, end) => spanOf(file, start, end) }
+export function toJinjaSource(file: Span['file']): JinjaSource {
+  return { text: file.text, getSpan: (start, end) => createSpan(file, start, end) }
 }

@@ -5,7 +5,7 @@ import type { Span } from '../../../source/span.ts'
 export interface JinjaSource {
   readonly text: string
   /** Where offsets of the text are written. */
-  readonly spanOf: (start: number, end: number) => Span
+  readonly getSpan: (start: number, end: number) => Span
 }
 
 export interface JinjaToken {
@@ -16,7 +16,7 @@ export interface JinjaToken {
   readonly end: number
 }
 
-const patterns = [
+const tokenPatterns = [
   ['fraction', /(?:\d+_)*\d+(?:(?:\.(?:\d+_)*\d+)?[eE][-+]?(?:\d+_)*\d+|\.(?:\d+_)*\d+)/y],
   ['whole', /0[bB](?:_?[01])+|0[oO](?:_?[0-7])+|0[xX](?:_?[0-9a-fA-F])+|[1-9](?:_?\d)*|0(?:_?0)*/y],
   ['name', /[\p{L}_][\p{L}\p{N}_]*/uy],
@@ -24,30 +24,30 @@ const patterns = [
   ['operator', /\/\/|\*\*|==|!=|<=|>=|[-+*/%~[\](){}<>=.:|,;]/y],
 ] as const
 
-const blank = /\s*/y
+const whitespacePattern = /\s*/y
 
 /** Undefined where something stands that no expression holds. The last token is the end. */
-export function expressionTokens(text: string, from: number, to: number): readonly JinjaToken[] | undefined {
+export function tokenizeJinjaExpression(text: string, from: number, to: number): readonly JinjaToken[] | undefined {
   const tokens: JinjaToken[] = []
-  let at = from
+  let offset = from
   for (;;) {
-    blank.lastIndex = at
-    at += blank.exec(text)![0].length
-    if (at >= to) break
-    const token = tokenAt(text, at)
+    whitespacePattern.lastIndex = offset
+    offset += whitespacePattern.exec(text)![0].length
+    if (offset >= to) break
+    const token = readToken(text, offset)
     if (!token || token.end > to) return undefined
     tokens.push(token)
-    at = token.end
+    offset = token.end
   }
   tokens.push({ kind: 'end', text: '', start: to, end: to })
   return tokens
 }
 
-function tokenAt(text: string, at: number): JinjaToken | undefined {
-  for (const [kind, pattern] of patterns) {
-    pattern.lastIndex = at
-    const found = pattern.exec(text)
-    if (found) return { kind, text: found[0], start: at, end: at + found[0].length }
+function readToken(text: string, offset: number): JinjaToken | undefined {
+  for (const [kind, pattern] of tokenPatterns) {
+    pattern.lastIndex = offset
+    const match = pattern.exec(text)
+    if (match) return { kind, text: match[0], start: offset, end: offset + match[0].length }
   }
   return undefined
 }

@@ -1,49 +1,59 @@
 /** The shape of a Jinja expression, each part with the place where a template or a variable has it. */
 import type { Span } from '../../../source/span.ts'
-import type { Value } from './value.ts'
+import type { JinjaValue } from './value.ts'
 
-export interface Argument {
+export interface ArgumentNode {
   /** Missing for one that is given by its position. */
   readonly name?: string
-  readonly value: Expression
+  readonly value: JinjaExpression
 }
 
 export type UnaryOperator = 'not' | '-' | '+'
 export type BinaryOperator = 'and' | 'or' | '+' | '-' | '*' | '/' | '//' | '%' | '**' | '~'
-export type Comparison = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'in' | 'not in'
+export type ComparisonOperator = '==' | '!=' | '<' | '<=' | '>' | '>=' | 'in' | 'not in'
 
-export type Expression = (
-  | { readonly kind: 'constant'; readonly value: Value }
+export type JinjaExpression = (
+  | { readonly kind: 'constant'; readonly value: JinjaValue }
   | { readonly kind: 'name'; readonly name: string }
-  | { readonly kind: 'list'; readonly items: readonly Expression[] }
-  | { readonly kind: 'dictionary'; readonly entries: readonly (readonly [Expression, Expression])[] }
-  | { readonly kind: 'attribute'; readonly of: Expression; readonly name: string }
-  | { readonly kind: 'item'; readonly of: Expression; readonly key: Expression }
+  | { readonly kind: 'list'; readonly items: readonly JinjaExpression[] }
+  | { readonly kind: 'dictionary'; readonly entries: readonly (readonly [JinjaExpression, JinjaExpression])[] }
+  | { readonly kind: 'attribute'; readonly target: JinjaExpression; readonly name: string }
+  | { readonly kind: 'item'; readonly target: JinjaExpression; readonly key: JinjaExpression }
   | {
       readonly kind: 'slice'
-      readonly of: Expression
+      readonly target: JinjaExpression
       /** From, to, step. */
-      readonly bounds: readonly (Expression | undefined)[]
+      readonly bounds: readonly (JinjaExpression | undefined)[]
     }
-  | { readonly kind: 'call'; readonly of: Expression; readonly arguments: readonly Argument[] }
-  | { readonly kind: 'filter'; readonly of: Expression; readonly name: string; readonly arguments: readonly Argument[] }
-  | { readonly kind: 'test'; readonly of: Expression; readonly name: string; readonly arguments: readonly Argument[] }
-  | { readonly kind: 'unary'; readonly operator: UnaryOperator; readonly of: Expression }
+  | { readonly kind: 'call'; readonly target: JinjaExpression; readonly arguments: readonly ArgumentNode[] }
+  | {
+      readonly kind: 'filter'
+      readonly target: JinjaExpression
+      readonly name: string
+      readonly arguments: readonly ArgumentNode[]
+    }
+  | {
+      readonly kind: 'test'
+      readonly target: JinjaExpression
+      readonly name: string
+      readonly arguments: readonly ArgumentNode[]
+    }
+  | { readonly kind: 'unary'; readonly operator: UnaryOperator; readonly target: JinjaExpression }
   | {
       readonly kind: 'binary'
       readonly operator: BinaryOperator
-      readonly left: Expression
-      readonly right: Expression
+      readonly left: JinjaExpression
+      readonly right: JinjaExpression
     }
   | {
       readonly kind: 'comparison'
-      readonly first: Expression
-      readonly others: readonly (readonly [Comparison, Expression])[]
+      readonly first: JinjaExpression
+      readonly rest: readonly (readonly [ComparisonOperator, JinjaExpression])[]
     }
   | {
       readonly kind: 'condition'
-      readonly test: Expression
-      readonly then: Expression
-      readonly otherwise: Expression | undefined
+      readonly test: JinjaExpression
+      readonly then: JinjaExpression
+      readonly otherwise: JinjaExpression | undefined
     }
 ) & { readonly span: Span }

@@ -1,60 +1,72 @@
 /** Values of variables with the templates in them filled in, as Ansible does whenever one is read. */
-import { memo } from '../../../cache/memo.ts'
-import { type Span, spanOf } from '../../../source/span.ts'
-import { evaluate } from './evaluation.ts'
-import type { Evaluation } from './filter.ts'
-import { collector, render, type Template } from './rendering.ts'
-import { breaksAtEnd, withoutLastBreak } from './template-file.ts'
-import { parseTemplate } from './template-parser.ts'
-import { dictionary, joinedText, list, nothing, type TextTemplate, text, unknownValue, type Value } from './value.ts'
+import { memoize } from '../../../cache/memo.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import { evaluateExpression } from './evaluation.ts'
+import type { EvaluationContext } from './filter.ts'
+import { createStringCollector, type JinjaTemplate, renderTemplate } from './rendering.ts'
+import { countTrailingNewlines, stripFinalNewline } from './template-file.ts'
+import { parseJinjaTemplate } from './template-parser.ts'
+import {
+  concatStrings,
+  dictValue,
+  type JinjaValue,
+  listValue,
+  noneValue,
+  stringValue,
+  type TemplateValue,
+  unknownValue,
+} from './value.ts'
 
 /** Whether something in a value is to be filled in. */
-const holdsTemplate = memo((value: Value): boolean => {
-  if (value.kind === 'list') return value.items.some(holdsTemplate)
-  if (value.kind === 'dictionary') return [...value.entries.values()].some(holdsTemplate)
+const containsTemplate = memoize((value: JinjaValue): boolean => {
+  if (value.kind === 'list') return value.items.some(containsTemplate)
+  if (value.kind === 'dictionary') return [...value.entries.values()].some(containsTemplate)
   return value.kind === 'template'
 })
 
-export function filled(value: Value, evaluation: Evaluation): Value {
-  if (!holdsTemplate(value)) return value
-  if (--evaluation.budget.steps < 0) return unknownValue
+export function renderValue(value: JinjaValue, context: EvaluationContext): JinjaValue {
+  if (!containsTemplate(value)) return value
+  if (--context.budget.steps < 0) return unknownValue
   if (value.kind === 'list')
-    return list(
-      value.items.map(item => filled(item, evaluation)),
-      value.at,
+    return listValue(
+      value.items.map(item => renderValue(item, context)),
+      value.span,
     )
   if (value.kind === 'dictionary')
-    return dictionary(
-      new Map([...value.entries].map(([key, item]) => [key, filled(item, evaluation)])),
+    return dictValue(
+      new Map([...value.entries].map(([key, item]) => [key, renderValue(item, context)])),
       value.keys,
-      value.at,
+      value.span,
     )
-  return value.kind === 'template' ? filledText(value, evaluation) : value
+  return value.kind === 'template' ? renderTemplateValue(value, context) : value
 }
 
-const parsedText = memo(({ text: written, at, isExact }: TextTemplate): Template => {
-  const spanOfPart = (start: number, end: number): Span =>
-    isExact ? spanOf(at.file, at.start + start, at.start + end) : at
-  const source = { text: withoutLastBreak(written), spanOf: spanOfPart }
-  return { source, statements: parseTemplate(source) }
+const parseTemplateValue = memoize(({ text, span, isExact }: TemplateValue): JinjaTemplate => {
+  const getSpan = (start: number, end: number): Span =>
+    isExact ? createSpan(span.file, span.start + start, span.start + end) : span
+  const source = { text: stripFinalNewline(text), getSpan }
+  return { source, statements: parseJinjaTemplate(source) }
 })
 
 /** One expression alone keeps its kind: a list stays a list. */
-function filledText(template: TextTemplate, evaluation: Evaluation): Value {
-  const { source, statements } = parsedText(template)
+function renderTemplateValue(template: TemplateValue, context: EvaluationContext): JinjaValue {
+  const { source, statements } = parseTemplateValue(template)
   const [first] = statements
   if (statements.length === 1 && first?.kind === 'output')
-    return withBreaks(first.expression ? evaluate(first.expression, evaluation) : unknownValue, template)
-  const { output, value } = collector(({ start, end }) =>
-    text(source.text.slice(start, end), source.spanOf(start, end)),
+    return restoreTrailingNewlines(
+      first.expression ? evaluateExpression(first.expression, context) : unknownValue,
+      template,
+    )
+  const { output, getValue } = createStringCollector(({ start, end }) =>
+    stringValue(source.text.slice(start, end), source.getSpan(start, end)),
   )
-  render({ source, statements }, output, evaluation)
-  const whole = value()
+  renderTemplate({ source, statements }, output, context)
+  const rendered = getValue()
   // Nothing at all is None, not an empty text.
-  return whole.kind === 'text' && whole.text === '' ? nothing : withBreaks(whole, template)
+  return rendered.kind === 'text' && rendered.text === '' ? noneValue : restoreTrailingNewlines(rendered, template)
 }
 
-function withBreaks(value: Value, { text: written }: TextTemplate): Value {
-  const missing = value.kind === 'text' ? breaksAtEnd(written) - breaksAtEnd(value.text) : 0
-  return missing > 0 && value.kind === 'text' ? joinedText([value, text('\n'.repeat(missing))]) : value
+function restoreTrailingNewlines(value: JinjaValue, { text }: TemplateValue): JinjaValue {
+  const missing = value.kind === 'text' ? countTrailingNewlines(text) - countTrailingNewlines(value.text) : 0
+  return missing > 0 && value.kind === 'text' ? concatStrings([value, stringValue('\n'.repeat(missing))]) : value
 }

@@ -1,94 +1,95 @@
 /** Filters of dictionaries, and what writes values out as YAML or JSON. */
 
-import { attributeOf } from './access.ts'
-import { argument, type Filter, known } from './filter.ts'
-import { orderOf } from './operators.ts'
+import { getAttribute } from './access.ts'
+import { defineFilter, getArgument, type JinjaFilter } from './filter.ts'
+import { compareValues } from './operators.ts'
 import {
-  type Dictionary,
-  dictionary,
-  holdsUnknown,
-  isOpen,
-  list,
-  text,
-  truthOf,
+  containsUnknown,
+  type DictValue,
+  dictValue,
+  isIndeterminate,
+  isTruthy,
+  type JinjaValue,
+  listValue,
+  stringValue,
   unknownValue,
-  type Value,
 } from './value.ts'
-import { yamlOf } from './yaml-writer.ts'
+import { dumpYaml } from './yaml-writer.ts'
 
-const ofDictionary = (filter: (value: Dictionary, given: Parameters<Filter>[1]) => Value): Filter =>
-  known((value, given) => (value.kind === 'dictionary' ? filter(value, given) : unknownValue))
+const defineDictFilter = (filter: (value: DictValue, args: Parameters<JinjaFilter>[1]) => JinjaValue): JinjaFilter =>
+  defineFilter((value, args) => (value.kind === 'dictionary' ? filter(value, args) : unknownValue))
 
-const dictionaryOf = (entries: readonly (readonly [Value, Value])[]): Value => {
-  const values = new Map<string, Value>()
-  const keys = new Map<string, Value>()
+const fromPairs = (entries: readonly (readonly [JinjaValue, JinjaValue])[]): JinjaValue => {
+  const values = new Map<string, JinjaValue>()
+  const keys = new Map<string, JinjaValue>()
   for (const [key, value] of entries) {
-    if (isOpen(key) || (key.kind !== 'text' && key.kind !== 'whole')) return unknownValue
+    if (isIndeterminate(key) || (key.kind !== 'text' && key.kind !== 'whole')) return unknownValue
     const name = key.kind === 'text' ? key.text : String(key.value)
     keys.set(name, key)
     values.set(name, value)
   }
-  return dictionary(values, keys)
+  return dictValue(values, keys)
 }
 
-const pairsOf = ({ entries, keys }: Dictionary): readonly (readonly [Value, Value])[] =>
-  [...entries].map(([key, value]) => [keys?.get(key) ?? text(key), value])
+const toPairs = ({ entries, keys }: DictValue): readonly (readonly [JinjaValue, JinjaValue])[] =>
+  [...entries].map(([key, value]) => [keys?.get(key) ?? stringValue(key), value])
 
 /** Later ones over earlier ones; deep with `recursive=true`. */
-function combined(dictionaries: readonly Value[], isDeep: boolean): Value {
-  const entries = new Map<string, readonly [Value, Value]>()
-  for (const one of dictionaries) {
-    if (one.kind !== 'dictionary') return unknownValue
-    for (const [key, value] of pairsOf(one)) {
+function combineDicts(dictionaries: readonly JinjaValue[], isDeep: boolean): JinjaValue {
+  const entries = new Map<string, readonly [JinjaValue, JinjaValue]>()
+  for (const dict of dictionaries) {
+    if (dict.kind !== 'dictionary') return unknownValue
+    for (const [key, value] of toPairs(dict)) {
       const name = key.kind === 'text' ? key.text : String((key as { value?: unknown }).value)
-      const before = entries.get(name)
-      const both = isDeep && before?.[1].kind === 'dictionary' && value.kind === 'dictionary'
-      entries.set(name, [before?.[0] ?? key, both ? combined([before[1], value], true) : value])
+      const previous = entries.get(name)
+      const shouldRecurse = isDeep && previous?.[1].kind === 'dictionary' && value.kind === 'dictionary'
+      entries.set(name, [previous?.[0] ?? key, shouldRecurse ? combineDicts([previous[1], value], true) : value])
     }
   }
-  return dictionaryOf([...entries.values()])
+  return fromPairs([...entries.values()])
 }
 
-const sortedPairs = (value: Dictionary): Value | undefined => {
-  const pairs = pairsOf(value)
+const sortPairs = (value: DictValue): JinjaValue | undefined => {
+  const pairs = toPairs(value)
   if (pairs.some(([key]) => key.kind !== 'text')) return undefined
-  const lower = (key: Value) => (key.kind === 'text' ? { ...key, text: key.text.toLowerCase() } : key)
-  return list(pairs.toSorted(([a], [b]) => orderOf(lower(a), lower(b)) ?? 0).map(pair => list(pair)))
+  const lower = (key: JinjaValue) => (key.kind === 'text' ? { ...key, text: key.text.toLowerCase() } : key)
+  return listValue(pairs.toSorted(([a], [b]) => compareValues(lower(a), lower(b)) ?? 0).map(pair => listValue(pair)))
 }
 
-const asYaml =
-  (usualIndent: number): Filter =>
+const createYamlFilter =
+  (defaultIndent: number): JinjaFilter =>
   (value, { positional, named }) => {
-    if (isOpen(value)) return unknownValue
+    if (isIndeterminate(value)) return unknownValue
     const indent = positional[0] ?? named.get('indent')
-    const isOrdered = truthOf(named.get('sort_keys') ?? { kind: 'truth', value: true })
+    const sortKeys = isTruthy(named.get('sort_keys') ?? { kind: 'truth', value: true })
     const width = named.get('width')
-    const others = [...named.keys()].filter(name => !['indent', 'sort_keys', 'width'].includes(name))
-    if (others.length > 0 || isOrdered === undefined || (width && width.kind !== 'whole')) return unknownValue
+    const unsupported = [...named.keys()].filter(name => !['indent', 'sort_keys', 'width'].includes(name))
+    if (unsupported.length > 0 || sortKeys === undefined || (width && width.kind !== 'whole')) return unknownValue
     if (indent && (indent.kind !== 'whole' || indent.value < 2n || indent.value > 9n)) return unknownValue
-    return yamlOf(value, {
-      indent: indent ? Number(indent.value) : usualIndent,
+    return dumpYaml(value, {
+      indent: indent ? Number(indent.value) : defaultIndent,
       width: width ? Number(width.value) : 80,
-      isOrdered,
+      sortKeys,
     })
   }
 
-const flowStyle: Filter = (value, { positional, named }, evaluation) => {
+const toYamlFilter: JinjaFilter = (value, { positional, named }, context) => {
   const flow = named.get('default_flow_style')
   if (flow?.kind !== 'truth' || flow.value) return unknownValue
-  const others = new Map([...named].filter(([name]) => name !== 'default_flow_style'))
-  return asYaml(2)(value, { positional, named: others }, evaluation)
+  const otherOptions = new Map([...named].filter(([name]) => name !== 'default_flow_style'))
+  return createYamlFilter(2)(value, { positional, named: otherOptions }, context)
 }
 
 /** Only what needs no care of escapes. */
-const asJson = known((value, { positional, named }) => {
-  if (named.size > 0 || positional.length > 0 || holdsUnknown(value)) return unknownValue
-  const written = jsonOf(value)
-  return written === undefined ? unknownValue : text(written, value.at)
+const toJsonFilter = defineFilter((value, { positional, named }) => {
+  if (named.size > 0 || positional.length > 0 || containsUnknown(value)) return unknownValue
+  const json = formatJson(value)
+  return json === undefined ? unknownValue : stringValue(json, value.span)
 })
 
-function jsonOf(value: Value): string | undefined {
-  const joined = (parts: readonly (string | undefined)[]) => (parts.includes(undefined) ? undefined : parts.join(', '))
+function formatJson(value: JinjaValue): string | undefined {
+  const joinParts = (parts: readonly (string | undefined)[]) =>
+    parts.includes(undefined) ? undefined : parts.join(', ')
   switch (value.kind) {
     case 'text':
       return /^[\x20-\x7e]*$/.test(value.text) ? JSON.stringify(value.text) : undefined
@@ -98,14 +99,14 @@ function jsonOf(value: Value): string | undefined {
     case 'nothing':
       return 'null'
     case 'list': {
-      const items = joined(value.items.map(jsonOf))
+      const items = joinParts(value.items.map(formatJson))
       return items === undefined ? undefined : `[${items}]`
     }
     case 'dictionary': {
-      const entries = joined(
+      const entries = joinParts(
         [...value.entries].map(([key, item]) => {
-          const written = jsonOf(item)
-          return written === undefined ? undefined : `${JSON.stringify(key)}: ${written}`
+          const json = formatJson(item)
+          return json === undefined ? undefined : `${JSON.stringify(key)}: ${json}`
         }),
       )
       return entries === undefined ? undefined : `{${entries}}`
@@ -115,32 +116,33 @@ function jsonOf(value: Value): string | undefined {
   }
 }
 
-export const dictionaryFilters: { readonly [name: string]: Filter } = {
-  dict2items: ofDictionary((value, given) => {
-    const name = (at: number, usual: string) => argument(given, at, `${usual}_name`) ?? text(usual)
-    return list(
-      pairsOf(value).map(([key, item]) =>
-        dictionaryOf([
-          [name(0, 'key'), key],
-          [name(1, 'value'), item],
+export const dictFilters: { readonly [name: string]: JinjaFilter } = {
+  dict2items: defineDictFilter((value, args) => {
+    const getKeyName = (index: number, defaultName: string) =>
+      getArgument(args, index, `${defaultName}_name`) ?? stringValue(defaultName)
+    return listValue(
+      toPairs(value).map(([key, item]) =>
+        fromPairs([
+          [getKeyName(0, 'key'), key],
+          [getKeyName(1, 'value'), item],
         ]),
       ),
     )
   }),
-  items: ofDictionary(value => list(pairsOf(value).map(pair => list(pair)))),
-  dictsort: ofDictionary((value, { positional, named }) =>
-    positional.length + named.size > 0 ? unknownValue : (sortedPairs(value) ?? unknownValue),
+  items: defineDictFilter(value => listValue(toPairs(value).map(pair => listValue(pair)))),
+  dictsort: defineDictFilter((value, { positional, named }) =>
+    positional.length + named.size > 0 ? unknownValue : (sortPairs(value) ?? unknownValue),
   ),
-  items2dict: known((value, { positional, named }) => {
+  items2dict: defineFilter((value, { positional, named }) => {
     if (value.kind !== 'list' || positional.length + named.size > 0) return unknownValue
-    return dictionaryOf(value.items.map(item => [attributeOf(item, 'key'), attributeOf(item, 'value')]))
+    return fromPairs(value.items.map(item => [getAttribute(item, 'key'), getAttribute(item, 'value')]))
   }),
-  combine: known((value, { positional, named }) => {
-    const isDeep = truthOf(named.get('recursive') ?? { kind: 'truth', value: false })
+  combine: defineFilter((value, { positional, named }) => {
+    const isDeep = isTruthy(named.get('recursive') ?? { kind: 'truth', value: false })
     if (isDeep === undefined || named.has('list_merge')) return unknownValue
-    return combined([value, ...positional.flatMap(one => (one.kind === 'list' ? one.items : [one]))], isDeep)
+    return combineDicts([value, ...positional.flatMap(arg => (arg.kind === 'list' ? arg.items : [arg]))], isDeep)
   }),
-  to_nice_yaml: asYaml(4),
-  to_yaml: flowStyle,
-  to_json: asJson,
+  to_nice_yaml: createYamlFilter(4),
+  to_yaml: toYamlFilter,
+  to_json: toJsonFilter,
 }

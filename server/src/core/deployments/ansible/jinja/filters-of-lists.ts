@@ -1,196 +1,203 @@
 /** Filters of lists: order, choice, and what is done to each. */
-import { attributeOf, itemOf } from './access.ts'
-import { argument, type Evaluation, type Filter, known } from './filter.ts'
+import { getAttribute, getItem } from './access.ts'
+import { defineFilter, type EvaluationContext, getArgument, type JinjaFilter } from './filter.ts'
 import { joinValues } from './methods.ts'
-import { arithmetic, orderOf } from './operators.ts'
-import { tests } from './tests.ts'
+import { applyArithmetic, compareValues } from './operators.ts'
+import { jinjaTests } from './tests.ts'
 import {
-  type Given,
-  holdsUnknown,
-  isOpen,
-  list,
-  numberOf,
-  text,
-  truthOf,
+  type CallArguments,
+  containsUnknown,
+  integerValue,
+  isIndeterminate,
+  isTruthy,
+  type JinjaValue,
+  listValue,
+  stringValue,
+  toPythonNumber,
   undefinedValue,
   unknownValue,
-  type Value,
-  whole,
 } from './value.ts'
 
-export type ListFilter = (items: readonly Value[], given: Given, evaluation: Evaluation) => Value
+export type ListFilter = (items: readonly JinjaValue[], args: CallArguments, context: EvaluationContext) => JinjaValue
 
 /** What Python goes through; undefined for what it does not, and for what is not known. */
-export function itemsOf(value: Value): readonly Value[] | undefined {
-  if (isOpen(value)) return undefined
+export function getIterableItems(value: JinjaValue): readonly JinjaValue[] | undefined {
+  if (isIndeterminate(value)) return undefined
   if (value.kind === 'list') return value.items
-  if (value.kind === 'text') return [...value.text].map(one => text(one, value.at))
-  if (value.kind === 'dictionary') return [...value.entries.keys()].map(key => value.keys?.get(key) ?? text(key))
-  return value.kind === 'thing' ? value.names().map(name => text(name)) : undefined
+  if (value.kind === 'text') return [...value.text].map(char => stringValue(char, value.span))
+  if (value.kind === 'dictionary') return [...value.entries.keys()].map(key => value.keys?.get(key) ?? stringValue(key))
+  return value.kind === 'thing' ? value.names().map(name => stringValue(name)) : undefined
 }
 
-export const ofItems =
-  (filter: ListFilter): Filter =>
-  (value, given, evaluation) => {
-    const items = itemsOf(value)
-    return items ? filter(items, given, evaluation) : unknownValue
+export const defineListFilter =
+  (filter: ListFilter): JinjaFilter =>
+  (value, args, context) => {
+    const items = getIterableItems(value)
+    return items ? filter(items, args, context) : unknownValue
   }
 
 /** `a.b` in `map(attribute='a.b')` */
-export function attributePath(value: Value, path: Value | undefined): Value {
-  if (path?.kind === 'whole') return itemOf(value, path)
+export function resolveAttributePath(value: JinjaValue, path: JinjaValue | undefined): JinjaValue {
+  if (path?.kind === 'whole') return getItem(value, path)
   if (path?.kind !== 'text') return unknownValue
   return path.text
     .split('.')
     .reduce(
-      (of: Value, name) => (/^\d+$/.test(name) ? itemOf(of, whole(BigInt(name))) : entryOrAttribute(of, name)),
+      (target: JinjaValue, name) =>
+        /^\d+$/.test(name) ? getItem(target, integerValue(BigInt(name))) : getEntryOrAttribute(target, name),
       value,
     )
 }
 
-const entryOrAttribute = (of: Value, name: string): Value =>
-  of.kind === 'dictionary' ? (of.entries.get(name) ?? undefinedValue) : attributeOf(of, name)
+const getEntryOrAttribute = (target: JinjaValue, name: string): JinjaValue =>
+  target.kind === 'dictionary' ? (target.entries.get(name) ?? undefinedValue) : getAttribute(target, name)
 
-export const withoutFirst = (given: Given, count: number): Given => ({
-  ...given,
-  positional: given.positional.slice(count),
+export const dropArguments = (args: CallArguments, count: number): CallArguments => ({
+  ...args,
+  positional: args.positional.slice(count),
 })
 
 /** `select`, `reject`, `selectattr`, `rejectattr`: unknown when one item's answer is. */
-const chosen =
-  (ofAttribute: boolean, wanted: boolean): ListFilter =>
-  (items, given) => {
-    const [attribute, ...others] = given.positional
-    const [name, ...rest] = ofAttribute ? others : given.positional
-    const test = name?.kind === 'text' && Object.hasOwn(tests, name.text) ? tests[name.text] : undefined
+const createSelectFilter =
+  (byAttribute: boolean, expected: boolean): ListFilter =>
+  (items, args) => {
+    const [attribute, ...afterAttribute] = args.positional
+    const [name, ...testArgs] = byAttribute ? afterAttribute : args.positional
+    const test = name?.kind === 'text' && Object.hasOwn(jinjaTests, name.text) ? jinjaTests[name.text] : undefined
     if (name && !test) return unknownValue
-    const answers = items.map(item => {
-      const value = ofAttribute ? attributePath(item, attribute) : item
-      return test ? test(value, { positional: rest, named: given.named }) : truthOf(value)
+    const results = items.map(item => {
+      const value = byAttribute ? resolveAttributePath(item, attribute) : item
+      return test ? test(value, { positional: testArgs, named: args.named }) : isTruthy(value)
     })
-    return answers.includes(undefined) ? unknownValue : list(items.filter((_, i) => answers[i] === wanted))
+    return results.includes(undefined) ? unknownValue : listValue(items.filter((_, i) => results[i] === expected))
   }
 
-const sorted: ListFilter = (items, given) => {
-  const attribute = argument(given, 2, 'attribute')
-  const isReversed = truthOf(argument(given, 0, 'reverse') ?? whole(0))
-  const isExact = truthOf(argument(given, 1, 'case_sensitive') ?? whole(0))
-  if (isReversed === undefined || isExact === undefined) return unknownValue
+const sortItems: ListFilter = (items, args) => {
+  const attribute = getArgument(args, 2, 'attribute')
+  const isReversed = isTruthy(getArgument(args, 0, 'reverse') ?? integerValue(0))
+  const isCaseSensitive = isTruthy(getArgument(args, 1, 'case_sensitive') ?? integerValue(0))
+  if (isReversed === undefined || isCaseSensitive === undefined) return unknownValue
   const keyed = items.map(item => {
-    const key = attribute ? attributePath(item, attribute) : item
-    return { item, key: key.kind === 'text' && !isExact ? { ...key, text: key.text.toLowerCase() } : key }
+    const key = attribute ? resolveAttributePath(item, attribute) : item
+    return { item, key: key.kind === 'text' && !isCaseSensitive ? { ...key, text: key.text.toLowerCase() } : key }
   })
-  let isKnown = keyed.every(({ key }) => !holdsUnknown(key))
+  let isKnown = keyed.every(({ key }) => !containsUnknown(key))
   const ordered = keyed.sort((a, b) => {
-    const order = orderOf(a.key, b.key)
+    const order = compareValues(a.key, b.key)
     if (order === undefined) isKnown = false
     return (isReversed ? -1 : 1) * (order ?? 0)
   })
-  return isKnown || items.length < 2 ? list(ordered.map(({ item }) => item)) : unknownValue
+  return isKnown || items.length < 2 ? listValue(ordered.map(({ item }) => item)) : unknownValue
 }
 
 /** In the order of their first appearance. */
-function withoutRepeats(items: readonly Value[]): readonly Value[] | undefined {
-  if (items.some(holdsUnknown)) return undefined
+function deduplicate(items: readonly JinjaValue[]): readonly JinjaValue[] | undefined {
+  if (items.some(containsUnknown)) return undefined
   const seen = new Set<string>()
-  return items.filter(item => seen.size < seen.add(identityOf(item)).size)
+  return items.filter(item => seen.size < seen.add(toEqualityKey(item)).size)
 }
 
 /** Equal for known values that Python takes for equal. */
-function identityOf(value: Value): string {
+function toEqualityKey(value: JinjaValue): string {
   if (value.kind === 'text') return JSON.stringify(value.text)
-  if (value.kind === 'list') return `[${value.items.map(identityOf)}]`
-  if (value.kind !== 'dictionary') return String(numberOf(value))
-  return `{${[...value.entries].map(([key, item]) => JSON.stringify(key) + identityOf(item)).sort()}}`
+  if (value.kind === 'list') return `[${value.items.map(toEqualityKey)}]`
+  if (value.kind !== 'dictionary') return String(toPythonNumber(value))
+  return `{${[...value.entries].map(([key, item]) => JSON.stringify(key) + toEqualityKey(item)).sort()}}`
 }
 
-const listOrUnknown = (items: readonly Value[] | undefined): Value => (items ? list(items) : unknownValue)
+const toListOrUnknown = (items: readonly JinjaValue[] | undefined): JinjaValue =>
+  items ? listValue(items) : unknownValue
 
-const withOther =
-  (combine: (items: readonly Value[], others: readonly Value[]) => readonly Value[]): ListFilter =>
+const createSetFilter =
+  (combine: (items: readonly JinjaValue[], others: readonly JinjaValue[]) => readonly JinjaValue[]): ListFilter =>
   (items, { positional: [other] }) => {
-    const others = other && itemsOf(other)
-    if (!others || [...items, ...others].some(holdsUnknown)) return unknownValue
-    return listOrUnknown(withoutRepeats(combine(items, others)))
+    const others = other && getIterableItems(other)
+    if (!others || [...items, ...others].some(containsUnknown)) return unknownValue
+    return toListOrUnknown(deduplicate(combine(items, others)))
   }
 
-const byPresence = (isWanted: boolean) =>
-  withOther((items, others) => {
-    const present = new Set(others.map(identityOf))
-    return items.filter(item => present.has(identityOf(item)) === isWanted)
+const createMembershipFilter = (keepsMembers: boolean) =>
+  createSetFilter((items, others) => {
+    const present = new Set(others.map(toEqualityKey))
+    return items.filter(item => present.has(toEqualityKey(item)) === keepsMembers)
   })
 
-const extreme =
+const createMinMaxFilter =
   (sign: 1 | -1): ListFilter =>
   (items, { named, positional }) => {
     if (named.size > 0 || positional.length > 0) return unknownValue
-    const all = sorted(
+    const sorted = sortItems(
       items,
       { positional: [], named: new Map() },
       { lookup: () => unknownValue, budget: { steps: 0, depth: 0 } },
     )
-    return all.kind === 'list' ? (all.items.at(sign === 1 ? -1 : 0) ?? undefinedValue) : unknownValue
+    return sorted.kind === 'list' ? (sorted.items.at(sign === 1 ? -1 : 0) ?? undefinedValue) : unknownValue
   }
 
-function flattened(items: readonly Value[], levels: number): readonly Value[] {
-  return items.flatMap(item => (item.kind === 'list' && levels > 0 ? flattened(item.items, levels - 1) : [item]))
+function flatten(items: readonly JinjaValue[], levels: number): readonly JinjaValue[] {
+  return items.flatMap(item => (item.kind === 'list' && levels > 0 ? flatten(item.items, levels - 1) : [item]))
 }
 
-export const listFilters: { readonly [name: string]: Filter } = {
-  list: ofItems(items => list(items)),
-  join: ofItems((items, given) => {
-    const separator = argument(given, 0, 'd') ?? text('')
-    const attribute = argument(given, 1, 'attribute')
+export const listFilters: { readonly [name: string]: JinjaFilter } = {
+  list: defineListFilter(items => listValue(items)),
+  join: defineListFilter((items, args) => {
+    const separator = getArgument(args, 0, 'd') ?? stringValue('')
+    const attribute = getArgument(args, 1, 'attribute')
     if (separator.kind !== 'text') return unknownValue
-    return joinValues(attribute ? items.map(item => attributePath(item, attribute)) : items, separator)
+    return joinValues(attribute ? items.map(item => resolveAttributePath(item, attribute)) : items, separator)
   }),
-  first: ofItems(items => items[0] ?? undefinedValue),
-  last: ofItems(items => items.at(-1) ?? undefinedValue),
-  reverse: known(value => {
-    if (value.kind === 'text') return text([...value.text].reverse().join(''), value.at)
-    return listOrUnknown(itemsOf(value)?.toReversed())
+  first: defineListFilter(items => items[0] ?? undefinedValue),
+  last: defineListFilter(items => items.at(-1) ?? undefinedValue),
+  reverse: defineFilter(value => {
+    if (value.kind === 'text') return stringValue([...value.text].reverse().join(''), value.span)
+    return toListOrUnknown(getIterableItems(value)?.toReversed())
   }),
-  sort: ofItems(sorted),
-  unique: ofItems(items => listOrUnknown(withoutRepeats(items))),
-  select: ofItems(chosen(false, true)),
-  reject: ofItems(chosen(false, false)),
-  selectattr: ofItems(chosen(true, true)),
-  rejectattr: ofItems(chosen(true, false)),
+  sort: defineListFilter(sortItems),
+  unique: defineListFilter(items => toListOrUnknown(deduplicate(items))),
+  select: defineListFilter(createSelectFilter(false, true)),
+  reject: defineListFilter(createSelectFilter(false, false)),
+  selectattr: defineListFilter(createSelectFilter(true, true)),
+  rejectattr: defineListFilter(createSelectFilter(true, false)),
   /** `key | extract(container, further keys)` */
-  extract: known((key, { positional: [container, further] }) => {
+  extract: defineFilter((key, { positional: [container, moreKeys] }) => {
     if (!container) return unknownValue
-    const value = itemOf(container, key)
-    if (!further || further.kind === 'nothing') return value
-    return (further.kind === 'list' ? further.items : [further]).reduce(itemOf, value)
+    const value = getItem(container, key)
+    if (!moreKeys || moreKeys.kind === 'nothing') return value
+    return (moreKeys.kind === 'list' ? moreKeys.items : [moreKeys]).reduce(getItem, value)
   }),
-  sum: ofItems((items, given) => {
-    const attribute = argument(given, 0, 'attribute')
-    const values = attribute ? items.map(item => attributePath(item, attribute)) : items
-    return values.reduce((sum, value) => arithmetic('+', sum, value), argument(given, 1, 'start') ?? whole(0))
-  }),
-  min: ofItems(extreme(-1)),
-  max: ofItems(extreme(1)),
-  union: ofItems(withOther((items, others) => [...items, ...others])),
-  intersect: ofItems(byPresence(true)),
-  difference: ofItems(byPresence(false)),
-  flatten: ofItems((items, given) => {
-    const levels = argument(given, 0, 'levels')
-    return list(
-      flattened(items, levels?.kind === 'whole' ? Number(levels.value) : 50).filter(item => item.kind !== 'nothing'),
+  sum: defineListFilter((items, args) => {
+    const attribute = getArgument(args, 0, 'attribute')
+    const values = attribute ? items.map(item => resolveAttributePath(item, attribute)) : items
+    return values.reduce(
+      (sum, value) => applyArithmetic('+', sum, value),
+      getArgument(args, 1, 'start') ?? integerValue(0),
     )
   }),
-  zip: ofItems((items, { positional, named }) => {
-    const others = positional.map(itemsOf)
-    if (named.size > 0 || others.includes(undefined)) return unknownValue
-    const all = [items, ...(others as (readonly Value[])[])]
-    const count = Math.min(...all.map(each => each.length))
-    return list(items.slice(0, count).map((_, i) => list(all.map(each => each[i]!))))
+  min: defineListFilter(createMinMaxFilter(-1)),
+  max: defineListFilter(createMinMaxFilter(1)),
+  union: defineListFilter(createSetFilter((items, others) => [...items, ...others])),
+  intersect: defineListFilter(createMembershipFilter(true)),
+  difference: defineListFilter(createMembershipFilter(false)),
+  flatten: defineListFilter((items, args) => {
+    const levels = getArgument(args, 0, 'levels')
+    return listValue(
+      flatten(items, levels?.kind === 'whole' ? Number(levels.value) : 50).filter(item => item.kind !== 'nothing'),
+    )
   }),
-  batch: ofItems((items, { positional: [size, fill] }) => {
+  zip: defineListFilter((items, { positional, named }) => {
+    const others = positional.map(getIterableItems)
+    if (named.size > 0 || others.includes(undefined)) return unknownValue
+    const lists = [items, ...(others as (readonly JinjaValue[])[])]
+    const count = Math.min(...lists.map(list => list.length))
+    return listValue(items.slice(0, count).map((_, i) => listValue(lists.map(list => list[i]!))))
+  }),
+  batch: defineListFilter((items, { positional: [size, fill] }) => {
     if (size?.kind !== 'whole' || size.value < 1n || fill) return unknownValue
     const count = Number(size.value)
-    return list(
-      Array.from({ length: Math.ceil(items.length / count) }, (_, i) => list(items.slice(i * count, (i + 1) * count))),
+    return listValue(
+      Array.from({ length: Math.ceil(items.length / count) }, (_, i) =>
+        listValue(items.slice(i * count, (i + 1) * count)),
+      ),
     )
   }),
 }

@@ -1,125 +1,129 @@
 /** Filters that make texts of texts. */
 
 import { replaceMatches } from '../python-regex.ts'
-import { argument, type Filter, known } from './filter.ts'
-import { capitalized, splitText, titled } from './methods.ts'
+import { defineFilter, getArgument, type JinjaFilter } from './filter.ts'
+import { capitalizeString, splitString, toTitleCase } from './methods.ts'
 import { compileForSubject } from './patterns.ts'
-import { writtenOut } from './python-text.ts'
+import { toStringValue } from './python-text.ts'
 import {
-  isOpen,
-  joinedText,
-  longestText,
-  replacedText,
-  type Text,
-  text,
-  truthOf,
+  concatStrings,
+  isIndeterminate,
+  isTruthy,
+  type JinjaValue,
+  maxStringLength,
+  replaceSubstring,
+  type StringValue,
+  stringValue,
   unknownValue,
-  type Value,
 } from './value.ts'
 
 /** Of anything that can be written, as Jinja takes it. */
-const changing = (change: (value: string) => string): Filter =>
-  known(value => {
-    const written = writtenOut(value)
-    return written ? text(change(written.text), written.at) : unknownValue
+const createStringFilter = (transform: (value: string) => string): JinjaFilter =>
+  defineFilter(value => {
+    const input = toStringValue(value)
+    return input ? stringValue(transform(input.text), input.span) : unknownValue
   })
 
-const textArgument = (value: Value | undefined): string | undefined =>
-  value?.kind === 'text' && !isOpen(value) ? value.text : undefined
+const getKnownString = (value: JinjaValue | undefined): string | undefined =>
+  value?.kind === 'text' && !isIndeterminate(value) ? value.text : undefined
 
-const trimmed = known((value, given) => {
-  const characters = argument(given, 0, 'chars')
-  const written = writtenOut(value)
-  if (!written || (characters && characters.kind !== 'nothing')) return unknownValue
-  const short = written.text.trim()
+const trimFilter = defineFilter((value, args) => {
+  const characters = getArgument(args, 0, 'chars')
+  const input = toStringValue(value)
+  if (!input || (characters && characters.kind !== 'nothing')) return unknownValue
+  const trimmed = input.text.trim()
   // What stays whole keeps the places of its parts.
-  return short === written.text ? written : text(short, written.at)
+  return trimmed === input.text ? input : stringValue(trimmed, input.span)
 })
 
-const replaced = known((value, given) => {
-  const written = writtenOut(value)
-  const [old, next] = [textArgument(argument(given, 0, 'old')), textArgument(argument(given, 1, 'new'))]
-  if (!written || old === undefined || next === undefined || given.positional.length > 2) return unknownValue
-  return replacedText(written, old, next)
+const replaceFilter = defineFilter((value, args) => {
+  const input = toStringValue(value)
+  const [old, replacement] = [getKnownString(getArgument(args, 0, 'old')), getKnownString(getArgument(args, 1, 'new'))]
+  if (!input || old === undefined || replacement === undefined || args.positional.length > 2) return unknownValue
+  return replaceSubstring(input, old, replacement)
 })
 
 /** Blanks before all lines but the first and empty ones; also of texts with placeholders. */
-const indented: Filter = (value, given) => {
-  const width = argument(given, 0, 'width')
-  const [first, blank] = [argument(given, 1, 'first'), argument(given, 2, 'blank')]
+const indentFilter: JinjaFilter = (value, args) => {
+  const width = getArgument(args, 0, 'width')
+  const [first, blank] = [getArgument(args, 1, 'first'), getArgument(args, 2, 'blank')]
   if (value.kind !== 'text' || (width && width.kind !== 'whole' && width.kind !== 'text')) return unknownValue
-  const before = width?.kind === 'text' ? width.text : ' '.repeat(Math.min(200, Number(width?.value ?? 4n)))
-  const isFirst = first !== undefined && truthOf(first) === true
-  const takesBlank = blank !== undefined && truthOf(blank) === true
-  let isAtStart = true
-  const parts = (value.parts ?? [value]).flatMap((part): Text[] =>
+  const indent = width?.kind === 'text' ? width.text : ' '.repeat(Math.min(200, Number(width?.value ?? 4n)))
+  const indentsFirst = first !== undefined && isTruthy(first) === true
+  const indentsBlank = blank !== undefined && isTruthy(blank) === true
+  let isAtLineStart = true
+  const parts = (value.parts ?? [value]).flatMap((part): StringValue[] =>
     part.text.split(/(?<=\n)/).map((line, i) => {
-      const begins = i > 0 || isAtStart
+      const startsLine = i > 0 || isAtLineStart
       const isInner = i > 0 || part !== (value.parts ?? [value])[0]
-      isAtStart = line.endsWith('\n')
-      const isIndented = begins && (isInner ? takesBlank || !/^\n?$/.test(line) : isFirst)
+      isAtLineStart = line.endsWith('\n')
+      const isIndented = startsLine && (isInner ? indentsBlank || !/^\n?$/.test(line) : indentsFirst)
       if (i === 0 && !isIndented && line === part.text) return part
-      return { ...part, parts: undefined, text: (isIndented ? before : '') + line }
+      return { ...part, parts: undefined, text: (isIndented ? indent : '') + line }
     }),
   )
-  return joinedText(parts)
+  return concatStrings(parts)
 }
 
 /** As a shell needs it. */
-const quoted = changing(value => {
+const quoteFilter = createStringFilter(value => {
   if (value === '') return "''"
   return /[^\w@%+=:,./-]/.test(value) ? `'${value.replaceAll("'", `'"'"'`)}'` : value
 })
 
-const inComment = known((value, given) => {
-  if (value.kind !== 'text' || given.named.size > 0 || given.positional.length > 1) return unknownValue
-  const style = textArgument(given.positional[0]) ?? 'plain'
-  const sign = { plain: '#', erlang: '%', c: '//' }[style]
-  if (!sign) return unknownValue
-  const lines = value.text.split('\n').map(line => (line === '' ? sign : `${sign} ${line}`))
-  return text([sign, ...lines, sign].join('\n'), value.at)
+const commentFilter = defineFilter((value, args) => {
+  if (value.kind !== 'text' || args.named.size > 0 || args.positional.length > 1) return unknownValue
+  const style = getKnownString(args.positional[0]) ?? 'plain'
+  const marker = { plain: '#', erlang: '%', c: '//' }[style]
+  if (!marker) return unknownValue
+  const lines = value.text.split('\n').map(line => (line === '' ? marker : `${marker} ${line}`))
+  return stringValue([marker, ...lines, marker].join('\n'), value.span)
 })
 
-const expressionReplaced = known((value, given) => {
-  const written = writtenOut(value)
-  const pattern = textArgument(argument(given, 0, 'pattern'))
-  const next = textArgument(argument(given, 1, 'replacement')) ?? ''
-  if (!written || pattern === undefined || given.positional.length > 2 || given.named.size > 0) return unknownValue
-  const expression = compileForSubject(pattern, written.text)
-  if (!expression || written.text.length * next.length > longestText || /\\[^\d]/.test(next)) return unknownValue
-  const expandReplacement = (groups: readonly string[]) => next.replace(/\\(\d)/g, (_, group) => groups[group] ?? '')
-  return text(replaceMatches(expression, written.text, expandReplacement), written.at)
+const regexReplaceFilter = defineFilter((value, args) => {
+  const input = toStringValue(value)
+  const pattern = getKnownString(getArgument(args, 0, 'pattern'))
+  const replacement = getKnownString(getArgument(args, 1, 'replacement')) ?? ''
+  if (!input || pattern === undefined || args.positional.length > 2 || args.named.size > 0) return unknownValue
+  const regex = compileForSubject(pattern, input.text)
+  if (!regex || input.text.length * replacement.length > maxStringLength || /\\[^\d]/.test(replacement))
+    return unknownValue
+  const expandReplacement = (groups: readonly string[]) =>
+    replacement.replace(/\\(\d)/g, (_, group) => groups[group] ?? '')
+  return stringValue(replaceMatches(regex, input.text, expandReplacement), input.span)
 })
 
 /** The part of an address before or behind its prefix length; other questions about addresses are not followed. */
-const ofAddress = known((value, given) => {
-  const asked = given.positional.length === 1 ? textArgument(given.positional[0]) : ''
-  if (value.kind !== 'text' || asked === undefined) return unknownValue
+const ipaddrFilter = defineFilter((value, args) => {
+  const query = args.positional.length === 1 ? getKnownString(args.positional[0]) : ''
+  if (value.kind !== 'text' || query === undefined) return unknownValue
   const parts = /^((?:\d{1,3}\.){3}\d{1,3})(?:\/(\d{1,2}))?$/.exec(value.text)
   if (!parts) return unknownValue
-  if (asked === '') return value
-  if (asked === 'address') return text(parts[1]!, value.at)
-  return asked === 'prefix' && parts[2] ? { kind: 'whole', value: BigInt(parts[2]), at: value.at } : unknownValue
+  if (query === '') return value
+  if (query === 'address') return stringValue(parts[1]!, value.span)
+  return query === 'prefix' && parts[2] ? { kind: 'whole', value: BigInt(parts[2]), span: value.span } : unknownValue
 })
 
-const afterSlash = (value: string): string => value.slice(value.lastIndexOf('/') + 1)
+const getBasename = (value: string): string => value.slice(value.lastIndexOf('/') + 1)
 
-export const textFilters: { readonly [name: string]: Filter } = {
-  lower: changing(value => value.toLowerCase()),
-  upper: changing(value => value.toUpperCase()),
-  capitalize: changing(capitalized),
-  title: changing(titled),
-  trim: trimmed,
-  replace: replaced,
-  indent: indented,
-  quote: quoted,
-  comment: inComment,
-  regex_replace: expressionReplaced,
-  basename: changing(afterSlash),
-  dirname: changing(value => value.slice(0, Math.max(0, value.lastIndexOf('/'))) || (value[0] === '/' ? '/' : '')),
-  split: known((value, given) => (value.kind === 'text' ? splitText(value, given) : unknownValue)),
-  ipaddr: ofAddress,
-  'ansible.utils.ipaddr': ofAddress,
-  'ansible.netcommon.ipaddr': ofAddress,
-  ipv4: ofAddress,
+export const stringFilters: { readonly [name: string]: JinjaFilter } = {
+  lower: createStringFilter(value => value.toLowerCase()),
+  upper: createStringFilter(value => value.toUpperCase()),
+  capitalize: createStringFilter(capitalizeString),
+  title: createStringFilter(toTitleCase),
+  trim: trimFilter,
+  replace: replaceFilter,
+  indent: indentFilter,
+  quote: quoteFilter,
+  comment: commentFilter,
+  regex_replace: regexReplaceFilter,
+  basename: createStringFilter(getBasename),
+  dirname: createStringFilter(
+    value => value.slice(0, Math.max(0, value.lastIndexOf('/'))) || (value[0] === '/' ? '/' : ''),
+  ),
+  split: defineFilter((value, args) => (value.kind === 'text' ? splitString(value, args) : unknownValue)),
+  ipaddr: ipaddrFilter,
+  'ansible.utils.ipaddr': ipaddrFilter,
+  'ansible.netcommon.ipaddr': ipaddrFilter,
+  ipv4: ipaddrFilter,
 }

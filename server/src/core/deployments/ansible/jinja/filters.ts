@@ -1,154 +1,172 @@
 /** Jinja's and Ansible's filters that templates of Cassandra and WireGuard use. Any other gives something unknown. */
-import { argument, type Filter, known, paidFor } from './filter.ts'
-import { dictionaryFilters } from './filters-of-dictionaries.ts'
-import { attributePath, type ListFilter, listFilters, ofItems, withoutFirst } from './filters-of-lists.ts'
-import { textFilters } from './filters-of-texts.ts'
-import { writtenOut } from './python-text.ts'
-import { isOpen, list, numberOf, text, truth, truthOf, undefinedValue, unknownValue, whole } from './value.ts'
+import { chargeForSize, defineFilter, getArgument, type JinjaFilter } from './filter.ts'
+import { dictFilters } from './filters-of-dictionaries.ts'
+import {
+  defineListFilter,
+  dropArguments,
+  type ListFilter,
+  listFilters,
+  resolveAttributePath,
+} from './filters-of-lists.ts'
+import { stringFilters } from './filters-of-texts.ts'
+import { toStringValue } from './python-text.ts'
+import {
+  booleanValue,
+  integerValue,
+  isIndeterminate,
+  isTruthy,
+  listValue,
+  stringValue,
+  toPythonNumber,
+  undefinedValue,
+  unknownValue,
+} from './value.ts'
 
 /** `default(other)`, and `default(other, true)` for what is empty, too. */
-const defaulted: Filter = (value, given) => {
-  const other = argument(given, 0, 'default_value') ?? text('')
-  if (value.kind === 'undefined') return other
-  const alsoForEmpty = argument(given, 1, 'boolean')
-  if (!alsoForEmpty || truthOf(alsoForEmpty) === false) return value
-  const is = truthOf(value)
-  if (is === undefined || truthOf(alsoForEmpty) === undefined) return unknownValue
-  return is ? value : other
+const defaultFilter: JinjaFilter = (value, args) => {
+  const fallback = getArgument(args, 0, 'default_value') ?? stringValue('')
+  if (value.kind === 'undefined') return fallback
+  const replacesFalsy = getArgument(args, 1, 'boolean')
+  if (!replacesFalsy || isTruthy(replacesFalsy) === false) return value
+  const truthy = isTruthy(value)
+  if (truthy === undefined || isTruthy(replacesFalsy) === undefined) return unknownValue
+  return truthy ? value : fallback
 }
 
-const toTruth = known(value => {
+const boolFilter = defineFilter(value => {
   if (value.kind === 'truth') return value
   if (value.kind === 'nothing') return value
-  if (value.kind === 'text') return truth(/^(?:yes|on|1|true)$/i.test(value.text), value.at)
-  const number = numberOf(value)
-  return number === undefined ? unknownValue : truth(Number(number) === 1, value.at)
+  if (value.kind === 'text') return booleanValue(/^(?:yes|on|1|true)$/i.test(value.text), value.span)
+  const number = toPythonNumber(value)
+  return number === undefined ? unknownValue : booleanValue(Number(number) === 1, value.span)
 })
 
-const toWhole = known((value, given) => {
-  const number = numberOf(value)
-  if (number !== undefined) return whole(typeof number === 'bigint' ? number : Math.trunc(number), value.at)
-  const base = argument(given, 1, 'base')
+const intFilter = defineFilter((value, args) => {
+  const number = toPythonNumber(value)
+  if (number !== undefined) return integerValue(typeof number === 'bigint' ? number : Math.trunc(number), value.span)
+  const base = getArgument(args, 1, 'base')
   if (base && !(base.kind === 'whole' && base.value === 10n)) return unknownValue
-  const written = value.kind === 'text' ? value.text.trim().replace(/(?<=\d)_(?=\d)/g, '') : ''
-  if (/^[-+]?\d+$/.test(written)) return whole(BigInt(written.replace('+', '')), value.at)
-  if (/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(written)) return whole(Math.trunc(Number(written)), value.at)
-  return argument(given, 0, 'default') ?? whole(0)
+  const text = value.kind === 'text' ? value.text.trim().replace(/(?<=\d)_(?=\d)/g, '') : ''
+  if (/^[-+]?\d+$/.test(text)) return integerValue(BigInt(text.replace('+', '')), value.span)
+  if (/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text))
+    return integerValue(Math.trunc(Number(text)), value.span)
+  return getArgument(args, 0, 'default') ?? integerValue(0)
 })
 
-const toFraction = known((value, given) => {
-  const number = numberOf(value)
-  const written = value.kind === 'text' ? value.text.trim() : ''
-  if (number === undefined && !/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(written))
-    return argument(given, 0, 'default') ?? { kind: 'fraction', value: 0 }
-  return { kind: 'fraction', value: Number(number ?? written), at: value.at }
+const floatFilter = defineFilter((value, args) => {
+  const number = toPythonNumber(value)
+  const text = value.kind === 'text' ? value.text.trim() : ''
+  if (number === undefined && !/^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text))
+    return getArgument(args, 0, 'default') ?? { kind: 'fraction', value: 0 }
+  return { kind: 'fraction', value: Number(number ?? text), span: value.span }
 })
 
 /** To the even neighbour, as Python does. */
-const rounded = known((value, given) => {
-  const number = numberOf(value)
-  const precision = argument(given, 0, 'precision')
-  const method = argument(given, 1, 'method')
+const roundFilter = defineFilter((value, args) => {
+  const number = toPythonNumber(value)
+  const precision = getArgument(args, 0, 'precision')
+  const method = getArgument(args, 1, 'method')
   if (number === undefined || (precision && (precision.kind !== 'whole' || precision.value !== 0n))) return unknownValue
-  if (typeof number === 'bigint') return whole(number, value.at)
-  const how = method?.kind === 'text' ? method.text : 'common'
+  if (typeof number === 'bigint') return integerValue(number, value.span)
+  const mode = method?.kind === 'text' ? method.text : 'common'
   const floor = Math.floor(number)
-  const half = number - floor
-  const up = how === 'ceil' ? half > 0 : how === 'common' && (half > 0.5 || (half === 0.5 && floor % 2 !== 0))
-  return { kind: 'fraction', value: up ? floor + 1 : floor, at: value.at }
+  const fraction = number - floor
+  const roundsUp =
+    mode === 'ceil' ? fraction > 0 : mode === 'common' && (fraction > 0.5 || (fraction === 0.5 && floor % 2 !== 0))
+  return { kind: 'fraction', value: roundsUp ? floor + 1 : floor, span: value.span }
 })
 
-const absolute = known(value => {
-  const number = numberOf(value)
+const absFilter = defineFilter(value => {
+  const number = toPythonNumber(value)
   if (number === undefined) return unknownValue
-  if (typeof number === 'bigint') return whole(number < 0n ? -number : number, value.at)
-  return { kind: 'fraction', value: Math.abs(number), at: value.at }
+  if (typeof number === 'bigint') return integerValue(number < 0n ? -number : number, value.span)
+  return { kind: 'fraction', value: Math.abs(number), span: value.span }
 })
 
 /** `condition | ternary(yes, no, none)` */
-const ternary = known((value, given) => {
-  const none = argument(given, 2, 'none_val')
+const ternary = defineFilter((value, args) => {
+  const none = getArgument(args, 2, 'none_val')
   if (value.kind === 'nothing' && none && none.kind !== 'nothing') return none
-  const is = truthOf(value)
-  const chosen = is ? argument(given, 0, 'true_val') : argument(given, 1, 'false_val')
-  return is === undefined ? unknownValue : (chosen ?? unknownValue)
+  const truthy = isTruthy(value)
+  const branch = truthy ? getArgument(args, 0, 'true_val') : getArgument(args, 1, 'false_val')
+  return truthy === undefined ? unknownValue : (branch ?? unknownValue)
 })
 
-const toText = known(value => writtenOut(value) ?? unknownValue)
+const stringFilter = defineFilter(value => toStringValue(value) ?? unknownValue)
 
-const length = known(value => {
-  if (value.kind === 'text') return whole([...value.text].length)
-  if (value.kind === 'list') return whole(value.items.length)
-  if (value.kind === 'dictionary') return whole(value.entries.size)
-  return value.kind === 'thing' ? whole(value.names().length) : unknownValue
+const length = defineFilter(value => {
+  if (value.kind === 'text') return integerValue([...value.text].length)
+  if (value.kind === 'list') return integerValue(value.items.length)
+  if (value.kind === 'dictionary') return integerValue(value.entries.size)
+  return value.kind === 'thing' ? integerValue(value.names().length) : unknownValue
 })
 
 /** `%s` and `%d` with the values behind it. */
-const formatted = known((value, { positional, named }) => {
+const formatFilter = defineFilter((value, { positional, named }) => {
   if (value.kind !== 'text' || named.size > 0) return unknownValue
-  let next = 0
-  let isFollowed = true
-  const filled = value.text.replace(/%(?:(%)|(0?)(\d{0,3})([sd])|)/g, (...found) => {
-    const [, percent, zero, width, kind] = found
+  let argIndex = 0
+  let isSupported = true
+  const formatted = value.text.replace(/%(?:(%)|(0?)(\d{0,3})([sd])|)/g, (...match) => {
+    const [, percent, zero, width, kind] = match
     if (percent) return '%'
-    const given = positional[next++]
-    const number = given && numberOf(given)
-    const written = kind === 's' ? given && writtenOut(given)?.text : number?.toString()
-    if (!given || isOpen(given) || written === undefined || typeof number === 'number') isFollowed = false
-    return String(written).padStart(Number(width), zero && kind === 'd' ? '0' : ' ')
+    const arg = positional[argIndex++]
+    const number = arg && toPythonNumber(arg)
+    const text = kind === 's' ? arg && toStringValue(arg)?.text : number?.toString()
+    if (!arg || isIndeterminate(arg) || text === undefined || typeof number === 'number') isSupported = false
+    return String(text).padStart(Number(width), zero && kind === 'd' ? '0' : ' ')
   })
-  return isFollowed && next === positional.length ? text(filled, value.at) : unknownValue
+  return isSupported && argIndex === positional.length ? stringValue(formatted, value.span) : unknownValue
 })
 
-const mapped: ListFilter = (items, given, evaluation) => {
-  const attribute = given.named.get('attribute')
+const mapFilter: ListFilter = (items, args, context) => {
+  const attribute = args.named.get('attribute')
   if (attribute) {
-    const otherwise = given.named.get('default')
-    return list(
+    const fallback = args.named.get('default')
+    return listValue(
       items.map(item => {
-        const value = attributePath(item, attribute)
-        return value.kind === 'undefined' && otherwise ? otherwise : value
+        const value = resolveAttributePath(item, attribute)
+        return value.kind === 'undefined' && fallback ? fallback : value
       }),
     )
   }
-  const [name] = given.positional
-  const filter = name?.kind === 'text' ? filterCalled(name.text) : undefined
+  const [name] = args.positional
+  const filter = name?.kind === 'text' ? findFilter(name.text) : undefined
   if (!filter) return unknownValue
-  return list(
+  return listValue(
     items.map(item =>
-      --evaluation.budget.steps < 0
+      --context.budget.steps < 0
         ? unknownValue
-        : paidFor(filter(item, withoutFirst(given, 1), evaluation), evaluation.budget),
+        : chargeForSize(filter(item, dropArguments(args, 1), context), context.budget),
     ),
   )
 }
 
-function filterCalled(name: string): Filter | undefined {
-  const short = name.replace(/^ansible\.builtin\./, '')
-  return Object.hasOwn(filters, short) ? filters[short] : undefined
+function findFilter(name: string): JinjaFilter | undefined {
+  const shortName = name.replace(/^ansible\.builtin\./, '')
+  return Object.hasOwn(jinjaFilters, shortName) ? jinjaFilters[shortName] : undefined
 }
 
-const general: { readonly [name: string]: Filter } = {
-  default: defaulted,
-  d: defaulted,
+const generalFilters: { readonly [name: string]: JinjaFilter } = {
+  default: defaultFilter,
+  d: defaultFilter,
   mandatory: value => (value.kind === 'undefined' ? undefinedValue : value),
-  bool: toTruth,
-  int: toWhole,
-  float: toFraction,
-  round: rounded,
-  abs: absolute,
-  string: toText,
+  bool: boolFilter,
+  int: intFilter,
+  float: floatFilter,
+  round: roundFilter,
+  abs: absFilter,
+  string: stringFilter,
   ternary,
   length,
   count: length,
-  format: formatted,
+  format: formatFilter,
   safe: value => value,
 }
 
-export const filters: { readonly [name: string]: Filter } = {
-  ...general,
-  ...textFilters,
+export const jinjaFilters: { readonly [name: string]: JinjaFilter } = {
+  ...generalFilters,
+  ...stringFilters,
   ...listFilters,
-  ...dictionaryFilters,
-  map: ofItems(mapped),
+  ...dictFilters,
+  map: defineListFilter(mapFilter),
 }

@@ -1,159 +1,164 @@
 /** Methods of Python's texts, lists and dictionaries that templates call. */
-import { writtenOut } from './python-text.ts'
+import { toStringValue } from './python-text.ts'
 import {
-  type Dictionary,
-  type Given,
-  isOpen,
-  joinedText,
-  type List,
-  list,
-  nothing,
-  replacedText,
-  type Text,
-  text,
-  truth,
+  booleanValue,
+  type CallArguments,
+  concatStrings,
+  type DictValue,
+  integerValue,
+  isIndeterminate,
+  type JinjaValue,
+  type ListValue,
+  listValue,
+  noneValue,
+  replaceSubstring,
+  type StringValue,
+  stringValue,
   undefinedValue,
   unknownValue,
-  type Value,
-  whole,
 } from './value.ts'
 
-type Method<T> = (value: T, given: Given) => Value
+type Method<T> = (value: T, args: CallArguments) => JinjaValue
 
 /** The text of an argument, or undefined when it is none. */
-const textAt = (given: Given, at: number): string | undefined => {
-  const value = given.positional[at]
-  return value?.kind === 'text' && !isOpen(value) ? value.text : undefined
+const getStringArgument = (args: CallArguments, index: number): string | undefined => {
+  const value = args.positional[index]
+  return value?.kind === 'text' && !isIndeterminate(value) ? value.text : undefined
 }
 
-const changed =
-  (change: (value: string) => string): Method<Text> =>
+const createTransformMethod =
+  (transform: (value: string) => string): Method<StringValue> =>
   value =>
-    text(change(value.text), value.at)
+    stringValue(transform(value.text), value.span)
 
-const isTrueOf =
-  (ask: (value: string, part: string) => boolean): Method<Text> =>
-  (value, given) => {
-    const [part] = given.positional
+const createAffixMethod =
+  (predicate: (value: string, part: string) => boolean): Method<StringValue> =>
+  (value, args) => {
+    const [part] = args.positional
     const parts = part?.kind === 'list' ? part.items : [part]
-    if (!parts.every(each => each?.kind === 'text')) return unknownValue
-    return truth(parts.some(each => ask(value.text, (each as Text).text)))
+    if (!parts.every(affix => affix?.kind === 'text')) return unknownValue
+    return booleanValue(parts.some(affix => predicate(value.text, (affix as StringValue).text)))
   }
 
-const blanks = ' \t\n\r\v\f'
+const whitespace = ' \t\n\r\v\f'
 
 /** Python strips any of the characters given, by default blanks. */
-function stripped(value: string, characters: string, sides: 'both' | 'left' | 'right'): string {
+function strip(value: string, characters: string, sides: 'both' | 'left' | 'right'): string {
   let [start, end] = [0, value.length]
   if (sides !== 'right') while (start < end && characters.includes(value[start]!)) start++
   if (sides !== 'left') while (end > start && characters.includes(value[end - 1]!)) end--
   return value.slice(start, end)
 }
 
-const stripping =
-  (sides: 'both' | 'left' | 'right'): Method<Text> =>
-  (value, given) =>
-    text(stripped(value.text, textAt(given, 0) ?? blanks, sides), value.at)
+const createStripMethod =
+  (sides: 'both' | 'left' | 'right'): Method<StringValue> =>
+  (value, args) =>
+    stringValue(strip(value.text, getStringArgument(args, 0) ?? whitespace, sides), value.span)
 
 /** `split()`: at blanks when nothing is given, else at each separator. */
-export function splitText(value: Text, given: Given): Value {
-  const separator = textAt(given, 0)
-  if (given.positional.length > 1 || given.named.size > 0 || separator === '') return unknownValue
-  if (separator === undefined && given.positional.length > 0) return unknownValue
+export function splitString(value: StringValue, args: CallArguments): JinjaValue {
+  const separator = getStringArgument(args, 0)
+  if (args.positional.length > 1 || args.named.size > 0 || separator === '') return unknownValue
+  if (separator === undefined && args.positional.length > 0) return unknownValue
   const parts = separator === undefined ? value.text.split(/\s+/).filter(Boolean) : value.text.split(separator)
-  return list(parts.map(part => text(part, value.at)))
+  return listValue(parts.map(part => stringValue(part, value.span)))
 }
 
-export function joinValues(values: readonly Value[], separator: Text): Value {
-  const parts: Text[] = []
+export function joinValues(values: readonly JinjaValue[], separator: StringValue): JinjaValue {
+  const parts: StringValue[] = []
   for (const [i, value] of values.entries()) {
-    const written = isOpen(value) ? undefined : writtenOut(value)
-    if (!written) return unknownValue
+    const part = isIndeterminate(value) ? undefined : toStringValue(value)
+    if (!part) return unknownValue
     if (i > 0) parts.push(separator)
-    parts.push(written)
+    parts.push(part)
   }
-  return joinedText(parts)
+  return concatStrings(parts)
 }
 
-export const titled = (value: string): string =>
+export const toTitleCase = (value: string): string =>
   value.replace(/\p{L}+/gu, word => word[0]!.toUpperCase() + word.slice(1).toLowerCase())
-export const capitalized = (value: string): string => value.slice(0, 1).toUpperCase() + value.slice(1).toLowerCase()
+export const capitalizeString = (value: string): string =>
+  value.slice(0, 1).toUpperCase() + value.slice(1).toLowerCase()
 
-const ofTexts: { readonly [name: string]: Method<Text> } = {
-  lower: changed(value => value.toLowerCase()),
-  upper: changed(value => value.toUpperCase()),
-  title: changed(titled),
-  capitalize: changed(capitalized),
-  strip: stripping('both'),
-  lstrip: stripping('left'),
-  rstrip: stripping('right'),
-  startswith: isTrueOf((value, part) => value.startsWith(part)),
-  endswith: isTrueOf((value, part) => value.endsWith(part)),
-  isdigit: value => truth(/^\d+$/.test(value.text)),
-  isnumeric: value => truth(/^\d+$/.test(value.text)),
-  split: splitText,
+const stringMethods: { readonly [name: string]: Method<StringValue> } = {
+  lower: createTransformMethod(value => value.toLowerCase()),
+  upper: createTransformMethod(value => value.toUpperCase()),
+  title: createTransformMethod(toTitleCase),
+  capitalize: createTransformMethod(capitalizeString),
+  strip: createStripMethod('both'),
+  lstrip: createStripMethod('left'),
+  rstrip: createStripMethod('right'),
+  startswith: createAffixMethod((value, part) => value.startsWith(part)),
+  endswith: createAffixMethod((value, part) => value.endsWith(part)),
+  isdigit: value => booleanValue(/^\d+$/.test(value.text)),
+  isnumeric: value => booleanValue(/^\d+$/.test(value.text)),
+  split: splitString,
   splitlines: value =>
-    list(
+    listValue(
       value.text
         .replace(/\r?\n$/, '')
         .split(/\r?\n/)
-        .map(line => text(line, value.at)),
+        .map(line => stringValue(line, value.span)),
     ),
-  replace(value, given) {
-    const [old, next] = [textAt(given, 0), textAt(given, 1)]
-    if (old === undefined || next === undefined || given.positional.length > 2) return unknownValue
-    return replacedText(value, old, next)
+  replace(value, args) {
+    const [old, replacement] = [getStringArgument(args, 0), getStringArgument(args, 1)]
+    if (old === undefined || replacement === undefined || args.positional.length > 2) return unknownValue
+    return replaceSubstring(value, old, replacement)
   },
-  join(value, given) {
-    const [values] = given.positional
+  join(value, args) {
+    const [values] = args.positional
     return values?.kind === 'list' ? joinValues(values.items, value) : unknownValue
   },
-  find(value, given) {
-    const part = textAt(given, 0)
-    return part === undefined || given.positional.length > 1 ? unknownValue : whole(value.text.indexOf(part))
+  find(value, args) {
+    const part = getStringArgument(args, 0)
+    return part === undefined || args.positional.length > 1 ? unknownValue : integerValue(value.text.indexOf(part))
   },
 }
 
-const pairs = ({ entries, keys }: Dictionary): readonly Value[] =>
-  [...entries].map(([key, value]) => list([keys?.get(key) ?? text(key), value]))
+const toPairs = ({ entries, keys }: DictValue): readonly JinjaValue[] =>
+  [...entries].map(([key, value]) => listValue([keys?.get(key) ?? stringValue(key), value]))
 
-const ofDictionaries: { readonly [name: string]: Method<Dictionary> } = {
-  items: value => list(pairs(value)),
-  keys: ({ entries, keys }) => list([...entries.keys()].map(key => keys?.get(key) ?? text(key))),
-  values: ({ entries }) => list([...entries.values()]),
-  get(value, { positional: [key, otherwise] }) {
-    if (!key || isOpen(key)) return unknownValue
-    const written = writtenOut(key)
-    if (!written) return unknownValue
-    return value.entries.get(written.text) ?? otherwise ?? nothing
+const dictMethods: { readonly [name: string]: Method<DictValue> } = {
+  items: value => listValue(toPairs(value)),
+  keys: ({ entries, keys }) => listValue([...entries.keys()].map(key => keys?.get(key) ?? stringValue(key))),
+  values: ({ entries }) => listValue([...entries.values()]),
+  get(value, { positional: [key, fallback] }) {
+    if (!key || isIndeterminate(key)) return unknownValue
+    const keyString = toStringValue(key)
+    if (!keyString) return unknownValue
+    return value.entries.get(keyString.text) ?? fallback ?? noneValue
   },
 }
 
-const ofLists: { readonly [name: string]: Method<List> } = {
-  count(value, { positional: [wanted] }) {
-    if (wanted?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return unknownValue
-    return whole(value.items.filter(item => (item as Text).text === wanted.text).length)
+const listMethods: { readonly [name: string]: Method<ListValue> } = {
+  count(value, { positional: [needle] }) {
+    if (needle?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return unknownValue
+    return integerValue(value.items.filter(item => (item as StringValue).text === needle.text).length)
   },
-  index(value, { positional: [wanted] }) {
-    if (wanted?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return unknownValue
-    const at = value.items.findIndex(item => (item as Text).text === wanted.text)
-    return at < 0 ? undefinedValue : whole(at)
+  index(value, { positional: [needle] }) {
+    if (needle?.kind !== 'text' || !value.items.every(item => item.kind === 'text')) return unknownValue
+    const index = value.items.findIndex(item => (item as StringValue).text === needle.text)
+    return index < 0 ? undefinedValue : integerValue(index)
   },
 }
 
 /** A method bound to its value. Undefined where the value has none of that name. */
-export function methodOf(value: Value, name: string): Value | undefined {
-  if (value.kind === 'text') return isOpen(value) ? unknownValue : bound(ofTexts, value, name)
-  if (value.kind === 'dictionary') return bound(ofDictionaries, value, name)
-  return value.kind === 'list' ? bound(ofLists, value, name) : undefined
+export function findMethod(value: JinjaValue, name: string): JinjaValue | undefined {
+  if (value.kind === 'text') return isIndeterminate(value) ? unknownValue : bindMethod(stringMethods, value, name)
+  if (value.kind === 'dictionary') return bindMethod(dictMethods, value, name)
+  return value.kind === 'list' ? bindMethod(listMethods, value, name) : undefined
 }
 
-function bound<T>(methods: { readonly [name: string]: Method<T> }, value: T, name: string): Value | undefined {
+function bindMethod<T>(
+  methods: { readonly [name: string]: Method<T> },
+  value: T,
+  name: string,
+): JinjaValue | undefined {
   const method = Object.hasOwn(methods, name) ? methods[name] : undefined
-  return method && { kind: 'routine', call: given => method(value, given) }
+  return method && { kind: 'routine', call: args => method(value, args) }
 }
 
 /** Methods that change a list or a dictionary in place, which is not followed. */
-export const changesInPlace: ReadonlySet<string> = new Set(
+export const mutatingMethods: ReadonlySet<string> = new Set(
   'append extend insert remove pop clear sort reverse update setdefault popitem'.split(' '),
 )

@@ -1,96 +1,97 @@
 /** Python's operators on values; unknown where a side is, and where Python would fail. */
-import type { BinaryOperator, Comparison } from './expression-tree.ts'
+import type { BinaryOperator, ComparisonOperator } from './expression-tree.ts'
 import {
-  isEqual,
-  isOpen,
-  joinedText,
-  list,
-  longestText,
-  numberOf,
-  text,
+  areValuesEqual,
+  concatStrings,
+  integerValue,
+  isIndeterminate,
+  type JinjaValue,
+  listValue,
+  maxStringLength,
+  stringValue,
+  toPythonNumber,
   unknownValue,
-  type Value,
-  whole,
 } from './value.ts'
 
 /** Greater numbers are nobody's settings. */
-const mostDigits = 4000
+const maxIntegerBits = 4000
 
-export function arithmetic(operator: BinaryOperator, left: Value, right: Value): Value {
-  const [a, b] = [numberOf(left), numberOf(right)]
-  if (a !== undefined && b !== undefined) return ofNumbers(operator, a, b)
+export function applyArithmetic(operator: BinaryOperator, left: JinjaValue, right: JinjaValue): JinjaValue {
+  const [a, b] = [toPythonNumber(left), toPythonNumber(right)]
+  if (a !== undefined && b !== undefined) return applyToNumbers(operator, a, b)
   if (operator === '+') {
-    if (left.kind === 'text' && right.kind === 'text') return joinedText([left, right])
-    if (left.kind === 'list' && right.kind === 'list') return list([...left.items, ...right.items])
+    if (left.kind === 'text' && right.kind === 'text') return concatStrings([left, right])
+    if (left.kind === 'list' && right.kind === 'list') return listValue([...left.items, ...right.items])
   }
-  if (operator === '*' && left.kind === 'text' && right.kind === 'whole') return repeated(left.text, right.value)
-  if (operator === '*' && left.kind === 'whole' && right.kind === 'text') return repeated(right.text, left.value)
+  if (operator === '*' && left.kind === 'text' && right.kind === 'whole') return repeatString(left.text, right.value)
+  if (operator === '*' && left.kind === 'whole' && right.kind === 'text') return repeatString(right.text, left.value)
   return unknownValue
 }
 
-function repeated(value: string, times: bigint): Value {
+function repeatString(value: string, times: bigint): JinjaValue {
   const count = Number(times)
-  return count * value.length > longestText ? unknownValue : text(value.repeat(Math.max(0, count)))
+  return count * value.length > maxStringLength ? unknownValue : stringValue(value.repeat(Math.max(0, count)))
 }
 
-const fraction = (value: number): Value => (Number.isFinite(value) ? { kind: 'fraction', value } : unknownValue)
+const toFloatOrUnknown = (value: number): JinjaValue =>
+  Number.isFinite(value) ? { kind: 'fraction', value } : unknownValue
 
-function ofNumbers(operator: BinaryOperator, a: bigint | number, b: bigint | number): Value {
-  if (operator === '/') return Number(b) === 0 ? unknownValue : fraction(Number(a) / Number(b))
-  if (typeof a === 'bigint' && typeof b === 'bigint') return ofWholes(operator, a, b)
+function applyToNumbers(operator: BinaryOperator, a: bigint | number, b: bigint | number): JinjaValue {
+  if (operator === '/') return Number(b) === 0 ? unknownValue : toFloatOrUnknown(Number(a) / Number(b))
+  if (typeof a === 'bigint' && typeof b === 'bigint') return applyToIntegers(operator, a, b)
   const [x, y] = [Number(a), Number(b)]
   switch (operator) {
     case '+':
-      return fraction(x + y)
+      return toFloatOrUnknown(x + y)
     case '-':
-      return fraction(x - y)
+      return toFloatOrUnknown(x - y)
     case '*':
-      return fraction(x * y)
+      return toFloatOrUnknown(x * y)
     case '//':
-      return fraction(Math.floor(x / y))
+      return toFloatOrUnknown(Math.floor(x / y))
     case '%':
-      return fraction(x - y * Math.floor(x / y))
+      return toFloatOrUnknown(x - y * Math.floor(x / y))
     case '**':
-      return fraction(x ** y)
+      return toFloatOrUnknown(x ** y)
     default:
       return unknownValue
   }
 }
 
-function ofWholes(operator: BinaryOperator, a: bigint, b: bigint): Value {
+function applyToIntegers(operator: BinaryOperator, a: bigint, b: bigint): JinjaValue {
   switch (operator) {
     case '+':
-      return whole(a + b)
+      return integerValue(a + b)
     case '-':
-      return whole(a - b)
+      return integerValue(a - b)
     case '*':
-      return isHuge(a) || isHuge(b) ? unknownValue : whole(a * b)
+      return isHuge(a) || isHuge(b) ? unknownValue : integerValue(a * b)
     case '//':
-      return b === 0n ? unknownValue : whole((a - remainder(a, b)) / b)
+      return b === 0n ? unknownValue : integerValue((a - floorMod(a, b)) / b)
     case '%':
-      return b === 0n ? unknownValue : whole(remainder(a, b))
+      return b === 0n ? unknownValue : integerValue(floorMod(a, b))
     case '**':
-      if (b < 0n) return fraction(Number(a) ** Number(b))
-      return a.toString(2).length * Number(b) > 2 * mostDigits ? unknownValue : whole(a ** b)
+      if (b < 0n) return toFloatOrUnknown(Number(a) ** Number(b))
+      return a.toString(2).length * Number(b) > 2 * maxIntegerBits ? unknownValue : integerValue(a ** b)
     default:
       return unknownValue
   }
 }
 
-const isHuge = (value: bigint): boolean => BigInt.asIntN(mostDigits, value) !== value
+const isHuge = (value: bigint): boolean => BigInt.asIntN(maxIntegerBits, value) !== value
 
 /** With the sign of the divisor, as Python has it. */
-function remainder(a: bigint, b: bigint): bigint {
-  const rest = a % b
-  return rest !== 0n && rest < 0n !== b < 0n ? rest + b : rest
+function floorMod(a: bigint, b: bigint): bigint {
+  const remainder = a % b
+  return remainder !== 0n && remainder < 0n !== b < 0n ? remainder + b : remainder
 }
 
-export function compare(operator: Comparison, a: Value, b: Value): boolean | undefined {
+export function applyComparison(operator: ComparisonOperator, a: JinjaValue, b: JinjaValue): boolean | undefined {
   if (operator === '==' || operator === '!=') {
-    const same = isEqual(a, b)
-    return same === undefined ? undefined : same === (operator === '==')
+    const equal = areValuesEqual(a, b)
+    return equal === undefined ? undefined : equal === (operator === '==')
   }
-  const order = orderOf(a, b)
+  const order = compareValues(a, b)
   if (order === undefined) return undefined
   switch (operator) {
     case '<':
@@ -107,35 +108,35 @@ export function compare(operator: Comparison, a: Value, b: Value): boolean | und
 }
 
 /** Negative where `a` comes first; undefined for what Python does not compare. */
-export function orderOf(a: Value, b: Value): number | undefined {
-  const [x, y] = [numberOf(a), numberOf(b)]
+export function compareValues(a: JinjaValue, b: JinjaValue): number | undefined {
+  const [x, y] = [toPythonNumber(a), toPythonNumber(b)]
   if (x !== undefined && y !== undefined) return x < y ? -1 : Number(x > y)
-  if (a.kind === 'text' && b.kind === 'text') return orderOfTexts(a.text, b.text)
+  if (a.kind === 'text' && b.kind === 'text') return compareStrings(a.text, b.text)
   if (a.kind !== 'list' || b.kind !== 'list') return undefined
   for (const [i, item] of a.items.entries()) {
     const other = b.items[i]
     if (!other) return 1
-    const order = orderOf(item, other)
+    const order = compareValues(item, other)
     if (order !== 0) return order
   }
   return a.items.length - b.items.length
 }
 
 /** By code points, not by UTF-16 units. */
-function orderOfTexts(a: string, b: string): number {
+function compareStrings(a: string, b: string): number {
   if (a === b) return 0
-  let at = 0
-  while (a[at] === b[at]) at++
-  const [x, y] = [a.charCodeAt(at), b.charCodeAt(at)]
+  let index = 0
+  while (a[index] === b[index]) index++
+  const [x, y] = [a.charCodeAt(index), b.charCodeAt(index)]
   if (Number.isNaN(x)) return -1
   if (Number.isNaN(y)) return 1
-  const isPair = (unit: number) => unit >= 0xd800 && unit < 0xe000
-  return isPair(x) === isPair(y) ? x - y : Number(isPair(x)) - Number(isPair(y))
+  const isSurrogate = (unit: number) => unit >= 0xd800 && unit < 0xe000
+  return isSurrogate(x) === isSurrogate(y) ? x - y : Number(isSurrogate(x)) - Number(isSurrogate(y))
 }
 
 /** `part in whole` */
-export function contains(container: Value, part: Value): boolean | undefined {
-  if (isOpen(part)) return undefined
+export function containsValue(container: JinjaValue, part: JinjaValue): boolean | undefined {
+  if (isIndeterminate(part)) return undefined
   switch (container.kind) {
     case 'text':
       return part.kind === 'text' ? container.text.includes(part.text) : undefined
@@ -146,13 +147,13 @@ export function contains(container: Value, part: Value): boolean | undefined {
     case 'thing':
       return part.kind === 'text' ? container.names().includes(part.text) : undefined
     case 'list': {
-      let answer: boolean | undefined = false
+      let result: boolean | undefined = false
       for (const item of container.items) {
-        const same = isEqual(item, part)
-        if (same) return true
-        if (same === undefined) answer = undefined
+        const equal = areValuesEqual(item, part)
+        if (equal) return true
+        if (equal === undefined) result = undefined
       }
-      return answer
+      return result
     }
     default:
       return undefined

@@ -1,8 +1,8 @@
 /** Regular expressions in Jinja tests and filters. The result is unknown where it could differ from Python's. */
 import type { RE2JS } from 're2js'
 import { compilePythonRegex, isSupportedText, type MatchMode, matchesRegex } from '../python-regex.ts'
-import { writtenOut } from './python-text.ts'
-import { type Given, isOpen, type Value } from './value.ts'
+import { toStringValue } from './python-text.ts'
+import { type CallArguments, isIndeterminate, type JinjaValue } from './value.ts'
 
 const maxPatternLength = 200
 const maxSubjectLength = 2000
@@ -16,9 +16,13 @@ export function compileForSubject(pattern: string, subject: string): RE2JS | und
 }
 
 /** Evaluates a `match`, `search` or `fullmatch` test. Returns undefined if the result is unknown. */
-export function isMatched(value: Value, { positional: [pattern], named }: Given, mode: MatchMode): boolean | undefined {
-  const subject = writtenOut(value)?.text
-  if (subject === undefined || pattern?.kind !== 'text' || isOpen(pattern) || named.size > 0) return undefined
+export function matchesPythonRegex(
+  value: JinjaValue,
+  { positional: [pattern], named }: CallArguments,
+  mode: MatchMode,
+): boolean | undefined {
+  const subject = toStringValue(value)?.text
+  if (subject === undefined || pattern?.kind !== 'text' || isIndeterminate(pattern) || named.size > 0) return undefined
   const regex = compileForSubject(pattern.text, subject)
   return regex && matchesRegex(regex, subject, mode)
 }

@@ -1,47 +1,47 @@
 /** Values as Python writes them: `str()` and `repr()`. */
-import { type Text, text, type Value } from './value.ts'
+import { type JinjaValue, type StringValue, stringValue } from './value.ts'
 
 /** As `str()`, which is what a template puts into a text; undefined where that is not known. */
-export function pythonText(value: Value): string | undefined {
+export function formatPythonStr(value: JinjaValue): string | undefined {
   if (value.kind === 'text') return value.text
-  return pythonNotation(value)
+  return formatPythonRepr(value)
 }
 
 /** As `str()`, with the place that the value has. */
-export function writtenOut(value: Value): Text | undefined {
+export function toStringValue(value: JinjaValue): StringValue | undefined {
   if (value.kind === 'text') return value
-  const written = pythonNotation(value)
-  return written === undefined ? undefined : text(written, value.at)
+  const repr = formatPythonRepr(value)
+  return repr === undefined ? undefined : stringValue(repr, value.span)
 }
 
 /** As `repr()`: texts in quotes. */
-export function pythonNotation(value: Value, depth = 0): string | undefined {
+export function formatPythonRepr(value: JinjaValue, depth = 0): string | undefined {
   if (depth > 50) return undefined
   switch (value.kind) {
     case 'text':
-      return quoted(value.text)
+      return quoteString(value.text)
     case 'whole':
       return String(value.value)
     case 'fraction':
-      return pythonFraction(value.value)
+      return formatPythonFloat(value.value)
     case 'truth':
       return value.value ? 'True' : 'False'
     case 'nothing':
       return 'None'
     case 'list':
-      return between(
+      return formatCollection(
         '[',
         ']',
-        value.items.map(item => pythonNotation(item, depth + 1)),
+        value.items.map(item => formatPythonRepr(item, depth + 1)),
       )
     case 'dictionary':
-      return between(
+      return formatCollection(
         '{',
         '}',
         [...value.entries].map(([key, item]) => {
-          const name = pythonNotation(value.keys?.get(key) ?? { kind: 'text', text: key }, depth + 1)
-          const written = pythonNotation(item, depth + 1)
-          return name === undefined || written === undefined ? undefined : `${name}: ${written}`
+          const name = formatPythonRepr(value.keys?.get(key) ?? { kind: 'text', text: key }, depth + 1)
+          const repr = formatPythonRepr(item, depth + 1)
+          return name === undefined || repr === undefined ? undefined : `${name}: ${repr}`
         }),
       )
     default:
@@ -49,27 +49,27 @@ export function pythonNotation(value: Value, depth = 0): string | undefined {
   }
 }
 
-function between(open: string, close: string, items: readonly (string | undefined)[]): string | undefined {
+function formatCollection(open: string, close: string, items: readonly (string | undefined)[]): string | undefined {
   return items.includes(undefined) ? undefined : `${open}${items.join(', ')}${close}`
 }
 
-function quoted(value: string): string {
+function quoteString(value: string): string {
   const quote = value.includes("'") && !value.includes('"') ? '"' : "'"
   const escaped = value.replace(/[\\'"\n\r\t\0-\x1f\x7f]/g, character => {
     if (character === quote || character === '\\') return `\\${character}`
     if (character === "'" || character === '"') return character
-    const short = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }[character]
-    return short ?? `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`
+    const shortEscape = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }[character]
+    return shortEscape ?? `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`
   })
   return quote + escaped + quote
 }
 
 /** The shortest digits that mean the number, with an exponent from 1e16 on and below 0.0001. */
-export function pythonFraction(value: number): string {
+export function formatPythonFloat(value: number): string {
   if (Number.isNaN(value)) return 'nan'
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf'
-  const size = Math.abs(value)
-  if (size !== 0 && (size >= 1e16 || size < 1e-4)) {
+  const magnitude = Math.abs(value)
+  if (magnitude !== 0 && (magnitude >= 1e16 || magnitude < 1e-4)) {
     const [digits, exponent] = value.toExponential().split('e')
     return `${digits}e${exponent![0]}${exponent!.slice(1).padStart(2, '0')}`
   }

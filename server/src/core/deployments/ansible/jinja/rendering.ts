@@ -3,57 +3,61 @@
  * tell stays in the text as it is, so that whoever reads it knows that it may or may not be there.
  */
 import type { Span } from '../../../source/span.ts'
-import { changesIn } from './changes-in-place.ts'
-import { decide, evaluate, textOf } from './evaluation.ts'
+import { findMutations } from './changes-in-place.ts'
+import { evaluateCondition, evaluateExpression, toOutputString } from './evaluation.ts'
 import type { JinjaSource } from './expression-tokens.ts'
-import type { Expression } from './expression-tree.ts'
-import { type Evaluation, paidFor } from './filter.ts'
-import { itemsOf } from './filters-of-lists.ts'
-import { namesSetIn } from './template-parser.ts'
-import type { Branch, Extent, Statement } from './template-tree.ts'
+import type { JinjaExpression } from './expression-tree.ts'
+import { chargeForSize, type EvaluationContext } from './filter.ts'
+import { getIterableItems } from './filters-of-lists.ts'
+import { listAssignedNames } from './template-parser.ts'
+import type { IfBranch, JinjaStatement, TemplateRange } from './template-tree.ts'
 import {
-  dictionary,
-  joinedText,
-  list,
-  nothing,
-  type Text,
-  text,
-  truth,
+  booleanValue,
+  concatStrings,
+  dictValue,
+  integerValue,
+  type JinjaValue,
+  listValue,
+  noneValue,
+  type StringValue,
+  stringValue,
   undefinedValue,
   unknownValue,
-  type Value,
-  whole,
 } from './value.ts'
 
 /** Where the text goes. */
-export interface RenderedOutput {
+export interface TemplateOutput {
   /** Characters of the template as they are. */
-  data(extent: Extent): void
+  data(range: TemplateRange): void
   /** What an expression comes to. */
-  value(value: Text, through: Span): void
+  value(value: StringValue, expressionSpan: Span): void
   /** A part of the template that files do not decide. */
-  undecided(extent: Extent): void
+  undecided(range: TemplateRange): void
 }
 
-type Names = Map<string, Value>
+type Scope = Map<string, JinjaValue>
 
-interface Rendering extends Evaluation {
+interface RenderContext extends EvaluationContext {
   readonly source: JinjaSource
-  readonly output: RenderedOutput
+  readonly output: TemplateOutput
   /** Names of the template itself, the innermost last. */
-  readonly scopes: Names[]
+  readonly scopes: Scope[]
 }
 
-export interface Template {
+export interface JinjaTemplate {
   readonly source: JinjaSource
-  readonly statements: readonly Statement[]
+  readonly statements: readonly JinjaStatement[]
 }
 
 /** Fills a template in with variables. */
-export function render(template: Template, output: RenderedOutput, { lookup, budget }: Evaluation): void {
+export function renderTemplate(
+  template: JinjaTemplate,
+  output: TemplateOutput,
+  { lookup, budget }: EvaluationContext,
+): void {
   const { source, statements } = template
-  const scopes: Names[] = [new Map()]
-  const rendering: Rendering = {
+  const scopes: Scope[] = [new Map()]
+  const context: RenderContext = {
     source,
     output,
     scopes,
@@ -63,219 +67,228 @@ export function render(template: Template, output: RenderedOutput, { lookup, bud
         const value = scopes[i]!.get(name)
         if (value) return value
       }
-      return name === 'namespace' ? makesNamespace : lookup(name)
+      return name === 'namespace' ? namespaceFunction : lookup(name)
     },
   }
-  renderAll(statements, rendering)
+  renderStatements(statements, context)
 }
 
-function renderAll(statements: readonly Statement[], rendering: Rendering): void {
+function renderStatements(statements: readonly JinjaStatement[], context: RenderContext): void {
   for (const statement of statements) {
-    if (--rendering.budget.steps < 0) rendering.output.undecided(statement)
-    else renderOne(statement, rendering)
+    if (--context.budget.steps < 0) context.output.undecided(statement)
+    else renderStatement(statement, context)
   }
 }
 
-function renderOne(statement: Statement, rendering: Rendering): void {
-  const { output } = rendering
+function renderStatement(statement: JinjaStatement, context: RenderContext): void {
+  const { output } = context
   switch (statement.kind) {
     case 'data':
       output.data(statement)
       return
     case 'output':
-      renderExpression(statement.expression, statement, rendering)
+      renderExpression(statement.expression, statement, context)
       return
     case 'if':
-      renderCondition(statement.branches, statement.close, rendering)
+      renderIf(statement.branches, statement.close, context)
       return
     case 'for':
-      renderLoop(statement, rendering)
+      renderLoop(statement, context)
       return
     case 'set':
-      assign(rendering, statement.names, change(statement.value, rendering) ?? evaluate(statement.value, rendering))
+      assign(
+        context,
+        statement.names,
+        applyMutations(statement.value, context) ?? evaluateExpression(statement.value, context),
+      )
       return
     case 'set-attribute':
-      setAttribute(rendering, statement.of, statement.name, evaluate(statement.value, rendering))
+      setAttribute(context, statement.iterable, statement.name, evaluateExpression(statement.value, context))
       return
     case 'set-body':
-      assign(rendering, [statement.name], textOfBody(statement.body, rendering))
+      assign(context, [statement.name], renderToString(statement.body, context))
       return
     case 'other':
       output.undecided(statement)
-      forget(rendering, statement.sets)
+      markUnknown(context, statement.assignedNames)
   }
 }
 
-function renderExpression(expression: Expression | undefined, extent: Extent, rendering: Rendering): void {
+function renderExpression(expression: JinjaExpression | undefined, range: TemplateRange, context: RenderContext): void {
   // What they answer is nothing.
-  if (expression && change(expression, rendering)) return
-  const value = expression && textOf(evaluate(expression, rendering))
-  if (value) rendering.output.value(value, expression.span)
-  else rendering.output.undecided(extent)
+  if (expression && applyMutations(expression, context)) return
+  const value = expression && toOutputString(evaluateExpression(expression, context))
+  if (value) context.output.value(value, expression.span)
+  else context.output.undecided(range)
 }
 
 /** Does what the calls of an expression change in place, and gives their answer; undefined where there are none. */
-function change(expression: Expression, rendering: Rendering): Value | undefined {
-  const changes = changesIn(expression)
-  for (const { name, added } of changes) {
-    const { scopes, lookup } = rendering
+function applyMutations(expression: JinjaExpression, context: RenderContext): JinjaValue | undefined {
+  const mutations = findMutations(expression)
+  for (const { name, appended } of mutations) {
+    const { scopes, lookup } = context
     const scope = scopes.findLast(scope => scope.has(name)) ?? scopes[0]!
-    const before = paidFor(lookup(name), rendering.budget)
-    const isKnown = added && before.kind === 'list'
-    scope.set(name, isKnown ? list([...before.items, evaluate(added, rendering)], before.at) : unknownValue)
+    const previous = chargeForSize(lookup(name), context.budget)
+    const isKnown = appended && previous.kind === 'list'
+    scope.set(
+      name,
+      isKnown ? listValue([...previous.items, evaluateExpression(appended, context)], previous.span) : unknownValue,
+    )
   }
-  return changes.length > 0 ? nothing : undefined
+  return mutations.length > 0 ? noneValue : undefined
 }
 
-function renderCondition(branches: readonly Branch[], close: Extent, rendering: Rendering): void {
-  const left: Branch[] = []
+function renderIf(branches: readonly IfBranch[], close: TemplateRange, context: RenderContext): void {
+  const candidates: IfBranch[] = []
   for (const branch of branches) {
-    if (branch.test && change(branch.test, rendering)) continue
-    const is = branch.test ? decide(branch.test, rendering) : true
-    if (is === false) continue
-    if (is && left.length === 0) {
-      renderAll(branch.body, rendering)
+    if (branch.test && applyMutations(branch.test, context)) continue
+    const result = branch.test ? evaluateCondition(branch.test, context) : true
+    if (result === false) continue
+    if (result && candidates.length === 0) {
+      renderStatements(branch.body, context)
       return
     }
-    left.push(branch)
-    if (is) break
+    candidates.push(branch)
+    if (result) break
   }
-  if (left.length === 0) return
-  const { output } = rendering
+  if (candidates.length === 0) return
+  const { output } = context
   const [first] = branches
-  for (const [i, branch] of left.entries()) {
+  for (const [i, branch] of candidates.entries()) {
     // What cannot be is left out; the first that can takes the place of the first.
     output.undecided(i === 0 ? first!.tag : branch.tag)
-    const before = new Map(rendering.scopes.at(-1)!)
-    renderAll(branch.body, rendering)
-    rendering.scopes[rendering.scopes.length - 1] = before
+    const savedScope = new Map(context.scopes.at(-1)!)
+    renderStatements(branch.body, context)
+    context.scopes[context.scopes.length - 1] = savedScope
   }
   output.undecided(close)
-  forget(
-    rendering,
-    left.flatMap(({ body }) => namesSetIn(body)),
+  markUnknown(
+    context,
+    candidates.flatMap(({ body }) => listAssignedNames(body)),
   )
 }
 
 /** Their values depend on what is not decided. */
-function forget(rendering: Rendering, names: readonly string[]): void {
+function markUnknown(context: RenderContext, names: readonly string[]): void {
   for (const name of names) {
-    const scope = rendering.scopes.findLast(scope => scope.has(name)) ?? rendering.scopes.at(-1)!
+    const scope = context.scopes.findLast(scope => scope.has(name)) ?? context.scopes.at(-1)!
     scope.set(name, unknownValue)
   }
 }
 
-function assign({ scopes }: Rendering, names: readonly string[], value: Value): void {
+function assign({ scopes }: RenderContext, names: readonly string[], value: JinjaValue): void {
   const scope = scopes.at(-1)!
   if (names.length === 1) {
     scope.set(names[0]!, value)
     return
   }
-  const items = itemsOf(value)
+  const items = getIterableItems(value)
   for (const [i, name] of names.entries()) scope.set(name, items?.length === names.length ? items[i]! : unknownValue)
 }
 
-function renderLoop(loop: Statement & { readonly kind: 'for' }, rendering: Rendering): void {
-  const all = itemsOf(evaluate(loop.of, rendering))
-  const chosen = all && chosenItems(loop, all, rendering)
-  if (!chosen) {
-    rendering.output.undecided(loop)
-    forget(rendering, namesSetIn(loop.body))
+function renderLoop(loop: JinjaStatement & { readonly kind: 'for' }, context: RenderContext): void {
+  const items = getIterableItems(evaluateExpression(loop.iterable, context))
+  const selected = items && filterLoopItems(loop, items, context)
+  if (!selected) {
+    context.output.undecided(loop)
+    markUnknown(context, listAssignedNames(loop.body))
     return
   }
-  if (chosen.length === 0) renderAll(loop.otherwise, rendering)
-  for (const [i, item] of chosen.entries()) {
-    if (rendering.budget.steps < 0) {
-      rendering.output.undecided(loop)
+  if (selected.length === 0) renderStatements(loop.otherwise, context)
+  for (const [i, item] of selected.entries()) {
+    if (context.budget.steps < 0) {
+      context.output.undecided(loop)
       return
     }
-    rendering.scopes.push(new Map([['loop', loopThing(i, chosen)]]))
-    assign(rendering, loop.names, item)
-    renderAll(loop.body, rendering)
-    rendering.scopes.pop()
+    context.scopes.push(new Map([['loop', createLoopObject(i, selected)]]))
+    assign(context, loop.names, item)
+    renderStatements(loop.body, context)
+    context.scopes.pop()
   }
 }
 
 /** Those that the loop's `if` takes; undefined where it does not tell. */
-function chosenItems(
-  { names, filter }: Statement & { readonly kind: 'for' },
-  items: readonly Value[],
-  rendering: Rendering,
-): readonly Value[] | undefined {
+function filterLoopItems(
+  { names, filter }: JinjaStatement & { readonly kind: 'for' },
+  items: readonly JinjaValue[],
+  context: RenderContext,
+): readonly JinjaValue[] | undefined {
   if (!filter) return items
-  const answers = items.map(item => {
-    rendering.scopes.push(new Map())
-    assign(rendering, names, item)
-    const is = decide(filter, rendering)
-    rendering.scopes.pop()
-    return is
+  const results = items.map(item => {
+    context.scopes.push(new Map())
+    assign(context, names, item)
+    const result = evaluateCondition(filter, context)
+    context.scopes.pop()
+    return result
   })
-  return answers.includes(undefined) ? undefined : items.filter((_, i) => answers[i])
+  return results.includes(undefined) ? undefined : items.filter((_, i) => results[i])
 }
 
-function loopThing(i: number, items: readonly Value[]): Value {
-  const facts: { readonly [name: string]: () => Value } = {
-    index: () => whole(i + 1),
-    index0: () => whole(i),
-    revindex: () => whole(items.length - i),
-    revindex0: () => whole(items.length - i - 1),
-    first: () => truth(i === 0),
-    last: () => truth(i === items.length - 1),
-    length: () => whole(items.length),
+function createLoopObject(i: number, items: readonly JinjaValue[]): JinjaValue {
+  const attributes: { readonly [name: string]: () => JinjaValue } = {
+    index: () => integerValue(i + 1),
+    index0: () => integerValue(i),
+    revindex: () => integerValue(items.length - i),
+    revindex0: () => integerValue(items.length - i - 1),
+    first: () => booleanValue(i === 0),
+    last: () => booleanValue(i === items.length - 1),
+    length: () => integerValue(items.length),
     previtem: () => items[i - 1] ?? undefinedValue,
     nextitem: () => items[i + 1] ?? undefinedValue,
     cycle: () => ({ kind: 'routine', call: ({ positional }) => positional[i % positional.length] ?? unknownValue }),
   }
   return {
     kind: 'thing',
-    names: () => Object.keys(facts),
-    get: name => (Object.hasOwn(facts, name) ? facts[name]!() : unknownValue),
+    names: () => Object.keys(attributes),
+    get: name => (Object.hasOwn(attributes, name) ? attributes[name]!() : unknownValue),
   }
 }
 
 /** `namespace(a=1)`: keeps what loops set. */
-const makesNamespace: Value = {
+const namespaceFunction: JinjaValue = {
   kind: 'routine',
-  call: ({ named }) => dictionary(new Map(named)),
+  call: ({ named }) => dictValue(new Map(named)),
 }
 
-function setAttribute(rendering: Rendering, of: string, name: string, value: Value): void {
-  const scope = rendering.scopes.findLast(scope => scope.has(of))
-  const space = scope?.get(of)
-  if (scope && space?.kind === 'dictionary')
-    scope.set(of, dictionary(new Map(space.entries).set(name, value), space.keys))
-  else forget(rendering, [of])
+function setAttribute(context: RenderContext, target: string, name: string, value: JinjaValue): void {
+  const scope = context.scopes.findLast(scope => scope.has(target))
+  const namespace = scope?.get(target)
+  if (scope && namespace?.kind === 'dictionary')
+    scope.set(target, dictValue(new Map(namespace.entries).set(name, value), namespace.keys))
+  else markUnknown(context, [target])
 }
 
 /** The text that a body comes to; unknown where a part is. */
-function textOfBody(body: readonly Statement[], rendering: Rendering): Value {
-  const { text: all, spanOf } = rendering.source
-  const collected = collector(({ start, end }) => text(all.slice(start, end), spanOf(start, end)))
-  renderAll(body, { ...rendering, output: collected.output })
-  return collected.value()
+function renderToString(body: readonly JinjaStatement[], context: RenderContext): JinjaValue {
+  const { text: sourceText, getSpan } = context.source
+  const collector = createStringCollector(({ start, end }) =>
+    stringValue(sourceText.slice(start, end), getSpan(start, end)),
+  )
+  renderStatements(body, { ...context, output: collector.output })
+  return collector.getValue()
 }
 
-export interface Collected {
-  readonly output: RenderedOutput
-  readonly value: () => Value
+export interface StringCollector {
+  readonly output: TemplateOutput
+  readonly getValue: () => JinjaValue
 }
 
 /** Gathers a text that is no file: `dataOf` gives characters of the template. */
-export function collector(dataOf: (extent: Extent) => Value): Collected {
-  const parts: Text[] = []
+export function createStringCollector(getLiteral: (range: TemplateRange) => JinjaValue): StringCollector {
+  const parts: StringValue[] = []
   let isKnown = true
-  const add = (value: Value) => {
+  const add = (value: JinjaValue) => {
     if (value.kind === 'text') parts.push(value)
     else isKnown = false
   }
   return {
     output: {
-      data: extent => add(dataOf(extent)),
+      data: range => add(getLiteral(range)),
       value: add,
       undecided() {
         isKnown = false
       },
     },
-    value: () => (isKnown ? joinedText(parts) : unknownValue),
+    getValue: () => (isKnown ? concatStrings(parts) : unknownValue),
   }
 }

@@ -3,255 +3,265 @@
  * end stays. Never throws; what cannot be read stays as it is.
  */
 
-import { changesIn } from './changes-in-place.ts'
+import { findMutations } from './changes-in-place.ts'
 import {
-  atEnd,
-  comes,
-  expect,
-  parseExpression,
-  peek,
-  readable,
-  readCondition,
-  readFilters,
-  readTuple,
-  type TokenReader,
-  take,
-  takeIf,
-  tokenReader,
-  Unreadable,
+  acceptToken,
+  createTokenStream,
+  expectEnd,
+  expectToken,
+  isNextToken,
+  JinjaSyntaxError,
+  parseConditional,
+  parseFilters,
+  parseJinjaExpression,
+  parseTuple,
+  peekToken,
+  type TokenStream,
+  takeToken,
+  tryParse,
 } from './expression-parser.ts'
 import type { JinjaSource } from './expression-tokens.ts'
-import type { Expression } from './expression-tree.ts'
-import { nextTag, readOptions, type Tag, type TemplateOptions } from './template-tags.ts'
-import type { Branch, Extent, Statement } from './template-tree.ts'
+import type { JinjaExpression } from './expression-tree.ts'
+import { findNextTag, type JinjaTag, parseTemplateOptions, type TemplateOptions } from './template-tags.ts'
+import type { IfBranch, JinjaStatement, TemplateRange } from './template-tree.ts'
 
-interface TemplateReader {
+interface TemplateParser {
   readonly source: JinjaSource
   readonly options: TemplateOptions
-  at: number
+  offset: number
   depth: number
   /** A statement that ends a body and belongs to who reads around it. */
-  closing: Tag | undefined
+  closingTag: JinjaTag | undefined
 }
 
-const deepest = 50
+const maxDepth = 50
 
 /** The statements of a template in order. */
-export function parseTemplate(source: JinjaSource): readonly Statement[] {
-  const options = readOptions(source.text)
-  const reader: TemplateReader = { source, options, at: options.start, depth: 0, closing: undefined }
-  const statements: Statement[] = []
+export function parseJinjaTemplate(source: JinjaSource): readonly JinjaStatement[] {
+  const options = parseTemplateOptions(source.text)
+  const parser: TemplateParser = { source, options, offset: options.start, depth: 0, closingTag: undefined }
+  const statements: JinjaStatement[] = []
   for (;;) {
-    for (const statement of readBody(reader)) statements.push(statement)
-    const stray: Tag | undefined = reader.closing
+    for (const statement of parseBody(parser)) statements.push(statement)
+    const stray: JinjaTag | undefined = parser.closingTag
     if (!stray) return statements
-    statements.push({ kind: 'other', sets: [], start: stray.start, end: stray.next })
+    statements.push({ kind: 'other', assignedNames: [], start: stray.start, end: stray.nextStart })
   }
 }
 
-const closings = /^(?:end\w*|else|elif)$/
+const closingKeywordPattern = /^(?:end\w*|else|elif)$/
 
 /** Until a statement that closes; that one is left in `closing`. */
-function readBody(reader: TemplateReader): readonly Statement[] {
-  const { text } = reader.source
-  const statements: Statement[] = []
-  reader.closing = undefined
+function parseBody(parser: TemplateParser): readonly JinjaStatement[] {
+  const { text } = parser.source
+  const statements: JinjaStatement[] = []
+  parser.closingTag = undefined
   for (;;) {
-    const tag = nextTag(text, reader.at, reader.options)
+    const tag = findNextTag(text, parser.offset, parser.options)
     const dataEnd = tag ? tag.dataEnd : text.length
-    if (dataEnd > reader.at) statements.push({ kind: 'data', start: reader.at, end: dataEnd })
+    if (dataEnd > parser.offset) statements.push({ kind: 'data', start: parser.offset, end: dataEnd })
     if (!tag) {
-      reader.closing = undefined
-      reader.at = text.length
+      parser.closingTag = undefined
+      parser.offset = text.length
       return statements
     }
-    reader.at = tag.next
+    parser.offset = tag.nextStart
     if (tag.kind === 'comment') continue
     if (tag.kind === 'raw') {
-      statements.push({ kind: 'data', start: tag.from, end: tag.to })
+      statements.push({ kind: 'data', start: tag.contentStart, end: tag.contentEnd })
     } else if (tag.kind === 'output') {
-      const expression = parseExpression(reader.source, tag.from, tag.to)
+      const expression = parseJinjaExpression(parser.source, tag.contentStart, tag.contentEnd)
       statements.push({ kind: 'output', expression, start: tag.start, end: tag.end })
-    } else if (closings.test(tag.word)) {
-      reader.closing = tag
+    } else if (closingKeywordPattern.test(tag.keyword)) {
+      parser.closingTag = tag
       return statements
-    } else statements.push(readStatement(reader, tag))
+    } else statements.push(parseStatement(parser, tag))
   }
 }
 
-function readStatement(reader: TemplateReader, tag: Tag): Statement {
-  if (++reader.depth > deepest) {
-    reader.at = reader.source.text.length
-    reader.depth--
-    return { kind: 'other', sets: [], start: tag.start, end: reader.at }
+function parseStatement(parser: TemplateParser, tag: JinjaTag): JinjaStatement {
+  if (++parser.depth > maxDepth) {
+    parser.offset = parser.source.text.length
+    parser.depth--
+    return { kind: 'other', assignedNames: [], start: tag.start, end: parser.offset }
   }
-  const read = Object.hasOwn(readers, tag.word) ? readers[tag.word] : undefined
-  const statement = read ? read(reader, tag) : readOther(reader, tag)
-  reader.depth--
+  const parse = Object.hasOwn(statementParsers, tag.keyword) ? statementParsers[tag.keyword] : undefined
+  const statement = parse ? parse(parser, tag) : parseUnsupported(parser, tag)
+  parser.depth--
   return statement
 }
 
-const readers: { readonly [word: string]: (reader: TemplateReader, tag: Tag) => Statement } = {
-  if: readIf,
-  for: readFor,
-  set: readSet,
+const statementParsers: { readonly [keyword: string]: (parser: TemplateParser, tag: JinjaTag) => JinjaStatement } = {
+  if: parseIf,
+  for: parseFor,
+  set: parseSet,
 }
 
-const wordsOf = (reader: TemplateReader, tag: Tag): TokenReader | undefined =>
-  tokenReader(reader.source, tag.from, tag.to)
+const tokenizeTag = (parser: TemplateParser, tag: JinjaTag): TokenStream | undefined =>
+  createTokenStream(parser.source, tag.contentStart, tag.contentEnd)
 
 /** The extent up to and with the closing statement, or to the end where none comes. */
-const extentTo = (reader: TemplateReader, tag: Tag, close: Tag | undefined): Extent => ({
+const getBlockRange = (parser: TemplateParser, tag: JinjaTag, close: JinjaTag | undefined): TemplateRange => ({
   start: tag.start,
-  end: close ? close.next : reader.at,
+  end: close ? close.nextStart : parser.offset,
 })
 
-function readIf(reader: TemplateReader, first: Tag): Statement {
-  const branches: Branch[] = []
-  let tag: Tag | undefined = first
-  while (tag && tag.word !== 'endif') {
-    const isElse: boolean = tag.word === 'else'
-    const test = isElse ? undefined : parseExpression(reader.source, tag.from, tag.to)
-    if (!isElse && (!test || !/^(?:el)?if$/.test(tag.word))) return skipped(reader, first, tag)
-    const body = readBody(reader)
-    branches.push({ tag: { start: tag.start, end: tag.next }, test, body })
-    tag = reader.closing
+function parseIf(parser: TemplateParser, first: JinjaTag): JinjaStatement {
+  const branches: IfBranch[] = []
+  let tag: JinjaTag | undefined = first
+  while (tag && tag.keyword !== 'endif') {
+    const isElse: boolean = tag.keyword === 'else'
+    const test = isElse ? undefined : parseJinjaExpression(parser.source, tag.contentStart, tag.contentEnd)
+    if (!isElse && (!test || !/^(?:el)?if$/.test(tag.keyword))) return skipBlock(parser, first, tag)
+    const body = parseBody(parser)
+    branches.push({ tag: { start: tag.start, end: tag.nextStart }, test, body })
+    tag = parser.closingTag
   }
-  const extent = extentTo(reader, first, tag)
-  return { kind: 'if', branches, close: tag ? { start: tag.start, end: tag.next } : extent, ...extent }
+  const range = getBlockRange(parser, first, tag)
+  return { kind: 'if', branches, close: tag ? { start: tag.start, end: tag.nextStart } : range, ...range }
 }
 
 /** A block whose head cannot be read: all of it stays. */
-function skipped(reader: TemplateReader, first: Tag, at: Tag): Statement {
-  const end = `end${first.word}`
-  const sets: string[] = []
-  let close: Tag | undefined = at
-  while (close && close.word !== end) {
-    sets.push(...namesSetIn(readBody(reader)))
-    close = reader.closing
+function skipBlock(parser: TemplateParser, first: JinjaTag, current: JinjaTag): JinjaStatement {
+  const endKeyword = `end${first.keyword}`
+  const assignedNames: string[] = []
+  let close: JinjaTag | undefined = current
+  while (close && close.keyword !== endKeyword) {
+    assignedNames.push(...listAssignedNames(parseBody(parser)))
+    close = parser.closingTag
   }
-  return { kind: 'other', sets, ...extentTo(reader, first, close) }
+  return { kind: 'other', assignedNames, ...getBlockRange(parser, first, close) }
 }
 
-function readFor(reader: TemplateReader, tag: Tag): Statement {
-  const words = wordsOf(reader, tag)
-  const head = words && readable(() => readLoopHead(words))
-  if (!head) return skipped(reader, tag, tag)
-  const body = readBody(reader)
-  let close = reader.closing
-  let otherwise: readonly Statement[] = []
-  if (close?.word === 'else') {
-    otherwise = readBody(reader)
-    close = reader.closing
+function parseFor(parser: TemplateParser, tag: JinjaTag): JinjaStatement {
+  const stream = tokenizeTag(parser, tag)
+  const head = stream && tryParse(() => parseLoopHead(stream))
+  if (!head) return skipBlock(parser, tag, tag)
+  const body = parseBody(parser)
+  let close = parser.closingTag
+  let otherwise: readonly JinjaStatement[] = []
+  if (close?.keyword === 'else') {
+    otherwise = parseBody(parser)
+    close = parser.closingTag
   }
-  return { kind: 'for', ...head, body, otherwise, ...extentTo(reader, tag, close) }
+  return { kind: 'for', ...head, body, otherwise, ...getBlockRange(parser, tag, close) }
 }
 
 interface LoopHead {
   readonly names: readonly string[]
-  readonly of: Expression
-  readonly filter: Expression | undefined
+  readonly iterable: JinjaExpression
+  readonly filter: JinjaExpression | undefined
 }
 
-function readLoopHead(words: TokenReader): LoopHead {
-  const names = readNames(words)
-  expect(words, 'in')
-  const { start } = peek(words)
+function parseLoopHead(stream: TokenStream): LoopHead {
+  const names = parseNames(stream)
+  expectToken(stream, 'in')
+  const { start } = peekToken(stream)
   // A condition would take the loop's own `if`.
-  const of = readFilters(words, readTupleWithoutIf(words), start)
-  const filter = takeIf(words, 'if') ? readCondition(words) : undefined
-  return atEnd(words, { names, of, filter })
+  const iterable = parseFilters(stream, parseTupleWithoutIf(stream), start)
+  const filter = acceptToken(stream, 'if') ? parseConditional(stream) : undefined
+  return expectEnd(stream, { names, iterable, filter })
 }
 
 /** The tokens before the loop's `if`, read as an expression of their own. */
-function readTupleWithoutIf(words: TokenReader): Expression {
+function parseTupleWithoutIf(stream: TokenStream): JinjaExpression {
   let depth = 0
-  let end = words.next
-  for (; words.tokens[end]!.kind !== 'end'; end++) {
-    const { kind, text } = words.tokens[end]!
+  let end = stream.index
+  for (; stream.tokens[end]!.kind !== 'end'; end++) {
+    const { kind, text } = stream.tokens[end]!
     if (kind === 'operator' && '([{'.includes(text)) depth++
     else if (kind === 'operator' && ')]}'.includes(text)) depth--
     else if (depth === 0 && kind === 'name' && (text === 'if' || text === 'recursive')) break
   }
-  const last = words.tokens[end]!
-  const part = [...words.tokens.slice(words.next, end), { ...last, kind: 'end' as const, text: '', end: last.start }]
-  const inner: TokenReader = { source: words.source, tokens: part, next: 0, depth: words.depth }
-  const tuple = atEnd(inner, readTuple(inner))
-  words.next = end
+  const last = stream.tokens[end]!
+  const tokens = [
+    ...stream.tokens.slice(stream.index, end),
+    { ...last, kind: 'end' as const, text: '', end: last.start },
+  ]
+  const inner: TokenStream = { source: stream.source, tokens, index: 0, depth: stream.depth }
+  const tuple = expectEnd(inner, parseTuple(inner))
+  stream.index = end
   return tuple
 }
 
-function readNames(words: TokenReader): readonly string[] {
-  const isEnclosed = takeIf(words, '(')
+function parseNames(stream: TokenStream): readonly string[] {
+  const isParenthesized = acceptToken(stream, '(')
   const names: string[] = []
   do {
-    if (comes(words, 'in', ')')) break
-    const token = take(words)
-    if (token.kind !== 'name') throw new Unreadable()
+    if (isNextToken(stream, 'in', ')')) break
+    const token = takeToken(stream)
+    if (token.kind !== 'name') throw new JinjaSyntaxError()
     names.push(token.text)
-  } while (takeIf(words, ','))
-  if (isEnclosed) expect(words, ')')
+  } while (acceptToken(stream, ','))
+  if (isParenthesized) expectToken(stream, ')')
   return names
 }
 
-function readSet(reader: TemplateReader, tag: Tag): Statement {
-  const { start, next: end } = tag
-  const words = wordsOf(reader, tag)
-  const statement = words && readable(() => readAssignment(words))
+function parseSet(parser: TemplateParser, tag: JinjaTag): JinjaStatement {
+  const { start, nextStart: end } = tag
+  const stream = tokenizeTag(parser, tag)
+  const statement = stream && tryParse(() => parseAssignment(stream))
   if (statement && statement.kind !== 'set-body') return { ...statement, start, end }
-  const body = readBody(reader)
-  const extent = extentTo(reader, tag, reader.closing)
-  if (!statement) return { kind: 'other', sets: namesSetIn(body), ...extent }
-  return { ...statement, body, ...extent }
+  const body = parseBody(parser)
+  const range = getBlockRange(parser, tag, parser.closingTag)
+  if (!statement) return { kind: 'other', assignedNames: listAssignedNames(body), ...range }
+  return { ...statement, body, ...range }
 }
 
 type Assignment =
-  | { readonly kind: 'set'; readonly names: readonly string[]; readonly value: Expression }
-  | { readonly kind: 'set-attribute'; readonly of: string; readonly name: string; readonly value: Expression }
+  | { readonly kind: 'set'; readonly names: readonly string[]; readonly value: JinjaExpression }
+  | {
+      readonly kind: 'set-attribute'
+      readonly iterable: string
+      readonly name: string
+      readonly value: JinjaExpression
+    }
   | { readonly kind: 'set-body'; readonly name: string }
 
-function readAssignment(words: TokenReader): Assignment {
-  if (peek(words, 1).text === '.') {
-    const of = take(words).text
-    expect(words, '.')
-    const name = take(words).text
-    expect(words, '=')
-    return atEnd(words, { kind: 'set-attribute', of, name, value: readTuple(words) })
+function parseAssignment(stream: TokenStream): Assignment {
+  if (peekToken(stream, 1).text === '.') {
+    const target = takeToken(stream).text
+    expectToken(stream, '.')
+    const name = takeToken(stream).text
+    expectToken(stream, '=')
+    return expectEnd(stream, { kind: 'set-attribute', iterable: target, name, value: parseTuple(stream) })
   }
-  const names = readNames(words)
-  if (peek(words).kind === 'end' && names.length === 1) return { kind: 'set-body', name: names[0]! }
-  expect(words, '=')
-  return atEnd(words, { kind: 'set', names, value: readTuple(words) })
+  const names = parseNames(stream)
+  if (peekToken(stream).kind === 'end' && names.length === 1) return { kind: 'set-body', name: names[0]! }
+  expectToken(stream, '=')
+  return expectEnd(stream, { kind: 'set', names, value: parseTuple(stream) })
 }
 
 /** Statements that are not followed; those with a body reach to their end. */
-function readOther(reader: TemplateReader, tag: Tag): Statement {
-  const hasBody = ['macro', 'call', 'filter', 'block', 'with', 'autoescape', 'trans'].includes(tag.word)
-  return hasBody ? skipped(reader, tag, tag) : { kind: 'other', sets: [], start: tag.start, end: tag.next }
+function parseUnsupported(parser: TemplateParser, tag: JinjaTag): JinjaStatement {
+  const hasBody = ['macro', 'call', 'filter', 'block', 'with', 'autoescape', 'trans'].includes(tag.keyword)
+  return hasBody
+    ? skipBlock(parser, tag, tag)
+    : { kind: 'other', assignedNames: [], start: tag.start, end: tag.nextStart }
 }
 
-const changedIn = (expression: Expression | undefined): readonly string[] =>
-  expression ? changesIn(expression).map(({ name }) => name) : []
+const listMutatedNames = (expression: JinjaExpression | undefined): readonly string[] =>
+  expression ? findMutations(expression).map(({ name }) => name) : []
 
 /** Names that statements may give another value, `namespace.name` among them. */
-export function namesSetIn(statements: readonly Statement[]): readonly string[] {
+export function listAssignedNames(statements: readonly JinjaStatement[]): readonly string[] {
   return statements.flatMap(statement => {
     switch (statement.kind) {
       case 'set':
-        return [...statement.names, ...changedIn(statement.value)]
+        return [...statement.names, ...listMutatedNames(statement.value)]
       case 'output':
-        return changedIn(statement.expression)
+        return listMutatedNames(statement.expression)
       case 'set-attribute':
-        return [statement.of]
+        return [statement.iterable]
       case 'set-body':
         return [statement.name]
       case 'if':
-        return statement.branches.flatMap(({ test, body }) => [...changedIn(test), ...namesSetIn(body)])
+        return statement.branches.flatMap(({ test, body }) => [...listMutatedNames(test), ...listAssignedNames(body)])
       case 'for':
         // What a loop sets is its own, but for attributes of a namespace.
-        return namesSetIn([...statement.body, ...statement.otherwise])
+        return listAssignedNames([...statement.body, ...statement.otherwise])
       case 'other':
-        return statement.sets
+        return statement.assignedNames
       default:
         return []
     }

@@ -1,38 +1,43 @@
 /** The shape of a Jinja template: what is copied, what is filled in, what decides and repeats. */
-import type { Expression } from './expression-tree.ts'
+import type { JinjaExpression } from './expression-tree.ts'
 
 /** Offsets in the template's text. */
-export interface Extent {
+export interface TemplateRange {
   readonly start: number
   readonly end: number
 }
 
-export interface Branch {
+export interface IfBranch {
   /** `{% if … %}` with the line break that Ansible takes out behind it. */
-  readonly tag: Extent
+  readonly tag: TemplateRange
   /** `else` has none. */
-  readonly test: Expression | undefined
-  readonly body: readonly Statement[]
+  readonly test: JinjaExpression | undefined
+  readonly body: readonly JinjaStatement[]
 }
 
-export type Statement = Extent &
+export type JinjaStatement = TemplateRange &
   (
     | { readonly kind: 'data' }
     /** `{{ … }}`; without an expression where that cannot be read. */
-    | { readonly kind: 'output'; readonly expression: Expression | undefined }
-    | { readonly kind: 'if'; readonly branches: readonly Branch[]; readonly close: Extent }
+    | { readonly kind: 'output'; readonly expression: JinjaExpression | undefined }
+    | { readonly kind: 'if'; readonly branches: readonly IfBranch[]; readonly close: TemplateRange }
     | {
         readonly kind: 'for'
         readonly names: readonly string[]
-        readonly of: Expression
-        readonly filter: Expression | undefined
-        readonly body: readonly Statement[]
-        readonly otherwise: readonly Statement[]
+        readonly iterable: JinjaExpression
+        readonly filter: JinjaExpression | undefined
+        readonly body: readonly JinjaStatement[]
+        readonly otherwise: readonly JinjaStatement[]
       }
-    | { readonly kind: 'set'; readonly names: readonly string[]; readonly value: Expression }
+    | { readonly kind: 'set'; readonly names: readonly string[]; readonly value: JinjaExpression }
     /** `{% set namespace.name = … %}` */
-    | { readonly kind: 'set-attribute'; readonly of: string; readonly name: string; readonly value: Expression }
-    | { readonly kind: 'set-body'; readonly name: string; readonly body: readonly Statement[] }
+    | {
+        readonly kind: 'set-attribute'
+        readonly iterable: string
+        readonly name: string
+        readonly value: JinjaExpression
+      }
+    | { readonly kind: 'set-body'; readonly name: string; readonly body: readonly JinjaStatement[] }
     /** Anything else stays as it is. */
-    | { readonly kind: 'other'; readonly sets: readonly string[] }
+    | { readonly kind: 'other'; readonly assignedNames: readonly string[] }
   )

@@ -4,163 +4,167 @@
  */
 import type { Span } from '../../../source/span.ts'
 
-interface Placed {
+interface BaseValue {
   /** Where it is written: in a file of variables, an inventory, a template. Missing for what is computed. */
-  readonly at?: Span | undefined
+  readonly span?: Span | undefined
 }
 
-export interface Text extends Placed {
+export interface StringValue extends BaseValue {
   readonly kind: 'text'
   readonly text: string
   /** What it is put together from, in order; each has its own place. */
-  readonly parts?: readonly Text[] | undefined
+  readonly parts?: readonly StringValue[] | undefined
   /** Placeholders stand in it for what is not known: it may be written, but nothing may be concluded from it. */
   readonly isPartial?: boolean | undefined
 }
 /** A text of a variable that Ansible fills in when the variable is read. */
-export interface TextTemplate extends Placed {
+export interface TemplateValue extends BaseValue {
   readonly kind: 'template'
   readonly text: string
   /** The very characters: offsets in the text are offsets from here. */
-  readonly at: Span
+  readonly span: Span
   readonly isExact: boolean
 }
-export interface Whole extends Placed {
+export interface IntegerValue extends BaseValue {
   readonly kind: 'whole'
   readonly value: bigint
 }
-export interface Fraction extends Placed {
+export interface FloatValue extends BaseValue {
   readonly kind: 'fraction'
   readonly value: number
 }
-export interface Truth extends Placed {
+export interface BooleanValue extends BaseValue {
   readonly kind: 'truth'
   readonly value: boolean
 }
-export interface Nothing extends Placed {
+export interface NoneValue extends BaseValue {
   readonly kind: 'nothing'
 }
 /** How much a list or a dictionary holds, and how deep: one may stand in another many times over. */
-interface Extents {
+interface CollectionSize {
   readonly size: number
   readonly depth: number
 }
 
-export interface List extends Placed, Extents {
+export interface ListValue extends BaseValue, CollectionSize {
   readonly kind: 'list'
-  readonly items: readonly Value[]
+  readonly items: readonly JinjaValue[]
 }
-export interface Dictionary extends Placed, Extents {
+export interface DictValue extends BaseValue, CollectionSize {
   readonly kind: 'dictionary'
-  readonly entries: ReadonlyMap<string, Value>
+  readonly entries: ReadonlyMap<string, JinjaValue>
   /** Where the keys are written. */
-  readonly keys?: ReadonlyMap<string, Value> | undefined
+  readonly keys?: ReadonlyMap<string, JinjaValue> | undefined
 }
 /** Answers by name without being a dictionary: `hostvars`, a host, `loop`. */
-export interface Thing extends Placed {
+export interface ObjectValue extends BaseValue {
   readonly kind: 'thing'
-  readonly get: (name: string) => Value
+  readonly get: (name: string) => JinjaValue
   readonly names: () => readonly string[]
 }
-export interface Routine extends Placed {
+export interface FunctionValue extends BaseValue {
   readonly kind: 'routine'
-  readonly call: (given: Given) => Value
+  readonly call: (args: CallArguments) => JinjaValue
 }
-export interface Undefined extends Placed {
+export interface UndefinedValue extends BaseValue {
   readonly kind: 'undefined'
 }
-export interface Unknown extends Placed {
+export interface UnknownValue extends BaseValue {
   readonly kind: 'unknown'
   /** Why it may not be there at all: a machine may lack the fact, a file that cannot be read may not set it. */
-  readonly doubt?: 'fact' | 'file'
+  readonly maybeUndefined?: 'fact' | 'file'
 }
 
-export type Value =
-  | Text
-  | TextTemplate
-  | Whole
-  | Fraction
-  | Truth
-  | Nothing
-  | List
-  | Dictionary
-  | Thing
-  | Routine
-  | Undefined
-  | Unknown
+export type JinjaValue =
+  | StringValue
+  | TemplateValue
+  | IntegerValue
+  | FloatValue
+  | BooleanValue
+  | NoneValue
+  | ListValue
+  | DictValue
+  | ObjectValue
+  | FunctionValue
+  | UndefinedValue
+  | UnknownValue
 
 /** What a filter, a test or a routine is called with. */
-export interface Given {
-  readonly positional: readonly Value[]
-  readonly named: ReadonlyMap<string, Value>
+export interface CallArguments {
+  readonly positional: readonly JinjaValue[]
+  readonly named: ReadonlyMap<string, JinjaValue>
 }
 
-export const unknownValue: Unknown = { kind: 'unknown' }
-export const undefinedValue: Undefined = { kind: 'undefined' }
-export const nothing: Nothing = { kind: 'nothing' }
+export const unknownValue: UnknownValue = { kind: 'unknown' }
+export const undefinedValue: UndefinedValue = { kind: 'undefined' }
+export const noneValue: NoneValue = { kind: 'nothing' }
 
-export const text = (value: string, at?: Span): Text => ({ kind: 'text', text: value, at })
-export const whole = (value: bigint | number, at?: Span): Whole => ({ kind: 'whole', value: BigInt(value), at })
-export const truth = (value: boolean, at?: Span): Truth => ({ kind: 'truth', value, at })
+export const stringValue = (value: string, span?: Span): StringValue => ({ kind: 'text', text: value, span })
+export const integerValue = (value: bigint | number, span?: Span): IntegerValue => ({
+  kind: 'whole',
+  value: BigInt(value),
+  span,
+})
+export const booleanValue = (value: boolean, span?: Span): BooleanValue => ({ kind: 'truth', value, span })
 
-const most = { size: 200_000, depth: 60, parts: 50_000 }
+const limits = { size: 200_000, depth: 60, parts: 50_000 }
 
 /** Undefined for more than anybody means to write. */
-function extentsOf(values: Iterable<Value>): Extents | undefined {
+function measureCollection(values: Iterable<JinjaValue>): CollectionSize | undefined {
   let [size, depth] = [1, 0]
   for (const value of values) {
-    const isWhole = value.kind === 'list' || value.kind === 'dictionary'
-    size += isWhole ? value.size : 1 + (value.kind === 'text' ? value.text.length >> 6 : 0)
-    depth = Math.max(depth, isWhole ? value.depth : 0)
+    const isCollection = value.kind === 'list' || value.kind === 'dictionary'
+    size += isCollection ? value.size : 1 + (value.kind === 'text' ? value.text.length >> 6 : 0)
+    depth = Math.max(depth, isCollection ? value.depth : 0)
   }
-  return size > most.size || depth >= most.depth ? undefined : { size, depth: depth + 1 }
+  return size > limits.size || depth >= limits.depth ? undefined : { size, depth: depth + 1 }
 }
 
-export function list(items: readonly Value[], at?: Span): List | Unknown {
-  const extents = extentsOf(items)
-  return extents ? { kind: 'list', items, at, ...extents } : unknownValue
+export function listValue(items: readonly JinjaValue[], span?: Span): ListValue | UnknownValue {
+  const measured = measureCollection(items)
+  return measured ? { kind: 'list', items, span, ...measured } : unknownValue
 }
 
-export function dictionary(
-  entries: ReadonlyMap<string, Value>,
-  keys?: ReadonlyMap<string, Value>,
-  at?: Span,
-): Dictionary | Unknown {
-  const extents = extentsOf(entries.values())
-  return extents ? { kind: 'dictionary', entries, keys, at, ...extents } : unknownValue
+export function dictValue(
+  entries: ReadonlyMap<string, JinjaValue>,
+  keys?: ReadonlyMap<string, JinjaValue>,
+  span?: Span,
+): DictValue | UnknownValue {
+  const measured = measureCollection(entries.values())
+  return measured ? { kind: 'dictionary', entries, keys, span, ...measured } : unknownValue
 }
 
 /** Longer texts are not made: whoever asks for them means harm. */
-export const longestText = 1_000_000
+export const maxStringLength = 1_000_000
 
 /** A text of others behind one another. */
-export function joinedText(parts: readonly Text[]): Value {
-  if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > most.parts) return unknownValue
-  const kept = parts.flatMap(part => part.parts ?? (part.text === '' ? [] : [part]))
-  if (kept.length < 2) return kept[0] ?? text('')
+export function concatStrings(parts: readonly StringValue[]): JinjaValue {
+  if (parts.reduce((sum, part) => sum + (part.parts?.length ?? 1), 0) > limits.parts) return unknownValue
+  const flatParts = parts.flatMap(part => part.parts ?? (part.text === '' ? [] : [part]))
+  if (flatParts.length < 2) return flatParts[0] ?? stringValue('')
   let length = 0
-  for (const part of kept) length += part.text.length
-  if (length > longestText) return unknownValue
-  const isPartial = kept.some(part => part.isPartial) || undefined
-  return { kind: 'text', text: kept.map(part => part.text).join(''), parts: kept, isPartial }
+  for (const part of flatParts) length += part.text.length
+  if (length > maxStringLength) return unknownValue
+  const isPartial = flatParts.some(part => part.isPartial) || undefined
+  return { kind: 'text', text: flatParts.map(part => part.text).join(''), parts: flatParts, isPartial }
 }
 
 /** As Python's `replace`. */
-export function replacedText(value: Text, old: string, next: string): Value {
-  if ((value.text.split(old).length - 1) * next.length > longestText) return unknownValue
-  return text(
-    value.text.replaceAll(old, () => next),
-    value.at,
+export function replaceSubstring(value: StringValue, old: string, replacement: string): JinjaValue {
+  if ((value.text.split(old).length - 1) * replacement.length > maxStringLength) return unknownValue
+  return stringValue(
+    value.text.replaceAll(old, () => replacement),
+    value.span,
   )
 }
 
 /** Neither known nor decidedly absent: nothing may be concluded from it. */
-export function isOpen(value: Value): boolean {
+export function isIndeterminate(value: JinjaValue): boolean {
   return value.kind === 'unknown' || value.kind === 'undefined' || (value.kind === 'text' && value.isPartial === true)
 }
 
 /** Whether Python takes it for true; undefined where that is not known. */
-export function truthOf(value: Value): boolean | undefined {
+export function isTruthy(value: JinjaValue): boolean | undefined {
   switch (value.kind) {
     case 'text':
       return value.text !== ''
@@ -185,45 +189,45 @@ export function truthOf(value: Value): boolean | undefined {
 }
 
 /** Whether Python's `==` holds; undefined where that is not known. */
-export function isEqual(a: Value, b: Value): boolean | undefined {
-  if (isOpen(a) || isOpen(b) || a.kind === 'template' || b.kind === 'template') return undefined
-  const [x, y] = [numberOf(a), numberOf(b)]
+export function areValuesEqual(a: JinjaValue, b: JinjaValue): boolean | undefined {
+  if (isIndeterminate(a) || isIndeterminate(b) || a.kind === 'template' || b.kind === 'template') return undefined
+  const [x, y] = [toPythonNumber(a), toPythonNumber(b)]
   if (x !== undefined && y !== undefined) return typeof x === typeof y ? x === y : Number(x) === Number(y)
   if (a.kind !== b.kind) return false
-  if (a.kind === 'text') return a.text === (b as Text).text
+  if (a.kind === 'text') return a.text === (b as StringValue).text
   if (a.kind === 'nothing') return true
-  if (a.kind === 'list') return areEqual(a.items, (b as List).items)
+  if (a.kind === 'list') return areItemsEqual(a.items, (b as ListValue).items)
   if (a.kind !== 'dictionary') return undefined
-  const other = (b as Dictionary).entries
-  if (a.entries.size !== other.size) return false
+  const otherEntries = (b as DictValue).entries
+  if (a.entries.size !== otherEntries.size) return false
   const keys = [...a.entries.keys()]
-  if (keys.some(key => !other.has(key))) return false
-  return areEqual(
+  if (keys.some(key => !otherEntries.has(key))) return false
+  return areItemsEqual(
     [...a.entries.values()],
-    keys.map(key => other.get(key)!),
+    keys.map(key => otherEntries.get(key)!),
   )
 }
 
-function areEqual(a: readonly Value[], b: readonly Value[]): boolean | undefined {
+function areItemsEqual(a: readonly JinjaValue[], b: readonly JinjaValue[]): boolean | undefined {
   if (a.length !== b.length) return false
-  let answer: boolean | undefined = true
+  let result: boolean | undefined = true
   for (const [i, value] of a.entries()) {
-    const same = isEqual(value, b[i]!)
-    if (same === false) return false
-    if (same === undefined) answer = undefined
+    const equal = areValuesEqual(value, b[i]!)
+    if (equal === false) return false
+    if (equal === undefined) result = undefined
   }
-  return answer
+  return result
 }
 
 /** Numbers and truth values, as Python counts with them. */
-export function numberOf(value: Value): bigint | number | undefined {
+export function toPythonNumber(value: JinjaValue): bigint | number | undefined {
   if (value.kind === 'whole' || value.kind === 'fraction') return value.value
   return value.kind === 'truth' ? BigInt(value.value) : undefined
 }
 
 /** Whether something unknown stands anywhere in it. */
-export function holdsUnknown(value: Value): boolean {
-  if (value.kind === 'list') return value.items.some(holdsUnknown)
-  if (value.kind === 'dictionary') return [...value.entries.values()].some(holdsUnknown)
-  return isOpen(value) || value.kind === 'thing' || value.kind === 'routine' || value.kind === 'template'
+export function containsUnknown(value: JinjaValue): boolean {
+  if (value.kind === 'list') return value.items.some(containsUnknown)
+  if (value.kind === 'dictionary') return [...value.entries.values()].some(containsUnknown)
+  return isIndeterminate(value) || value.kind === 'thing' || value.kind === 'routine' || value.kind === 'template'
 }

@@ -1,6 +1,6 @@
 /** Releases compared as Ansible's `version` test does: numbers as numbers, words as words. */
-import { pythonText } from './python-text.ts'
-import type { Value } from './value.ts'
+import { formatPythonStr } from './python-text.ts'
+import type { JinjaValue } from './value.ts'
 
 const operators: { readonly [operator: string]: (order: number) => boolean } = {
   '==': order => order === 0,
@@ -19,19 +19,19 @@ const operators: { readonly [operator: string]: (order: number) => boolean } = {
   ge: order => order >= 0,
 }
 
-export function compareVersions(value: Value, other: Value, operator: string): boolean | undefined {
-  const [a, b] = [pythonText(value), pythonText(other)]
-  const holds = Object.hasOwn(operators, operator) ? operators[operator] : undefined
-  if (!holds || !a || !b) return undefined
-  const order = orderOfParts(partsOf(a), partsOf(b))
-  return order === undefined ? undefined : holds(order)
+export function evaluateVersionTest(value: JinjaValue, other: JinjaValue, operator: string): boolean | undefined {
+  const [a, b] = [formatPythonStr(value), formatPythonStr(other)]
+  const predicate = Object.hasOwn(operators, operator) ? operators[operator] : undefined
+  if (!predicate || !a || !b) return undefined
+  const order = compareParts(splitVersion(a), splitVersion(b))
+  return order === undefined ? undefined : predicate(order)
 }
 
-const partsOf = (version: string): readonly (number | string)[] =>
+const splitVersion = (version: string): readonly (number | string)[] =>
   (version.match(/\d+|[a-z]+/g) ?? []).map(part => (/\d/.test(part) ? Number(part) : part))
 
 /** Undefined where a number meets a word, which Python does not compare. */
-function orderOfParts(a: readonly (number | string)[], b: readonly (number | string)[]): number | undefined {
+function compareParts(a: readonly (number | string)[], b: readonly (number | string)[]): number | undefined {
   for (const [i, part] of a.entries()) {
     const other = b[i]
     if (other === undefined) return 1

@@ -2,92 +2,99 @@
  * YAML as PyYAML writes it for Ansible's `to_nice_yaml`: blocks, quotes only where they are needed, long texts folded.
  * Each key and value keeps its place; what is unknown becomes a placeholder.
  */
-import { pythonFraction } from './python-text.ts'
-import { plainType } from './python-yaml.ts'
-import { isOpen, joinedText, type Text, text, unknownValue, type Value } from './value.ts'
+import { formatPythonFloat } from './python-text.ts'
+import { resolvePyYamlType } from './python-yaml.ts'
+import {
+  concatStrings,
+  isIndeterminate,
+  type JinjaValue,
+  type StringValue,
+  stringValue,
+  unknownValue,
+} from './value.ts'
 
-export interface YamlStyle {
+export interface YamlDumpOptions {
   readonly indent: number
   readonly width: number
   /** Keys by the alphabet. */
-  readonly isOrdered: boolean
+  readonly sortKeys: boolean
 }
 
-interface Writer extends YamlStyle {
-  readonly parts: Text[]
+interface Writer extends YamlDumpOptions {
+  readonly parts: StringValue[]
   column: number
-  isFollowed: boolean
+  isSupported: boolean
 }
 
-const deepest = 30
+const maxDepth = 30
 
 /** Unknown where it would be written in a way that is not followed here. */
-export function yamlOf(value: Value, style: YamlStyle): Value {
-  const writer: Writer = { ...style, parts: [], column: 0, isFollowed: true }
+export function dumpYaml(value: JinjaValue, options: YamlDumpOptions): JinjaValue {
+  const writer: Writer = { ...options, parts: [], column: 0, isSupported: true }
   if (value.kind !== 'list' && value.kind !== 'dictionary') return unknownValue
-  if (isScalar(value)) return text(`${plainText(value)}\n`, value.at)
+  if (isScalar(value)) return stringValue(`${formatPlainScalar(value)}\n`, value.span)
   writeNode(writer, value, 0, 0)
-  return writer.isFollowed ? joinedText(writer.parts) : unknownValue
+  return writer.isSupported ? concatStrings(writer.parts) : unknownValue
 }
 
-const isScalar = (value: Value): boolean => {
+const isScalar = (value: JinjaValue): boolean => {
   if (value.kind === 'list') return value.items.length === 0
   return value.kind === 'dictionary' ? value.entries.size === 0 : true
 }
 
-function put(writer: Writer, part: Text): void {
+function write(writer: Writer, part: StringValue): void {
   writer.parts.push(part)
-  const line = part.text.lastIndexOf('\n')
-  writer.column = line < 0 ? writer.column + part.text.length : part.text.length - line - 1
+  const lastNewline = part.text.lastIndexOf('\n')
+  writer.column = lastNewline < 0 ? writer.column + part.text.length : part.text.length - lastNewline - 1
 }
 
-const fill = (writer: Writer, column: number): void =>
-  put(writer, text(' '.repeat(Math.max(0, column - writer.column))))
+const padToColumn = (writer: Writer, column: number): void =>
+  write(writer, stringValue(' '.repeat(Math.max(0, column - writer.column))))
 
 /** A block at its column; its first line may go on with the one that is begun. */
-function writeNode(writer: Writer, value: Value, column: number, depth: number): void {
-  if (depth > deepest) writer.isFollowed = false
+function writeNode(writer: Writer, value: JinjaValue, column: number, depth: number): void {
+  if (depth > maxDepth) writer.isSupported = false
   else if (value.kind === 'list') {
     for (const item of value.items) {
-      fill(writer, column)
-      put(writer, text('-'))
+      padToColumn(writer, column)
+      write(writer, stringValue('-'))
       writeItem(writer, item, column, depth)
     }
   } else if (value.kind === 'dictionary') {
     const names = [...value.entries.keys()]
-    for (const name of writer.isOrdered ? names.sort() : names) {
-      fill(writer, column)
-      writeKey(writer, value.keys?.get(name) ?? text(name))
-      put(writer, text(':'))
+    for (const name of writer.sortKeys ? names.sort() : names) {
+      padToColumn(writer, column)
+      writeKey(writer, value.keys?.get(name) ?? stringValue(name))
+      write(writer, stringValue(':'))
       writeEntry(writer, value.entries.get(name)!, column, depth)
     }
   }
 }
 
-function writeItem(writer: Writer, item: Value, column: number, depth: number): void {
+function writeItem(writer: Writer, item: JinjaValue, column: number, depth: number): void {
   if (isScalar(item)) writeLine(writer, item, column)
   else writeNode(writer, item, column + writer.indent, depth + 1)
 }
 
-function writeEntry(writer: Writer, value: Value, column: number, depth: number): void {
+function writeEntry(writer: Writer, value: JinjaValue, column: number, depth: number): void {
   if (isScalar(value)) {
     writeLine(writer, value, column)
     return
   }
-  put(writer, text('\n'))
+  write(writer, stringValue('\n'))
   // Lists stand at the column of their key.
   writeNode(writer, value, value.kind === 'list' ? column : column + writer.indent, depth + 1)
 }
 
-function writeLine(writer: Writer, value: Value, column: number): void {
-  put(writer, text(' '))
+function writeLine(writer: Writer, value: JinjaValue, column: number): void {
+  write(writer, stringValue(' '))
   writeScalar(writer, value, column + writer.indent)
-  put(writer, text('\n'))
+  write(writer, stringValue('\n'))
 }
 
-function writeKey(writer: Writer, key: Value): void {
+function writeKey(writer: Writer, key: JinjaValue): void {
   if (key.kind !== 'text' || key.text.length > 120 || /\n/.test(key.text)) {
-    if (key.kind !== 'whole' && key.kind !== 'truth') writer.isFollowed = false
+    if (key.kind !== 'whole' && key.kind !== 'truth') writer.isSupported = false
   }
   writeScalar(writer, key, Number.POSITIVE_INFINITY)
 }
@@ -95,42 +102,42 @@ function writeKey(writer: Writer, key: Value): void {
 const placeholder = '{{ unknown }}'
 
 /** `column` is where a folded text goes on; infinite where it must not be folded. */
-function writeScalar(writer: Writer, value: Value, column: number): void {
-  if (isOpen(value) || value.kind === 'thing' || value.kind === 'routine') {
-    put(writer, { kind: 'text', text: placeholder, at: value.at, isPartial: true })
+function writeScalar(writer: Writer, value: JinjaValue, column: number): void {
+  if (isIndeterminate(value) || value.kind === 'thing' || value.kind === 'routine') {
+    write(writer, { kind: 'text', text: placeholder, span: value.span, isPartial: true })
     return
   }
   if (value.kind !== 'text') {
-    put(writer, text(plainText(value), value.at))
+    write(writer, stringValue(formatPlainScalar(value), value.span))
     return
   }
-  const style = styleOf(value.text)
-  if (!style) writer.isFollowed = false
-  else if (style === 'plain' && writer.column + value.text.length <= writer.width) put(writer, value)
-  else if (style === 'plain') put(writer, text(folded(writer, value.text, column), value.at))
+  const style = chooseScalarStyle(value.text)
+  if (!style) writer.isSupported = false
+  else if (style === 'plain' && writer.column + value.text.length <= writer.width) write(writer, value)
+  else if (style === 'plain') write(writer, stringValue(fold(writer, value.text, column), value.span))
   else {
     const inner = value.text.replaceAll("'", "''")
-    put(writer, text("'"))
-    put(
+    write(writer, stringValue("'"))
+    write(
       writer,
       inner === value.text && writer.column + inner.length <= writer.width
         ? value
-        : quotedText(writer, inner, column, value),
+        : foldQuoted(writer, inner, column, value),
     )
-    put(writer, text("'"))
+    write(writer, stringValue("'"))
   }
 }
 
-const quotedText = (writer: Writer, inner: string, column: number, value: Text): Text =>
-  text(folded(writer, inner, column), value.at)
+const foldQuoted = (writer: Writer, inner: string, column: number, value: StringValue): StringValue =>
+  stringValue(fold(writer, inner, column), value.span)
 
-function plainText(value: Value): string {
+function formatPlainScalar(value: JinjaValue): string {
   switch (value.kind) {
     case 'whole':
     case 'truth':
       return String(value.value)
     case 'fraction':
-      return pythonFraction(value.value).replace(/^([^.]*)e/, '$1.0e')
+      return formatPythonFloat(value.value).replace(/^([^.]*)e/, '$1.0e')
     case 'list':
       return '[]'
     case 'dictionary':
@@ -141,26 +148,27 @@ function plainText(value: Value): string {
 }
 
 /** A blank becomes a line break where the line is full already. */
-function folded(writer: Writer, value: string, column: number): string {
+function fold(writer: Writer, value: string, column: number): string {
   if (column === Number.POSITIVE_INFINITY) return value
-  let at = writer.column
+  let currentColumn = writer.column
   const parts = value.split(/( +)/)
   const isInner = (i: number) => (i > 1 || parts[0] !== '') && (i < parts.length - 2 || parts.at(-1) !== '')
   return parts
     .map((part, i) => {
-      const isBreak = i % 2 === 1 && part === ' ' && at > writer.width && isInner(i)
-      at = isBreak ? column : at + part.length
+      const isBreak = i % 2 === 1 && part === ' ' && currentColumn > writer.width && isInner(i)
+      currentColumn = isBreak ? column : currentColumn + part.length
       return isBreak ? `\n${' '.repeat(column)}` : part
     })
     .join('')
 }
 
-const opensSomething = /^[#,[\]{}&*!|>'"%@`]|^[-?:](?:\s|$)|^(?:---|\.\.\.)/
-const meansSomething = /:(?:\s|$)|\s#/
+const leadingIndicatorPattern = /^[#,[\]{}&*!|>'"%@`]|^[-?:](?:\s|$)|^(?:---|\.\.\.)/
+const innerIndicatorPattern = /:(?:\s|$)|\s#/
 
 /** Undefined for texts that need escapes or line breaks. */
-function styleOf(value: string): 'plain' | 'single' | undefined {
+function chooseScalarStyle(value: string): 'plain' | 'single' | undefined {
   if (/[^\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/.test(value)) return undefined
-  if (value === '' || /^ | $/.test(value) || opensSomething.test(value) || meansSomething.test(value)) return 'single'
-  return plainType(value) === 'str' ? 'plain' : 'single'
+  if (value === '' || /^ | $/.test(value) || leadingIndicatorPattern.test(value) || innerIndicatorPattern.test(value))
+    return 'single'
+  return resolvePyYamlType(value) === 'str' ? 'plain' : 'single'
 }

@@ -2,72 +2,79 @@
  * Repositories without a playbook that can be read: templates by their names, hosts by the names of their groups.
  */
 
-import { addTo } from '../../../collections/groups.ts'
-import { withoutTemplateSuffix } from '../../../source/placeholder.ts'
-import { baseName, folderOf, type SourceFile } from '../../../source/source-file.ts'
-import { homeOf } from '../inventory/ansible-files.ts'
+import { addToGroup } from '../../../collections/groups.ts'
+import { stripTemplateSuffix } from '../../../source/placeholder.ts'
+import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
+import { getTemplateRoot } from '../inventory/ansible-files.ts'
 import type { Inventory, InventoryHost } from '../inventory/inventory.ts'
-import { type Repository, readRole } from './roles.ts'
-import { targetNamed } from './target-file.ts'
-import { filesByConvention, type WrittenFile } from './written-files.ts'
+import { type AnsibleRepository, readRole } from './roles.ts'
+import { matchTargetFile } from './target-file.ts'
+import { createFileTasks, type FileTask } from './written-files.ts'
 
-interface Convention {
+interface InferredTasks {
   readonly templates: readonly SourceFile[]
-  readonly written: readonly WrittenFile[]
+  readonly tasks: readonly FileTask[]
   /** Where a playbook would stand. */
   readonly projectFolder: string
 }
 
-const kindOf = ({ path }: SourceFile) => targetNamed(baseName(withoutTemplateSuffix(path)))?.kind
+const getTargetKind = ({ path }: SourceFile) => matchTargetFile(baseName(stripTemplateSuffix(path)))?.kind
 
 /** The templates beside the cassandra.yaml that is nearest, and WireGuard's; none where several are as near. */
-export function conventionalFiles(
-  repository: Repository,
-  nearness: (folder: string) => number,
-): Convention | undefined {
-  const homes = new Map<string, SourceFile[]>()
-  for (const file of repository.templates) if (kindOf(file)) addTo(homes, homeOf(file.path), file)
-  const ofCassandra = [...homes].filter(([, files]) => files.some(file => kindOf(file) === 'yaml'))
-  const nearest = Math.max(...ofCassandra.map(([home]) => nearness(home)))
-  const [first, ...others] = ofCassandra.filter(([home]) => nearness(home) === nearest)
-  if (!first || others.length > 0) return undefined
-  const withWireGuard = [...homes].filter(
-    ([home, files]) =>
-      home !== first[0] && nearness(home) === nearest && files.some(file => kindOf(file) === 'wireguard'),
+export function inferFileTasks(
+  repository: AnsibleRepository,
+  getProximity: (folder: string) => number,
+): InferredTasks | undefined {
+  const templatesByRoot = new Map<string, SourceFile[]>()
+  for (const file of repository.templates)
+    if (getTargetKind(file)) addToGroup(templatesByRoot, getTemplateRoot(file.path), file)
+  const cassandraRoots = [...templatesByRoot].filter(([, files]) => files.some(file => getTargetKind(file) === 'yaml'))
+  const maxProximity = Math.max(...cassandraRoots.map(([root]) => getProximity(root)))
+  const [first, ...ties] = cassandraRoots.filter(([root]) => getProximity(root) === maxProximity)
+  if (!first || ties.length > 0) return undefined
+  const wireGuardRoots = [...templatesByRoot].filter(
+    ([root, files]) =>
+      root !== first[0] &&
+      getProximity(root) === maxProximity &&
+      files.some(file => getTargetKind(file) === 'wireguard'),
   )
   return {
     templates: first[1],
-    projectFolder: folderOf(first[0]).replace(/(?:^|\/)roles$/, '') || (first[0].includes('roles/') ? '' : first[0]),
-    written: [first, ...withWireGuard].flatMap(([home, files]) => filesOfHome(home, files, repository)),
+    projectFolder: dirName(first[0]).replace(/(?:^|\/)roles$/, '') || (first[0].includes('roles/') ? '' : first[0]),
+    tasks: [first, ...wireGuardRoots].flatMap(([root, files]) => createTasksForRoot(root, files, repository)),
   }
 }
 
-function filesOfHome(home: string, files: readonly SourceFile[], repository: Repository): readonly WrittenFile[] {
-  const role = repository.roles.has(home) ? readRole(home, repository) : undefined
+function createTasksForRoot(
+  root: string,
+  files: readonly SourceFile[],
+  repository: AnsibleRepository,
+): readonly FileTask[] {
+  const role = repository.roles.has(root) ? readRole(root, repository) : undefined
   const names = files.map(({ path }) => baseName(path))
   // One name in folders of several releases: nothing tells which is taken.
-  const single = files.filter(({ path }) => names.filter(name => name === baseName(path)).length === 1)
-  return filesByConvention(single, role, repository)
+  const unambiguous = files.filter(({ path }) => names.filter(name => name === baseName(path)).length === 1)
+  return createFileTasks(unambiguous, role, repository)
 }
 
-const nodeGroup = /^(?:cassandra|cass|dse)(?:[_-]?(?:nodes?|servers?|cluster|hosts?|db|ring))?$|^(?:db|nodes)$/i
-const relatedGroup = /cassandra|(?:^|_)cass(?:_|$)|(?:^|_)dse(?:_|$)/i
-const others = /export|client|reaper|backup|monitor|opscenter|stress|seed|agent|web|app|tool/i
+const nodeGroupPattern = /^(?:cassandra|cass|dse)(?:[_-]?(?:nodes?|servers?|cluster|hosts?|db|ring))?$|^(?:db|nodes)$/i
+const relatedGroupPattern = /cassandra|(?:^|_)cass(?:_|$)|(?:^|_)dse(?:_|$)/i
+const nonNodeGroupPattern = /export|client|reaper|backup|monitor|opscenter|stress|seed|agent|web|app|tool/i
 
 /** Hosts in groups that are called as nodes are, or that the template itself speaks of. */
-export function likelyNodes({ groups }: Inventory, templates: readonly SourceFile[]): readonly InventoryHost[] {
-  const named = [...groups.values()].filter(({ hosts }) => hosts.length > 0)
+export function guessNodeHosts({ groups }: Inventory, templates: readonly SourceFile[]): readonly InventoryHost[] {
+  const nonEmptyGroups = [...groups.values()].filter(({ hosts }) => hosts.length > 0)
   const mentioned = new Set(
     templates
       .flatMap(({ text }) => [...text.matchAll(/groups(?:\[\s*["']([\w-]+)["']\s*\]|\.([a-z]\w*))/g)])
-      .map(found => found[1] ?? found[2]),
+      .map(match => match[1] ?? match[2]),
   )
-  const choices = [
-    named.filter(({ name }) => nodeGroup.test(name)),
-    named.filter(({ name }) => relatedGroup.test(name) && !others.test(name)),
-    named.filter(({ name }) => mentioned.has(name) && name !== 'all'),
-    named.filter(({ name }) => relatedGroup.test(name)),
+  const candidates = [
+    nonEmptyGroups.filter(({ name }) => nodeGroupPattern.test(name)),
+    nonEmptyGroups.filter(({ name }) => relatedGroupPattern.test(name) && !nonNodeGroupPattern.test(name)),
+    nonEmptyGroups.filter(({ name }) => mentioned.has(name) && name !== 'all'),
+    nonEmptyGroups.filter(({ name }) => relatedGroupPattern.test(name)),
   ]
-  const chosen = choices.find(choice => choice.length > 0) ?? []
-  return [...new Set(chosen.flatMap(({ hosts }) => hosts))]
+  const nodeGroups = candidates.find(candidate => candidate.length > 0) ?? []
+  return [...new Set(nodeGroups.flatMap(({ hosts }) => hosts))]
 }

@@ -3,94 +3,94 @@
  * again are made once.
  */
 import { memoizeWithKey } from '../../../cache/memo.ts'
-import type { RenderedFile, RenderedPiece } from '../../../source/rendered-file.ts'
+import type { MappedSegment, RenderedFile } from '../../../source/rendered-file.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
-import { type Span, spanOf } from '../../../source/span.ts'
-import type { Budget, Evaluation } from '../jinja/filter.ts'
-import { type RenderedOutput, render } from '../jinja/rendering.ts'
-import { breaksAtEnd, parseTemplateFile } from '../jinja/template-file.ts'
-import type { Extent } from '../jinja/template-tree.ts'
-import { longestText, type Text } from '../jinja/value.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import type { EvaluationBudget, EvaluationContext } from '../jinja/filter.ts'
+import { renderTemplate, type TemplateOutput } from '../jinja/rendering.ts'
+import { countTrailingNewlines, parseTemplateFile } from '../jinja/template-file.ts'
+import type { TemplateRange } from '../jinja/template-tree.ts'
+import { maxStringLength, type StringValue } from '../jinja/value.ts'
 
-interface Building {
+interface FileBuilder {
   readonly texts: string[]
-  readonly pieces: RenderedPiece[]
+  readonly segments: MappedSegment[]
   /** Is used up by a text that is too long: the rest stays undecided. */
-  readonly budget: Budget
+  readonly budget: EvaluationBudget
 }
 
-function put(
-  { texts, pieces, budget }: Building,
+function append(
+  { texts, segments, budget }: FileBuilder,
   text: string,
-  kind: RenderedPiece['kind'],
-  from: RenderedPiece['from'],
+  kind: MappedSegment['kind'],
+  origins: MappedSegment['origins'],
 ): void {
   if (text === '') return
   texts.push(text)
-  const end = (pieces.at(-1)?.end ?? 0) + text.length
-  pieces.push({ end, from, kind })
-  if (end > longestText) budget.steps = 0
+  const end = (segments.at(-1)?.end ?? 0) + text.length
+  segments.push({ end, origins, kind })
+  if (end > maxStringLength) budget.steps = 0
 }
 
-export function filledTemplate(
+export function renderTemplateFile(
   source: SourceFile,
-  evaluation: Evaluation,
+  context: EvaluationContext,
   { path, declaration }: Pick<RenderedFile, 'path' | 'declaration'>,
 ): RenderedFile {
-  const building: Building = { texts: [], pieces: [], budget: evaluation.budget }
-  render(parseTemplateFile(source), outputInto(source, building), evaluation)
-  const { texts, pieces } = building
-  const whole = texts.join('')
-  const missing = texts.length === 0 ? 0 : breaksAtEnd(source.text) - breaksAtEnd(whole)
-  const last: RenderedPiece['from'] = [spanOf(source, source.text.length - 1, source.text.length)]
-  for (let i = 0; i < missing; i++) put(building, '\n', 'verbatim', last)
-  return { path, text: missing > 0 ? texts.join('') : whole, pieces, declaration }
+  const builder: FileBuilder = { texts: [], segments: [], budget: context.budget }
+  renderTemplate(parseTemplateFile(source), createFileOutput(source, builder), context)
+  const { texts, segments } = builder
+  const rendered = texts.join('')
+  const missing = texts.length === 0 ? 0 : countTrailingNewlines(source.text) - countTrailingNewlines(rendered)
+  const finalNewlineOrigin: MappedSegment['origins'] = [createSpan(source, source.text.length - 1, source.text.length)]
+  for (let i = 0; i < missing; i++) append(builder, '\n', 'verbatim', finalNewlineOrigin)
+  return { path, text: missing > 0 ? texts.join('') : rendered, segments, declaration }
 }
 
 /** Memoized, so that all hosts that render a template share its origins. */
 const originOfLiteral = memoizeWithKey(
-  (source: SourceFile, { start, end }: Extent): RenderedPiece['from'] => [spanOf(source, start, end)],
-  (_source, extent) => [extent],
+  (source: SourceFile, { start, end }: TemplateRange): MappedSegment['origins'] => [createSpan(source, start, end)],
+  (_source, range) => [range],
 )
 
-function outputInto(source: SourceFile, building: Building): RenderedOutput {
-  const copy = (extent: Extent) => {
-    const text = source.text.slice(extent.start, extent.end)
+function createFileOutput(source: SourceFile, builder: FileBuilder): TemplateOutput {
+  const copy = (range: TemplateRange) => {
+    const text = source.text.slice(range.start, range.end)
     if (text.includes('\r')) {
-      copyLines(source, building, extent)
+      copyLines(source, builder, range)
       return
     }
-    put(building, text, 'verbatim', originOfLiteral(source, extent))
+    append(builder, text, 'verbatim', originOfLiteral(source, range))
   }
   return {
     data: copy,
     undecided: copy,
-    value(value, through) {
-      for (const part of value.parts ?? [value]) putValue(building, part, through)
+    value(value, expressionSpan) {
+      for (const part of value.parts ?? [value]) appendValue(builder, part, expressionSpan)
     },
   }
 }
 
 /** Line breaks come out as `\n`, whatever the template has. */
-function copyLines(source: SourceFile, building: Building, { start, end }: Extent): void {
+function copyLines(source: SourceFile, builder: FileBuilder, { start, end }: TemplateRange): void {
   for (const { 0: line, index } of source.text.slice(start, end).matchAll(/\r\n?|[^\r]+/g)) {
-    const at = start + index
-    if (line[0] !== '\r') put(building, line, 'verbatim', [spanOf(source, at, at + line.length)])
-    else put(building, '\n', 'made', [spanOf(source, at, at + line.length)])
+    const offset = start + index
+    if (line[0] !== '\r') append(builder, line, 'verbatim', [createSpan(source, offset, offset + line.length)])
+    else append(builder, '\n', 'made', [createSpan(source, offset, offset + line.length)])
   }
 }
 
 /** Chains from an expression to a value, by both. */
-const chainOf = memoizeWithKey(
-  (through: Span, at: Span): RenderedPiece['from'] => [through, at],
-  (through, at) => [through, at],
+const getOriginChain = memoizeWithKey(
+  (expressionSpan: Span, valueSpan: Span): MappedSegment['origins'] => [expressionSpan, valueSpan],
+  (expressionSpan, valueSpan) => [expressionSpan, valueSpan],
 )
 
-function putValue(building: Building, { text, at }: Text, through: Span): void {
-  if (!at) {
-    put(building, text, 'made', [through])
+function appendValue(builder: FileBuilder, { text, span }: StringValue, expressionSpan: Span): void {
+  if (!span) {
+    append(builder, text, 'made', [expressionSpan])
     return
   }
-  const isCopy = at.end - at.start === text.length && at.file.text.startsWith(text, at.start)
-  put(building, text, isCopy ? 'verbatim' : 'made', chainOf(through, at))
+  const isVerbatim = span.end - span.start === text.length && span.file.text.startsWith(text, span.start)
+  append(builder, text, isVerbatim ? 'verbatim' : 'made', getOriginChain(expressionSpan, span))
 }

@@ -1,55 +1,59 @@
 /** Plays of a repository: which hosts, which roles, which tasks, which variables. */
 
-import { memo } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memo.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
-import { entryOf, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
-import { valueOfNode } from '../inventory/variables-file.ts'
-import { unknownValue, type Value } from '../jinja/value.ts'
-import { noContext, type Task, tasksOf } from './tasks.ts'
+import { findYamlEntry, type YamlMapping, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
+import { toJinjaValue } from '../inventory/variables-file.ts'
+import { type JinjaValue, unknownValue } from '../jinja/value.ts'
+import { type AnsibleTask, emptyTaskContext, parseTasks } from './tasks.ts'
 
 export interface Play {
   readonly playbook: SourceFile
-  readonly hosts: Value
+  readonly hosts: JinjaValue
   readonly roles: readonly string[]
-  readonly variables: ReadonlyMap<string, Value>
-  readonly variableFiles: readonly Value[]
-  readonly tasks: readonly Task[]
+  readonly variables: ReadonlyMap<string, JinjaValue>
+  readonly variableFiles: readonly JinjaValue[]
+  readonly tasks: readonly AnsibleTask[]
 }
 
 /** The plays of a file; none for any other YAML. */
-export const playsOf = memo((file: SourceFile): readonly Play[] => {
+export const parsePlaybook = memoize((file: SourceFile): readonly Play[] => {
   if (!/^(?:-[ \t]+|[ \t]+)["']?hosts["']?[ \t]*:/m.test(file.text)) return []
   const { root } = parseYamlDocument(file)
   if (root?.kind !== 'sequence') return []
-  return root.items.flatMap(item => (item?.kind === 'mapping' && entryOf(item, 'hosts') ? [readPlay(file, item)] : []))
+  return root.items.flatMap(item =>
+    item?.kind === 'mapping' && findYamlEntry(item, 'hosts') ? [readPlay(file, item)] : [],
+  )
 })
 
 function readPlay(playbook: SourceFile, play: YamlMapping): Play {
-  const valuesAt = (key: string) => {
-    const value = entryOf(play, key)?.value
+  const readMapping = (key: string) => {
+    const value = findYamlEntry(play, key)?.value
     return value?.kind === 'mapping'
-      ? value.entries.map(entry => [entry.key.text, valueOfNode(entry.value)] as const)
+      ? value.entries.map(entry => [entry.key.text, toJinjaValue(entry.value)] as const)
       : []
   }
-  const files = entryOf(play, 'vars_files')?.value
-  const tasks = ['pre_tasks', 'tasks', 'post_tasks'].map(key => tasksOf(entryOf(play, key)?.value, noContext, 0))
+  const files = findYamlEntry(play, 'vars_files')?.value
+  const tasks = ['pre_tasks', 'tasks', 'post_tasks'].map(key =>
+    parseTasks(findYamlEntry(play, key)?.value, emptyTaskContext, 0),
+  )
   return {
     playbook,
-    hosts: valueOfNode(entryOf(play, 'hosts')?.value),
-    roles: roleNames(entryOf(play, 'roles')?.value),
-    variables: new Map([...promptedNames(play), ...valuesAt('vars')]),
-    variableFiles: files?.kind === 'sequence' ? files.items.map(valueOfNode) : [],
+    hosts: toJinjaValue(findYamlEntry(play, 'hosts')?.value),
+    roles: roleNames(findYamlEntry(play, 'roles')?.value),
+    variables: new Map([...listPromptedVariables(play), ...readMapping('vars')]),
+    variableFiles: files?.kind === 'sequence' ? files.items.map(toJinjaValue) : [],
     tasks: tasks.flat(),
   }
 }
 
 /** What somebody types in when the play starts. */
-function promptedNames(play: YamlMapping): readonly (readonly [string, Value])[] {
-  const prompts = entryOf(play, 'vars_prompt')?.value
+function listPromptedVariables(play: YamlMapping): readonly (readonly [string, JinjaValue])[] {
+  const prompts = findYamlEntry(play, 'vars_prompt')?.value
   if (prompts?.kind !== 'sequence') return []
   return prompts.items.flatMap(item => {
-    const name = item?.kind === 'mapping' ? entryOf(item, 'name')?.value : undefined
+    const name = item?.kind === 'mapping' ? findYamlEntry(item, 'name')?.value : undefined
     return name?.kind === 'scalar' ? [[name.text, unknownValue] as const] : []
   })
 }
@@ -58,7 +62,7 @@ function promptedNames(play: YamlMapping): readonly (readonly [string, Value])[]
 export function roleNames(node: YamlNode | undefined): readonly string[] {
   if (node?.kind !== 'sequence') return []
   return node.items.flatMap(item => {
-    const name = item?.kind === 'mapping' ? (entryOf(item, 'role') ?? entryOf(item, 'name'))?.value : item
+    const name = item?.kind === 'mapping' ? (findYamlEntry(item, 'role') ?? findYamlEntry(item, 'name'))?.value : item
     return name?.kind === 'scalar' ? [name.text] : []
   })
 }

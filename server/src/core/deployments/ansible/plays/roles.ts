@@ -1,59 +1,59 @@
 /** Roles of a repository: defaults, variables, tasks and templates, with the roles that they depend on. */
 
-import { memo } from '../../../cache/memo.ts'
+import { memoize } from '../../../cache/memo.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
-import { entryOf } from '../../../syntax/yaml/yaml-tree.ts'
+import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import type { AnsibleFiles } from '../inventory/ansible-files.ts'
-import { readVariables, type Variables } from '../inventory/variables-file.ts'
+import { readVariablesFile, type VariableSet } from '../inventory/variables-file.ts'
 import { roleNames } from './playbooks.ts'
 
-export interface Role {
+export interface AnsibleRole {
   readonly name: string
   readonly folder: string
-  readonly defaults: readonly Variables[]
-  readonly variables: readonly Variables[]
+  readonly defaults: readonly VariableSet[]
+  readonly variables: readonly VariableSet[]
   readonly dependencies: readonly string[]
 }
 
-export type Repository = AnsibleFiles & Pick<DeploymentSources, 'byPath' | 'cache'>
+export type AnsibleRepository = AnsibleFiles & Pick<DeploymentSources, 'byPath' | 'cache'>
 
 /** The role of a name, the nearest to a folder; undefined where the repository has none. */
-export function roleNamed(name: string, near: string, repository: Repository): Role | undefined {
+export function findRole(name: string, playbookFolder: string, repository: AnsibleRepository): AnsibleRole | undefined {
   // Roles of collections carry the collection's name before theirs.
-  const last = name.slice(name.lastIndexOf('.') + 1)
-  const folders = [...repository.roles.keys()].filter(folder => baseName(folder) === last).sort()
-  const folder = folders.find(one => isInFolder(one, joinPath(near, 'roles'))) ?? folders[0]
+  const shortName = name.slice(name.lastIndexOf('.') + 1)
+  const folders = [...repository.roles.keys()].filter(folder => baseName(folder) === shortName).sort()
+  const folder = folders.find(candidate => isInFolder(candidate, joinPath(playbookFolder, 'roles'))) ?? folders[0]
   return folder === undefined ? undefined : readRole(folder, repository)
 }
 
-export function readRole(folder: string, repository: Repository): Role {
-  const meta = mainFiles(folder, 'meta', repository)[0]
-  const variablesOf = (part: string) =>
-    mainFiles(folder, part, repository).map(file => readVariables(file, repository.cache))
+export function readRole(folder: string, repository: AnsibleRepository): AnsibleRole {
+  const meta = listMainFiles(folder, 'meta', repository)[0]
+  const readVariableSets = (subfolder: string) =>
+    listMainFiles(folder, subfolder, repository).map(file => readVariablesFile(file, repository.cache))
   return {
     name: baseName(folder),
     folder,
-    defaults: variablesOf('defaults'),
-    variables: variablesOf('vars'),
-    dependencies: meta ? dependenciesOf(meta) : [],
+    defaults: readVariableSets('defaults'),
+    variables: readVariableSets('vars'),
+    dependencies: meta ? readDependencies(meta) : [],
   }
 }
 
 /** `main.yml` of a part, or every file of a folder `main`. */
-export function mainFiles(folder: string, part: string, { roles }: Repository): readonly SourceFile[] {
+export function listMainFiles(folder: string, subfolder: string, { roles }: AnsibleRepository): readonly SourceFile[] {
   const files = roles.get(folder) ?? []
-  for (const ending of ['.yml', '.yaml', '.json', '']) {
-    const path = `${folder}/${part}/main${ending}`
-    const file = files.find(one => one.path === path)
+  for (const extension of ['.yml', '.yaml', '.json', '']) {
+    const path = `${folder}/${subfolder}/main${extension}`
+    const file = files.find(candidate => candidate.path === path)
     if (file) return [file]
   }
-  const below = `${folder}/${part}/main`
-  return files.filter(({ path }) => isInFolder(path, below)).sort((a, b) => (a.path < b.path ? -1 : 1))
+  const mainFolder = `${folder}/${subfolder}/main`
+  return files.filter(({ path }) => isInFolder(path, mainFolder)).sort((a, b) => (a.path < b.path ? -1 : 1))
 }
 
-const dependenciesOf = memo((meta: SourceFile): readonly string[] => {
+const readDependencies = memoize((meta: SourceFile): readonly string[] => {
   const { root } = parseYamlDocument(meta)
-  return root?.kind === 'mapping' ? roleNames(entryOf(root, 'dependencies')?.value) : []
+  return root?.kind === 'mapping' ? roleNames(findYamlEntry(root, 'dependencies')?.value) : []
 })

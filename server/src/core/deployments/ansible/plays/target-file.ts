@@ -1,19 +1,19 @@
 /** Which file of a node a task writes, by the name that it gets there. */
 
-import { textOrTemplate } from '../inventory/variables-file.ts'
-import { filled } from '../jinja/filling.ts'
-import type { Evaluation } from '../jinja/filter.ts'
-import type { Value } from '../jinja/value.ts'
+import { toStringOrTemplate } from '../inventory/variables-file.ts'
+import { renderValue } from '../jinja/filling.ts'
+import type { EvaluationContext } from '../jinja/filter.ts'
+import type { JinjaValue } from '../jinja/value.ts'
 
-export type TargetKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
+export type TargetFileKind = 'yaml' | 'rackdc' | 'topology' | 'jvm-options' | 'environment' | 'wireguard'
 
-export interface Target {
-  readonly kind: TargetKind
+export interface TargetFile {
+  readonly kind: TargetFileKind
   /** As parsers know it. */
   readonly name: string
 }
 
-const kinds: readonly (readonly [RegExp, TargetKind, string?])[] = [
+const targetPatterns: readonly (readonly [RegExp, TargetFileKind, string?])[] = [
   [/^cassandra(?:[_-](?:latest|[\d.x]+))?\.ya?ml$/i, 'yaml', 'cassandra.yaml'],
   [/rackdc/i, 'rackdc', 'cassandra-rackdc.properties'],
   [/topology\.properties$/i, 'topology', 'cassandra-topology.properties'],
@@ -22,31 +22,35 @@ const kinds: readonly (readonly [RegExp, TargetKind, string?])[] = [
   [/^(?:wg|wireguard)[\w.-]*\.conf$/i, 'wireguard'],
 ]
 
-export function targetNamed(name: string): Target | undefined {
-  const found = kinds.find(([pattern]) => pattern.test(name))
-  return found && { kind: found[1], name: found[2] ?? name }
+export function matchTargetFile(name: string): TargetFile | undefined {
+  const match = targetPatterns.find(([pattern]) => pattern.test(name))
+  return match && { kind: match[1], name: match[2] ?? name }
 }
 
 /** Whether a task may write a file of a node, before anything is filled in. */
-export function mayBeTarget(...names: readonly Value[]): boolean {
+export function mayBeTargetFile(...names: readonly JinjaValue[]): boolean {
   return names.some(name => {
     if (name.kind !== 'text' && name.kind !== 'template') return name.kind !== 'nothing'
-    const last = lastPart(name.text)
-    return last.includes('{{') || /\.conf$/.test(last) || targetNamed(last.replace(/\.j2$/, '')) !== undefined
+    const fileName = getLastComponent(name.text)
+    return (
+      fileName.includes('{{') ||
+      /\.conf$/.test(fileName) ||
+      matchTargetFile(fileName.replace(/\.j2$/, '')) !== undefined
+    )
   })
 }
 
 /** Behind the last slash that stands in no expression. */
-function lastPart(path: string): string {
-  const bare = path.replace(/\{\{[^{}]*\}\}/g, found => 'x'.repeat(found.length))
-  return path.slice(bare.lastIndexOf('/', bare.length - 2) + 1)
+function getLastComponent(path: string): string {
+  const masked = path.replace(/\{\{[^{}]*\}\}/g, match => 'x'.repeat(match.length))
+  return path.slice(masked.lastIndexOf('/', masked.length - 2) + 1)
 }
 
 /** The last part of a path, filled in; undefined where files do not tell. */
-export function nameOf(path: Value, evaluation: Evaluation): string | undefined {
+export function renderFileName(path: JinjaValue, context: EvaluationContext): string | undefined {
   if (path.kind !== 'text' && path.kind !== 'template') return undefined
-  const last = lastPart(path.text)
-  if (!last.includes('{{')) return last
-  const value = filled(textOrTemplate(last, path.at!), evaluation)
+  const fileName = getLastComponent(path.text)
+  if (!fileName.includes('{{')) return fileName
+  const value = renderValue(toStringOrTemplate(fileName, path.span!), context)
   return value.kind === 'text' ? value.text.slice(value.text.lastIndexOf('/') + 1) : undefined
 }

@@ -3,16 +3,16 @@
  * on is no cluster by itself, and a patch is no object.
  */
 
-import { memo } from '../../../cache/memo.ts'
-import { baseName, folderOf, joinPath, type SourceFile } from '../../../source/source-file.ts'
+import { memoize } from '../../../cache/memo.ts'
+import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseYamlDocument } from '../../../syntax/yaml/yaml-document.ts'
 import type { YamlMapping, YamlNode, YamlScalar } from '../../../syntax/yaml/yaml-tree.ts'
 import type { DeploymentSources } from '../../deployment.ts'
-import { fieldOf, itemsOf, textOf } from '../fields.ts'
-import { type KubernetesObject, manifestsOf, objectsOf } from '../objects.ts'
-import { patchedByPaths } from './json-patch.ts'
-import { withStatedFields } from './stated-fields.ts'
-import { patched } from './strategic-merge.ts'
+import { findField, readListField, readStringField } from '../fields.ts'
+import { type KubernetesObject, listManifests, parseManifest } from '../objects.ts'
+import { applyJsonPatch } from './json-patch.ts'
+import { applyKustomizeTransformers } from './stated-fields.ts'
+import { applyStrategicMerge } from './strategic-merge.ts'
 
 interface Kustomization {
   readonly file: SourceFile
@@ -36,104 +36,116 @@ export function isKustomization({ path }: SourceFile): boolean {
 }
 
 /** No chain of folders is longer; one that leads back to itself ends here. */
-const deepest = 8
+const maxDepth = 8
 /** Overlays of overlays multiply: from one root no more are followed. */
-const mostOverlays = 500
+const maxOverlays = 500
 
 /** The objects as Kustomize builds them, where it does, and all others as they are. */
-export function customized(
+export function applyKustomizations(
   objects: readonly KubernetesObject[],
   { byPath, cache }: Pick<DeploymentSources, 'byPath' | 'cache'>,
 ): readonly KubernetesObject[] {
   if (objects.length === 0) return objects
   const files = [...byPath.values()].filter(isKustomization)
-  const all = files.flatMap(file => {
-    const patchFiles = patchPaths(file).map(path => byPath.get(path))
-    const make = () => kustomizationOf(file, byPath)
-    return cache.getOrCompute(`kustomization:${file.path}`, [file, ...patchFiles], make) ?? []
+  const kustomizations = files.flatMap(file => {
+    const patchFiles = listPatchPaths(file).map(path => byPath.get(path))
+    const read = () => readKustomization(file, byPath)
+    return cache.getOrCompute(`kustomization:${file.path}`, [file, ...patchFiles], read) ?? []
   })
-  if (all.length === 0) return objects
-  const byFolder = new Map(all.map(one => [one.folder, one]))
-  const used = new Set(all.flatMap(({ resources, patches }) => [...resources, ...patches.map(({ path }) => path)]))
-  const build = (one: Kustomization, depth: number, left: { overlays: number }): readonly KubernetesObject[] =>
-    one.resources
+  if (kustomizations.length === 0) return objects
+  const byFolder = new Map(kustomizations.map(kustomization => [kustomization.folder, kustomization]))
+  const used = new Set(
+    kustomizations.flatMap(({ resources, patches }) => [...resources, ...patches.map(({ path }) => path)]),
+  )
+  const build = (
+    kustomization: Kustomization,
+    depth: number,
+    budget: { overlays: number },
+  ): readonly KubernetesObject[] =>
+    kustomization.resources
       .flatMap(path => {
-        const below = byFolder.get(path)
-        if (below) return depth < deepest && left.overlays-- > 0 ? build(below, depth + 1, left) : []
+        const base = byFolder.get(path)
+        if (base) return depth < maxDepth && budget.overlays-- > 0 ? build(base, depth + 1, budget) : []
         return objects.filter(({ file }) => file.path === path)
       })
-      .map(changesOf(one))
-  const roots = all.filter(({ folder }) => !used.has(folder))
+      .map(getTransformer(kustomization))
+  const roots = kustomizations.filter(({ folder }) => !used.has(folder))
   return [
     ...objects.filter(({ file }) => !used.has(file.path)),
-    ...roots.flatMap(one => build(one, 0, { overlays: mostOverlays })),
+    ...roots.flatMap(kustomization => build(kustomization, 0, { overlays: maxOverlays })),
   ]
 }
 
-function patchPaths(file: SourceFile): readonly string[] {
-  const root = rootOf(file)
-  const listed = [...itemsOf(root, 'patches'), ...itemsOf(root, 'patchesJson6902')].map(item => fieldOf(item, 'path'))
-  const paths = [...itemsOf(root, 'patchesStrategicMerge'), ...listed]
-  return paths.flatMap(item => (item?.kind === 'scalar' ? joinPath(folderOf(file.path), item.text) : []))
+function listPatchPaths(file: SourceFile): readonly string[] {
+  const root = parseRoot(file)
+  const listed = [...readListField(root, 'patches'), ...readListField(root, 'patchesJson6902')].map(item =>
+    findField(item, 'path'),
+  )
+  const paths = [...readListField(root, 'patchesStrategicMerge'), ...listed]
+  return paths.flatMap(item => (item?.kind === 'scalar' ? joinPath(dirName(file.path), item.text) : []))
 }
 
-function kustomizationOf(file: SourceFile, byPath: DeploymentSources['byPath']): Kustomization | undefined {
-  const root = rootOf(file)
+function readKustomization(file: SourceFile, byPath: DeploymentSources['byPath']): Kustomization | undefined {
+  const root = parseRoot(file)
   if (root?.kind !== 'mapping') return undefined
-  const folder = folderOf(file.path)
-  const pathsOf = (key: string) =>
-    itemsOf(root, key).flatMap(item => (item.kind === 'scalar' ? joinPath(folder, item.text) : []))
-  const patchAt = (path: string, target?: YamlNode): Patch => {
+  const folder = dirName(file.path)
+  const resolvePaths = (key: string) =>
+    readListField(root, key).flatMap(item => (item.kind === 'scalar' ? joinPath(folder, item.text) : []))
+  const loadPatch = (path: string, target?: YamlNode): Patch => {
     const source = byPath.get(path)
-    return { path, target, roots: source ? rootsOf(source) : [] }
+    return { path, target, roots: source ? parsePatchFile(source) : [] }
   }
-  const listed = [...itemsOf(root, 'patches'), ...itemsOf(root, 'patchesJson6902')].flatMap((item): Patch[] => {
-    const path = textOf(item, 'path')?.value
-    const target = fieldOf(item, 'target')
-    if (path !== undefined) return [patchAt(joinPath(folder, path), target)]
-    const inline = fieldOf(item, 'patch')
-    return inline?.kind === 'scalar' ? [{ path: undefined, target, roots: rootsOfText(inline) }] : []
-  })
+  const listed = [...readListField(root, 'patches'), ...readListField(root, 'patchesJson6902')].flatMap(
+    (item): Patch[] => {
+      const path = readStringField(item, 'path')?.value
+      const target = findField(item, 'target')
+      if (path !== undefined) return [loadPatch(joinPath(folder, path), target)]
+      const inline = findField(item, 'patch')
+      return inline?.kind === 'scalar' ? [{ path: undefined, target, roots: parseInlinePatch(inline) }] : []
+    },
+  )
   return {
     file,
     folder,
     root,
-    resources: [...new Set(['resources', 'bases', 'components'].flatMap(pathsOf))],
-    patches: [...pathsOf('patchesStrategicMerge').map(path => patchAt(path)), ...listed],
+    resources: [...new Set(['resources', 'bases', 'components'].flatMap(resolvePaths))],
+    patches: [...resolvePaths('patchesStrategicMerge').map(path => loadPatch(path)), ...listed],
   }
 }
 
-const rootOf = memo((file: SourceFile) => parseYamlDocument(file).root)
+const parseRoot = memoize((file: SourceFile) => parseYamlDocument(file).root)
 
-const rootsOf = memo((file: SourceFile): readonly YamlNode[] => {
-  const objects = manifestsOf(file).flatMap(objectsOf)
-  const root = objects.length > 0 ? undefined : rootOf(file)
+const parsePatchFile = memoize((file: SourceFile): readonly YamlNode[] => {
+  const objects = listManifests(file).flatMap(parseManifest)
+  const root = objects.length > 0 ? undefined : parseRoot(file)
   return root ? [root] : objects.map(object => object.root)
 })
 
 /** A patch that stands in the kustomization as a text; its places are those of the text as a whole. */
-function rootsOfText(scalar: YamlScalar): readonly YamlNode[] {
+function parseInlinePatch(scalar: YamlScalar): readonly YamlNode[] {
   const { root } = parseYamlDocument({ path: scalar.span.file.path, text: scalar.text })
   return root ? [root] : []
 }
 
 /** The same object for the same changes, as long as neither of them is edited. */
-const changesOf = memo((one: Kustomization) => memo((object: KubernetesObject) => changed(object, one)))
+const getTransformer = memoize((kustomization: Kustomization) =>
+  memoize((object: KubernetesObject) => transform(object, kustomization)),
+)
 
-function changed(object: KubernetesObject, { root, patches, file }: Kustomization): KubernetesObject {
-  const fitting = patches.flatMap(patch => patch.roots.filter(one => isFor(one, patch.target, object)))
-  const patchedRoot = fitting.reduce((below: YamlMapping, patch) => {
-    if (patch.kind === 'sequence') return patchedByPaths(below, patch.items)
-    return patch.kind === 'mapping' ? patched(below, patch, isBuiltIn(object)) : below
+function transform(object: KubernetesObject, { root, patches, file }: Kustomization): KubernetesObject {
+  const applicable = patches.flatMap(patch => patch.roots.filter(document => appliesTo(document, patch.target, object)))
+  const patchedRoot = applicable.reduce((current: YamlMapping, patch) => {
+    if (patch.kind === 'sequence') return applyJsonPatch(current, patch.items)
+    return patch.kind === 'mapping' ? applyStrategicMerge(current, patch, isBuiltIn(object)) : current
   }, object.root)
-  const renamed = (name: string) =>
-    `${textOf(root, 'namePrefix')?.value ?? ''}${name}${textOf(root, 'nameSuffix')?.value ?? ''}`
+  const rename = (name: string) =>
+    `${readStringField(root, 'namePrefix')?.value ?? ''}${name}${readStringField(root, 'nameSuffix')?.value ?? ''}`
   return {
     ...object,
     file,
-    root: withStatedFields(patchedRoot, object, { root, renamed }),
-    name: { ...object.name, value: renamed(object.name.value) },
-    namespace: textOf(root, 'namespace')?.value ?? object.namespace,
+    root: applyKustomizeTransformers(patchedRoot, object, { root, rename }),
+    name: { ...object.name, value: rename(object.name.value) },
+    namespace: readStringField(root, 'namespace')?.value ?? object.namespace,
   }
 }
 
@@ -143,17 +155,18 @@ function isBuiltIn({ group }: KubernetesObject): boolean {
 }
 
 /** Targets are whole names or expressions; without one the patch names its object itself. */
-function isFor(patch: YamlNode, target: YamlNode | undefined, { kind, name }: KubernetesObject): boolean {
-  const [wantedKind, wantedName] = target
-    ? [textOf(target, 'kind')?.value, textOf(target, 'name')?.value]
-    : [textOf(patch, 'kind')?.value ?? '', textOf(patch, 'metadata', 'name')?.value ?? '']
-  const isNamed = wantedName === undefined || wantedName === name.value || matches(wantedName, name.value)
-  return isNamed && (wantedKind === undefined || wantedKind === kind)
+function appliesTo(patch: YamlNode, target: YamlNode | undefined, { kind, name }: KubernetesObject): boolean {
+  const [targetKind, targetName] = target
+    ? [readStringField(target, 'kind')?.value, readStringField(target, 'name')?.value]
+    : [readStringField(patch, 'kind')?.value ?? '', readStringField(patch, 'metadata', 'name')?.value ?? '']
+  const nameMatches =
+    targetName === undefined || targetName === name.value || matchesNamePattern(targetName, name.value)
+  return nameMatches && (targetKind === undefined || targetKind === kind)
 }
 
 /** Only `.*` of all expressions is in use. */
-function matches(wanted: string, name: string): boolean {
-  const [start = '', ...others] = wanted.split('.*')
-  const end = others.at(-1)
+function matchesNamePattern(pattern: string, name: string): boolean {
+  const [start = '', ...rest] = pattern.split('.*')
+  const end = rest.at(-1)
   return end !== undefined && name.startsWith(start) && name.endsWith(end)
 }

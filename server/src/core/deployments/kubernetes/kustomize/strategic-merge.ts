@@ -1,9 +1,9 @@
 /** Patches as Kustomize lays them over objects: blocks key by key, lists by what names an item where that is known. */
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
-import { isNull, textOf } from '../fields.ts'
+import { isNullNode, readStringField } from '../fields.ts'
 
 /** What names an item, by the list's own key. */
-const itemNames: { readonly [list: string]: string } = {
+const mergeKeys: { readonly [list: string]: string } = {
   containers: 'name',
   initContainers: 'name',
   env: 'name',
@@ -13,40 +13,40 @@ const itemNames: { readonly [list: string]: string } = {
 }
 
 /** `areListsNamed`: only kinds that Kubernetes knows by itself have lists that are merged. */
-export function patched(object: YamlMapping, patch: YamlMapping, areListsNamed: boolean): YamlMapping {
-  const above = new Map(patch.entries.map(entry => [entry.key.text, entry]))
-  if (textOf(patch, '$patch')?.value === 'replace') return withoutDirectives(patch)
+export function applyStrategicMerge(object: YamlMapping, patch: YamlMapping, usesMergeKeys: boolean): YamlMapping {
+  const patchEntries = new Map(patch.entries.map(entry => [entry.key.text, entry]))
+  if (readStringField(patch, '$patch')?.value === 'replace') return stripDirectives(patch)
   const kept = object.entries.flatMap((entry): YamlEntry[] => {
-    const other = above.get(entry.key.text)
-    above.delete(entry.key.text)
-    if (!other) return [entry]
-    if (!other.value || isNull(other.value)) return []
-    return [{ ...other, value: patchedValue(entry, other.value, areListsNamed) }]
+    const patchEntry = patchEntries.get(entry.key.text)
+    patchEntries.delete(entry.key.text)
+    if (!patchEntry) return [entry]
+    if (!patchEntry.value || isNullNode(patchEntry.value)) return []
+    return [{ ...patchEntry, value: mergeValue(entry, patchEntry.value, usesMergeKeys) }]
   })
-  const added = withoutDirectives({ ...patch, entries: [...above.values()] }).entries
+  const added = stripDirectives({ ...patch, entries: [...patchEntries.values()] }).entries
   return { ...object, flow: false, entries: [...kept, ...added] }
 }
 
-function patchedValue({ key, value: below }: YamlEntry, above: YamlNode, areListsNamed: boolean): YamlNode {
-  if (below?.kind === 'mapping' && above.kind === 'mapping') return patched(below, above, areListsNamed)
-  const name = areListsNamed ? itemNames[key.text] : undefined
-  if (name === undefined || below?.kind !== 'sequence' || above.kind !== 'sequence') return above
-  return patchedList(below, above, name)
+function mergeValue({ key, value: base }: YamlEntry, override: YamlNode, usesMergeKeys: boolean): YamlNode {
+  if (base?.kind === 'mapping' && override.kind === 'mapping') return applyStrategicMerge(base, override, usesMergeKeys)
+  const mergeKey = usesMergeKeys ? mergeKeys[key.text] : undefined
+  if (mergeKey === undefined || base?.kind !== 'sequence' || override.kind !== 'sequence') return override
+  return mergeList(base, override, mergeKey)
 }
 
 /** Items that the patch adds come first, as Kustomize has them. */
-function patchedList(below: YamlSequence, above: YamlSequence, name: string): YamlSequence {
-  const patches = new Map(above.items.map(item => [textOf(item, name)?.value, item]))
-  const kept = below.items.flatMap(item => {
-    const patch = patches.get(textOf(item, name)?.value)
-    patches.delete(textOf(item, name)?.value)
+function mergeList(base: YamlSequence, override: YamlSequence, mergeKey: string): YamlSequence {
+  const patches = new Map(override.items.map(item => [readStringField(item, mergeKey)?.value, item]))
+  const kept = base.items.flatMap(item => {
+    const patch = patches.get(readStringField(item, mergeKey)?.value)
+    patches.delete(readStringField(item, mergeKey)?.value)
     if (patch?.kind !== 'mapping' || item?.kind !== 'mapping') return [item]
-    return textOf(patch, '$patch')?.value === 'delete' ? [] : [patched(item, patch, true)]
+    return readStringField(patch, '$patch')?.value === 'delete' ? [] : [applyStrategicMerge(item, patch, true)]
   })
-  return { ...below, flow: false, items: [...patches.values(), ...kept] }
+  return { ...base, flow: false, items: [...patches.values(), ...kept] }
 }
 
-function withoutDirectives(block: YamlMapping): YamlMapping {
-  const entries = block.entries.filter(({ key, value }) => key.text !== '$patch' && value && !isNull(value))
-  return { ...block, entries }
+function stripDirectives(mapping: YamlMapping): YamlMapping {
+  const entries = mapping.entries.filter(({ key, value }) => key.text !== '$patch' && value && !isNullNode(value))
+  return { ...mapping, entries }
 }

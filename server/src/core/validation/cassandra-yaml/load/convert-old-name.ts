@@ -4,38 +4,43 @@
  */
 
 import {
-  amountOf,
-  makeQuantity,
-  parseQuantity as parseText,
+  createQuantity,
+  findQuantityType,
+  parseQuantity,
   type Quantity,
+  type QuantityError,
   type QuantityKind,
-  type QuantityProblem,
   type QuantityType,
-  quantityType,
+  toBaseAmount,
 } from '../../../catalog/quantity.ts'
-import { linesSince } from '../../../catalog/release.ts'
-import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
-import { catalogueOf, type FoundProperty, findProperty, topClass } from '../../../catalog/settings-catalogue.ts'
+import { listSeriesSince } from '../../../catalog/release.ts'
+import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
+import {
+  findConfigProperty,
+  getSettingsCatalog,
+  type ResolvedProperty,
+  rootConfigClass,
+} from '../../../catalog/settings-catalogue.ts'
 import { err, ok, type Result } from '../../../control-flow/result.ts'
-import { isQuantity, type LoadedValue, loadedQuantity } from './loaded-value.ts'
+import { isLoadedQuantity, type LoadedValue, toLoadedQuantity } from './loaded-value.ts'
 
 interface Converter {
   /** Unit of the old name's number. */
   readonly unit?: string
   /** Multiplies the number first. */
-  readonly times?: number
+  readonly multiplier?: number
   /** −1, or any negative number, means no value. */
-  readonly none?: 'minus-one' | 'negative'
+  readonly nullWhen?: 'minus-one' | 'negative'
   /** Negative numbers count as zero. */
   readonly negativeIsZero?: true
   /** A text: a whole number in this unit, or a quantity. */
-  readonly text?: true
+  readonly isString?: true
   /**
    * Asked for its old value, it answers −1 for none: so an empty value is refused even where the new name allows it.
    */
-  readonly showsNone?: true
+  readonly reportsNullAsMinusOne?: true
   /** The old threshold counted the system's keyspaces in. */
-  readonly lessSystemKeyspaces?: true
+  readonly subtractsSystemKeyspaces?: true
   /** The release cannot convert any value: a bug of its own, and a start that fails. */
   readonly alwaysFails?: true
 }
@@ -46,36 +51,36 @@ const converters: { readonly [name: string]: Converter } = {
   MILLIS_DURATION_LONG: { unit: 'ms' },
   MILLIS_DURATION_INT: { unit: 'ms' },
   MILLIS_DURATION_DOUBLE: { unit: 'ms' },
-  MILLIS_CUSTOM_DURATION: { unit: 'ms', none: 'minus-one', showsNone: true },
+  MILLIS_CUSTOM_DURATION: { unit: 'ms', nullWhen: 'minus-one', reportsNullAsMinusOne: true },
   SECONDS_DURATION: { unit: 's' },
   NEGATIVE_SECONDS_DURATION: { unit: 's', negativeIsZero: true },
-  SECONDS_CUSTOM_DURATION: { unit: 's', text: true },
-  MINUTES_CUSTOM_DURATION: { unit: 'm', none: 'minus-one', showsNone: true },
+  SECONDS_CUSTOM_DURATION: { unit: 's', isString: true },
+  MINUTES_CUSTOM_DURATION: { unit: 'm', nullWhen: 'minus-one', reportsNullAsMinusOne: true },
   MEBIBYTES_DATA_STORAGE_LONG: { unit: 'MiB' },
   MEBIBYTES_DATA_STORAGE_INT: { unit: 'MiB' },
-  NEGATIVE_MEBIBYTES_DATA_STORAGE_INT: { unit: 'MiB', none: 'negative', showsNone: true },
+  NEGATIVE_MEBIBYTES_DATA_STORAGE_INT: { unit: 'MiB', nullWhen: 'negative', reportsNullAsMinusOne: true },
   KIBIBYTES_DATASTORAGE: { unit: 'KiB' },
   BYTES_DATASTORAGE: { unit: 'B' },
-  BYTES_CUSTOM_DATASTORAGE: { unit: 'B', none: 'minus-one' },
+  BYTES_CUSTOM_DATASTORAGE: { unit: 'B', nullWhen: 'minus-one' },
   LONG_BYTES_DATASTORAGE_MEBIBYTES_INT: { unit: 'MiB' },
   LONG_BYTES_DATASTORAGE_MEBIBYTES_DATASTORAGE: {},
   MEBIBYTES_PER_SECOND_DATA_RATE: { unit: 'MiB/s' },
-  MEGABITS_TO_BYTES_PER_SECOND_DATA_RATE: { unit: 'B/s', times: 125000 },
-  KEYSPACE_COUNT_THRESHOLD_TO_GUARDRAIL: { lessSystemKeyspaces: true },
+  MEGABITS_TO_BYTES_PER_SECOND_DATA_RATE: { unit: 'B/s', multiplier: 125000 },
+  KEYSPACE_COUNT_THRESHOLD_TO_GUARDRAIL: { subtractsSystemKeyspaces: true },
   // Counts the system's tables before a partitioner is set, and fails whatever the value.
   TABLE_COUNT_THRESHOLD_TO_GUARDRAIL: { alwaysFails: true },
 }
 
-export interface ConverterShape extends Converter {
+export interface LegacyConverter extends Converter {
   readonly name: string
 }
 
-export function converterOf(name: string | undefined): ConverterShape | undefined {
+export function findLegacyConverter(name: string | undefined): LegacyConverter | undefined {
   return name !== undefined && Object.hasOwn(converters, name) ? { name, ...converters[name]! } : undefined
 }
 
 /** What a plain number under an old name counts. */
-export interface PlainUnit {
+export interface ImpliedUnit {
   readonly kind: QuantityKind
   /** `ms`, `MiB`, `Mbit/s`. */
   readonly unit: string
@@ -84,72 +89,83 @@ export interface PlainUnit {
 }
 
 /** By the converter that the line itself gives an old name; undefined for names without a unit. */
-export function unitOfConverter({ renamed, property }: FoundProperty): PlainUnit | undefined {
-  const converter = converterOf(renamed?.converter)
-  const type = quantityType(property.type)
+export function findConverterUnit({ renamed, property }: ResolvedProperty): ImpliedUnit | undefined {
+  const converter = findLegacyConverter(renamed?.converter)
+  const type = findQuantityType(property.type)
   if (!converter?.unit || !type) return undefined
-  const { unit, times = 1 } = converter
-  return { kind: type.kind, unit: times === 125000 ? 'Mbit/s' : unit, amount: amountOf(1n, unit, type.kind) * times }
+  const { unit, multiplier = 1 } = converter
+  return {
+    kind: type.kind,
+    unit: multiplier === 125000 ? 'Mbit/s' : unit,
+    amount: toBaseAmount(1n, unit, type.kind) * multiplier,
+  }
 }
 
 /** By the converter that a later line gives it: before 4.1 the name itself says what its number counts. */
-export function unitOfOldName(name: string): PlainUnit | undefined {
-  for (const line of linesSince('4.1')) {
-    const found = findProperty(line, topClass, name)
-    const unit = found && unitOfConverter(found)
+export function findLegacyUnit(name: string): ImpliedUnit | undefined {
+  for (const series of listSeriesSince('4.1')) {
+    const match = findConfigProperty(series, rootConfigClass, name)
+    const unit = match && findConverterUnit(match)
     if (unit) return unit
   }
   return undefined
 }
 
 /** Whether the old name shows a value, so that an empty one is refused. */
-export function nullOfOldName(converter: string, defaultValue: unknown): boolean {
-  return defaultValue !== undefined || converterOf(converter)?.showsNone === true
+export function hasLegacyDefault(converter: string, defaultValue: unknown): boolean {
+  return defaultValue !== undefined || findLegacyConverter(converter)?.reportsNullAsMinusOne === true
 }
 
-export type Converted = Result<LoadedValue, QuantityProblem | 'never-converted'>
+export type LegacyConversion = Result<LoadedValue, QuantityError | 'never-converted'>
 
 /** A loaded value of an old name as the new name's; `type` is the new name's type. */
-export function convertOldValue(
+export function convertLegacyValue(
   value: LoadedValue,
   converterName: string | undefined,
   type: string,
-  line: ReleaseLine,
-): Converted {
-  const converter = converterOf(converterName)
+  series: VersionSeries,
+): LegacyConversion {
+  const converter = findLegacyConverter(converterName)
   if (converter?.alwaysFails) return err('never-converted')
-  if (converter?.lessSystemKeyspaces && typeof value === 'number')
-    return ok(value - (catalogueOf(line).words.systemKeyspaces ?? 0))
-  const wanted = quantityType(type)
-  if (!converter || !wanted) return ok(value)
-  if (isQuantity(value)) return asConverted(makeQuantity(javaRound(value.amount), baseUnits[wanted.kind], wanted))
-  if (typeof value === 'number') return convertNumber(value, converter, wanted)
-  if (typeof value !== 'string' || !converter.text) return ok(value)
+  if (converter?.subtractsSystemKeyspaces && typeof value === 'number')
+    return ok(value - (getSettingsCatalog(series).words.systemKeyspaces ?? 0))
+  const targetType = findQuantityType(type)
+  if (!converter || !targetType) return ok(value)
+  if (isLoadedQuantity(value))
+    return toConversion(createQuantity(roundLikeJava(value.amount), baseUnits[targetType.kind], targetType))
+  if (typeof value === 'number') return convertNumber(value, converter, targetType)
+  if (typeof value !== 'string' || !converter.isString) return ok(value)
   return /^[+-]?\d{1,19}$/.test(value)
-    ? convertNumber(Number(value), converter, wanted)
-    : asConverted(parseText(value, wanted))
+    ? convertNumber(Number(value), converter, targetType)
+    : toConversion(parseQuantity(value, targetType))
 }
 
 /** Units that amounts are counted in. */
 const baseUnits: { readonly [K in QuantityKind]: string } = { duration: 'ms', storage: 'B', rate: 'B/s' }
 
 /** A plain number in the unit of the old name. */
-function convertNumber(number: number, converter: Converter, wanted: QuantityType): Converted {
-  if ((converter.none === 'minus-one' && number === -1) || (converter.none === 'negative' && number < 0))
+function convertNumber(number: number, converter: Converter, targetType: QuantityType): LegacyConversion {
+  if ((converter.nullWhen === 'minus-one' && number === -1) || (converter.nullWhen === 'negative' && number < 0))
     return ok(null)
-  const counted = Number.isNaN(number) || (converter.negativeIsZero && number < 0) ? 0 : number
-  return asConverted(makeQuantity(javaRound(counted * (converter.times ?? 1)), converter.unit ?? wanted.least, wanted))
+  const clamped = Number.isNaN(number) || (converter.negativeIsZero && number < 0) ? 0 : number
+  return toConversion(
+    createQuantity(
+      roundLikeJava(clamped * (converter.multiplier ?? 1)),
+      converter.unit ?? targetType.minUnit,
+      targetType,
+    ),
+  )
 }
 
-function asConverted(made: Result<Quantity, QuantityProblem>): Converted {
-  return made.ok ? ok(loadedQuantity(made.value)) : made
+function toConversion(result: Result<Quantity, QuantityError>): LegacyConversion {
+  return result.ok ? ok(toLoadedQuantity(result.value)) : result
 }
 
-const longMinimum = -9223372036854775808n
-const longMaximum = 9223372036854775807n
+const minLong = -9223372036854775808n
+const maxLong = 9223372036854775807n
 
 /** Java's `Math.round(double)`: what is beyond a long becomes the last long. */
-function javaRound(number: number): bigint {
-  if (!Number.isFinite(number)) return number > 0 ? longMaximum : longMinimum
+function roundLikeJava(number: number): bigint {
+  if (!Number.isFinite(number)) return number > 0 ? maxLong : minLong
   return BigInt(Math.round(number))
 }

@@ -3,29 +3,34 @@
  * while loading.
  */
 
-import { memoByKey, once } from '../../../cache/memo.ts'
+import { lazy, memoizeByKey } from '../../../cache/memo.ts'
 import { isSince } from '../../../catalog/release.ts'
-import { type ReleaseLine, releaseLines } from '../../../catalog/releases/release-lines.ts'
-import { classShape, type FoundProperty, findPath, topClass } from '../../../catalog/settings-catalogue.ts'
+import { allVersionSeries, type VersionSeries } from '../../../catalog/releases/release-lines.ts'
+import {
+  findClassSchema,
+  findPropertyPath,
+  type ResolvedProperty,
+  rootConfigClass,
+} from '../../../catalog/settings-catalogue.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
 import {
-  entryOf,
-  entrySearch,
+  createEntrySearch,
+  findYamlEntry,
+  getEntryTable,
   type MappingKeys,
-  mostEntriesKept,
-  tableOf,
+  maxCachedEntries,
   type YamlEntry,
   type YamlMapping,
 } from '../../../syntax/yaml/yaml-tree.ts'
-import { lastEntries, setProperty } from './construct-value.ts'
-import { type Construction, snakeOf } from './construction.ts'
-import { isBean, type LoadedBean, type LoadedField, type LoadRefusal } from './loaded-value.ts'
+import { dedupeEntries, loadProperty } from './construct-value.ts'
+import { getSnakeYamlVersion, type LoadContext } from './construction.ts'
+import { isLoadedBean, type LoadError, type LoadedBean, type LoadedField } from './loaded-value.ts'
 
 export interface LoadedSettings {
-  readonly line: ReleaseLine
+  readonly series: VersionSeries
   /** By present name; only what the file sets. Nested classes are beans. */
   readonly fields: ReadonlyMap<string, LoadedField>
-  readonly refusals: readonly LoadRefusal[]
+  readonly errors: readonly LoadError[]
 }
 
 /** Flags of the JVM that change what is refused. */
@@ -33,94 +38,99 @@ export interface LoadFlags {
   /** `-Dcassandra.allow_new_old_config_keys=true` */
   readonly allowNewAndOldKeys: boolean
 }
-export const usualFlags: LoadFlags = { allowNewAndOldKeys: false }
+export const defaultLoadFlags: LoadFlags = { allowNewAndOldKeys: false }
 
 /** All that a line refuses while it loads the file. Remembered by the parsed tree. */
-export function refusalsOfLoading(
+export function findLoadErrors(
   { root }: ParsedCassandraYaml,
-  line: ReleaseLine,
-  flags: LoadFlags = usualFlags,
-): readonly LoadRefusal[] {
+  series: VersionSeries,
+  flags: LoadFlags = defaultLoadFlags,
+): readonly LoadError[] {
   if (!root) return []
-  const refusals = refusalsOfEntries(root, line)
-  const twice = !flags.allowNewAndOldKeys && isSince(line, '4.1') ? twoNames(root, line) : []
-  return twice.length === 0 ? refusals : [...refusals, ...twice]
+  const errors = findEntryErrors(root, series)
+  const nameConflicts = !flags.allowNewAndOldKeys && isSince(series, '4.1') ? findNameConflicts(root, series) : []
+  return nameConflicts.length === 0 ? errors : [...errors, ...nameConflicts]
 }
 
-const refusedEntries = entrySearch((entry, line: ReleaseLine) => loadEntries([entry], line).refusals.length > 0)
+const findRejectedEntries = createEntrySearch(
+  (entry, series: VersionSeries) => loadSettingEntries([entry], series).errors.length > 0,
+)
 
-const refusalsOfEntries = memoByKey((root: YamlMapping, line: ReleaseLine) => {
+const findEntryErrors = memoizeByKey((root: YamlMapping, series: VersionSeries) => {
   // Most of so many are refused, and would be loaded twice.
-  if (tableOf(root).unplaced.length > mostEntriesKept) return loadEntries(root.entries, line).refusals
-  const counting = refusedEntries(root, line).filter(entry => entryOf(root, entry.key.text) === entry)
-  return loadEntries(counting, line).refusals
+  if (getEntryTable(root).sharedEntries.length > maxCachedEntries)
+    return loadSettingEntries(root.entries, series).errors
+  const effectiveEntries = findRejectedEntries(root, series).filter(
+    entry => findYamlEntry(root, entry.key.text) === entry,
+  )
+  return loadSettingEntries(effectiveEntries, series).errors
 })
 
 /** Some entries of the top of a file, as if there were no others. */
-export function loadEntries(entries: readonly YamlEntry[], line: ReleaseLine): LoadedSettings {
-  const context: Construction = { line, snake: snakeOf(line), refusals: [] }
+export function loadSettingEntries(entries: readonly YamlEntry[], series: VersionSeries): LoadedSettings {
+  const context: LoadContext = { series, snakeYaml: getSnakeYamlVersion(series), errors: [] }
   const fields = new Map<string, LoadedField>()
-  for (const entry of lastEntries({ entries })) {
+  for (const entry of dedupeEntries({ entries })) {
     if (entry.key.placeholder) continue
-    const steps = findPath(line, entry.key.text) ?? []
-    const field = setProperty(entry, steps.at(-1), { path: entry.key.text, owner: topClass }, context)
-    if (field) setPath(fields, steps, field)
+    const properties = findPropertyPath(series, entry.key.text) ?? []
+    const field = loadProperty(entry, properties.at(-1), { path: entry.key.text, owner: rootConfigClass }, context)
+    if (field) setPath(fields, properties, field)
   }
-  return { line, fields, refusals: context.refusals }
+  return { series, fields, errors: context.errors }
 }
 
 /** Sets a value below the beans of a dotted key; they are made when the file does not. */
-function setPath(fields: Map<string, LoadedField>, steps: readonly FoundProperty[], field: LoadedField): void {
-  const step = steps[0]
-  if (step === undefined) return
-  if (steps.length === 1) {
-    fields.set(step.name, field)
+function setPath(fields: Map<string, LoadedField>, properties: readonly ResolvedProperty[], field: LoadedField): void {
+  const property = properties[0]
+  if (property === undefined) return
+  if (properties.length === 1) {
+    fields.set(property.name, field)
     return
   }
-  const before = fields.get(step.name)
-  const inner = new Map(isBean(before?.value) ? before.value.fields : [])
-  setPath(inner, steps.slice(1), field)
-  const bean: LoadedBean = { kind: 'bean', className: step.type, fields: inner }
-  fields.set(step.name, { ...(before ?? field), value: bean })
+  const existing = fields.get(property.name)
+  const innerFields = new Map(isLoadedBean(existing?.value) ? existing.value.fields : [])
+  setPath(innerFields, properties.slice(1), field)
+  const bean: LoadedBean = { kind: 'bean', className: property.type, fields: innerFields }
+  fields.set(property.name, { ...(existing ?? field), value: bean })
 }
 
 /** Old and new name of any class, both at the top: refused, even when the old name belongs to a nested class. */
-function twoNames(root: YamlMapping, line: ReleaseLine): readonly LoadRefusal[] {
-  const placeOf = (key: string) => entryOf(root, key)!.key.span
-  return namedTwice(tableOf(root).keys, line).map(({ owner, old, by }) => ({
+function findNameConflicts(root: YamlMapping, series: VersionSeries): readonly LoadError[] {
+  const getKeySpan = (key: string) => findYamlEntry(root, key)!.key.span
+  return findRenamesWithBothKeys(getEntryTable(root).keys, series).map(({ owner, oldName, newName }) => ({
     kind: 'old-and-new-name',
-    path: old,
+    path: oldName,
     owner,
-    at: placeOf(old),
-    keySpan: placeOf(old),
-    other: { name: by, span: placeOf(by) },
+    span: getKeySpan(oldName),
+    keySpan: getKeySpan(oldName),
+    newKey: { name: newName, span: getKeySpan(newName) },
   }))
 }
 
-const namedTwice = memoByKey(({ last }: MappingKeys, line: ReleaseLine) =>
-  oldNames()
-    .get(line)!
-    .filter(({ old, by }) => last.has(old) && last.has(by)),
+const findRenamesWithBothKeys = memoizeByKey(({ lastIndexByKey }: MappingKeys, series: VersionSeries) =>
+  getRenamesBySeries()
+    .get(series)!
+    .filter(({ oldName, newName }) => lastIndexByKey.has(oldName) && lastIndexByKey.has(newName)),
 )
 
-interface OldName {
+interface SettingRename {
   readonly owner: string
-  readonly old: string
-  readonly by: string
+  readonly oldName: string
+  readonly newName: string
 }
 
-const oldNames = once(() => new Map(releaseLines.map(line => [line, oldNamesIn(line)])))
+const getRenamesBySeries = lazy(() => new Map(allVersionSeries.map(series => [series, listRenames(series)])))
 
-function oldNamesIn(line: ReleaseLine): readonly OldName[] {
+function listRenames(series: VersionSeries): readonly SettingRename[] {
   const classes = [
-    topClass,
+    rootConfigClass,
     'EncryptionOptions.ServerEncryptionOptions',
     'EncryptionOptions',
     'EncryptionOptions.ClientEncryptionOptions',
   ]
   return classes.flatMap(owner =>
-    Object.entries(classShape(line, owner)?.replaced ?? {}).flatMap(([old, { by }]) =>
-      old === by ? [] : [{ owner, old, by }],
+    Object.entries(findClassSchema(series, owner)?.replaced ?? {}).flatMap(([oldName, { by: newName }]) =>
+      oldName === newName ? [] : [{ owner, oldName, newName }],
     ),
   )
 }

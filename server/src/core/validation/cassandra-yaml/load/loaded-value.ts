@@ -2,7 +2,7 @@
  * What a value of cassandra.yaml becomes when Cassandra loads it, and what it refuses, as data. Words are the rules'
  * matter.
  */
-import type { Quantity, QuantityProblem } from '../../../catalog/quantity.ts'
+import type { Quantity, QuantityError } from '../../../catalog/quantity.ts'
 import type { Span } from '../../../source/span.ts'
 import type { YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
 
@@ -38,7 +38,7 @@ export interface LoadedDate {
 
 export interface LoadedQuantity extends Omit<Quantity, 'kind'> {
   readonly kind: 'quantity'
-  readonly of: Quantity['kind']
+  readonly quantityKind: Quantity['kind']
 }
 
 export type LoadedValue =
@@ -53,24 +53,24 @@ export type LoadedValue =
   | readonly LoadedValue[]
   | UnknownValue
 
-export function loadedQuantity({ kind, quantity, unit, amount }: Quantity): LoadedQuantity {
-  return { kind: 'quantity', of: kind, quantity, unit, amount }
+export function toLoadedQuantity({ kind, quantity, unit, amount }: Quantity): LoadedQuantity {
+  return { kind: 'quantity', quantityKind: kind, quantity, unit, amount }
 }
 
-export function isQuantity(value: LoadedValue | undefined): value is LoadedQuantity {
+export function isLoadedQuantity(value: LoadedValue | undefined): value is LoadedQuantity {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'quantity'
 }
-export function isBean(value: LoadedValue | undefined): value is LoadedBean {
+export function isLoadedBean(value: LoadedValue | undefined): value is LoadedBean {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'bean'
 }
-export function isMap(value: LoadedValue | undefined): value is LoadedMap {
+export function isLoadedMap(value: LoadedValue | undefined): value is LoadedMap {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'map'
 }
-export function isDate(value: LoadedValue | undefined): value is LoadedDate {
+export function isLoadedDate(value: LoadedValue | undefined): value is LoadedDate {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'date'
 }
 
-export type LoadRefusalKind =
+export type LoadErrorKind =
   /** No such key in this line. */
   | 'unknown-key'
   /** A value is missing where one must be. */
@@ -88,22 +88,22 @@ export type LoadRefusalKind =
   /** Old and new name of one setting. */
   | 'old-and-new-name'
 
-export interface LoadRefusal {
-  readonly kind: LoadRefusalKind
+export interface LoadError {
+  readonly kind: LoadErrorKind
   /** Dotted path of keys as written. */
   readonly path: string
   /** Class that holds the key (`Config` at the top). */
   readonly owner: string
-  readonly at: Span
+  readonly span: Span
   /** Where the key itself stands. */
   readonly keySpan: Span
   /** The value as written, for a scalar. */
   readonly text?: string
   /** Java type that was wanted. */
   readonly type?: string
-  readonly of?: readonly (string | null)[]
-  readonly quantityProblem?: QuantityProblem
+  readonly typeArguments?: readonly (string | null)[]
+  readonly quantityProblem?: QuantityError
   /** The other name, for two names of one setting. */
-  readonly other?: { readonly name: string; readonly span: Span }
+  readonly newKey?: { readonly name: string; readonly span: Span }
   readonly node?: YamlNode
 }

@@ -4,19 +4,19 @@
  */
 import type { Fact } from '../../../source/fact.ts'
 import type { LoadedField, LoadedValue } from '../load/loaded-value.ts'
-import { type AskedFile, resolveInFile } from './resolve-setting.ts'
+import { lookUpSetting, type SettingLookup } from './resolve-setting.ts'
 
 /** Known without a span: a default. Absent: null, or no setting of the line. */
-export function settingAsLoaded(file: AskedFile, name: string): Fact<LoadedValue> {
-  return resolveInFile(file, name).value
+export function getLoadedSetting(lookup: SettingLookup, name: string): Fact<LoadedValue> {
+  return lookUpSetting(lookup, name).value
 }
 
 /** Its amount: milliseconds, bytes, bytes a second; a plain number otherwise. */
-export function amountAsLoaded(file: AskedFile, name: string): Fact<number> {
-  return resolveInFile(file, name).amount
+export function getLoadedAmount(lookup: SettingLookup, name: string): Fact<number> {
+  return lookUpSetting(lookup, name).amount
 }
 
 /** What the file sets it to, null included; undefined for a default. */
-export function fieldAsLoaded(file: AskedFile, name: string): LoadedField | undefined {
-  return resolveInFile(file, name).loaded
+export function findLoadedField(lookup: SettingLookup, name: string): LoadedField | undefined {
+  return lookUpSetting(lookup, name).loaded
 }

@@ -1,51 +1,57 @@
 /** Where a cassandra.yaml writes a setting, under whichever of its names: the first half of every answer about it. */
 
-import { memoByKey } from '../../../cache/memo.ts'
-import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
-import { acceptsKey, findProperty, nameInLine, newestName, topClass } from '../../../catalog/settings-catalogue.ts'
-import { addTo } from '../../../collections/groups.ts'
+import { memoizeByKey } from '../../../cache/memo.ts'
+import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
+import {
+  acceptsSetting,
+  findConfigProperty,
+  findSettingNameInSeries,
+  getLatestSettingName,
+  rootConfigClass,
+} from '../../../catalog/settings-catalogue.ts'
+import { addToGroup } from '../../../collections/groups.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { type EntryTable, type MappingKeys, tableOf, type YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
+import { type EntryTable, getEntryTable, type MappingKeys, type YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 
 /** A file as a line reads it: its entries by the settings that they are of. */
-export interface FileInLine {
+export interface SettingIndex {
   readonly yaml: ParsedCassandraYaml
-  readonly line: ReleaseLine
+  readonly series: VersionSeries
   readonly table: EntryTable
   /** Indexes of entries, by the field of `Config` that they set, or set something in. */
   readonly byField: ReadonlyMap<string, readonly number[]>
   /** Of the last entry whose key the line does not take, by the newest name of the setting. */
   readonly misnamed: ReadonlyMap<string, number>
   /** What no entry writes may be set all the same. */
-  readonly mayHoldMore: boolean
+  readonly mayBeIncomplete: boolean
 }
 
-export function fileInLine(yaml: ParsedCassandraYaml, line: ReleaseLine): FileInLine {
-  const table = tableOf(yaml.root)
-  const { byField, misnamed } = keysInLine(table.keys, line)
-  return { yaml, line, table, byField, misnamed, mayHoldMore: mayHoldMore(yaml) }
+export function buildSettingIndex(yaml: ParsedCassandraYaml, series: VersionSeries): SettingIndex {
+  const table = getEntryTable(yaml.root)
+  const { byField, misnamed } = indexKeys(table.keys, series)
+  return { yaml, series, table, byField, misnamed, mayBeIncomplete: isPossiblyIncomplete(yaml) }
 }
 
-const keysInLine = memoByKey(({ texts, open }: MappingKeys, line: ReleaseLine) => {
-  const unknownKeys = new Set(open)
+const indexKeys = memoizeByKey(({ texts, placeholderIndexes }: MappingKeys, series: VersionSeries) => {
+  const placeholderKeys = new Set(placeholderIndexes)
   const byField = new Map<string, number[]>()
   const misnamed = new Map<string, number>()
-  for (const [at, text] of texts.entries()) {
-    if (unknownKeys.has(at)) continue
-    const field = findProperty(line, topClass, text.split('.')[0]!)?.name
-    if (field !== undefined) addTo(byField, field, at)
-    else if (!acceptsKey(line, text)) misnamed.set(newestName(text), at)
+  for (const [index, text] of texts.entries()) {
+    if (placeholderKeys.has(index)) continue
+    const field = findConfigProperty(series, rootConfigClass, text.split('.')[0]!)?.name
+    if (field !== undefined) addToGroup(byField, field, index)
+    else if (!acceptsSetting(series, text)) misnamed.set(getLatestSettingName(text), index)
   }
   return { byField, misnamed }
 })
 
 /** Whether what no entry writes may be set all the same, for one setting by its newest name. */
-export function mayBeSetElsewhere({ yaml, mayHoldMore }: FileInLine, newest: string): boolean {
-  return mayHoldMore || yaml.keysElsewhere?.has(newest) === true
+export function mayBeSetElsewhere({ yaml, mayBeIncomplete }: SettingIndex, newest: string): boolean {
+  return mayBeIncomplete || yaml.keysSetByImage?.has(newest) === true
 }
 
 /** An empty file sets nothing; an empty template may. */
-function mayHoldMore({ root, template, keysMayBeElsewhere, problems }: ParsedCassandraYaml): boolean {
+function isPossiblyIncomplete({ root, template, keysMayBeElsewhere, problems }: ParsedCassandraYaml): boolean {
   return keysMayBeElsewhere || problems.length > 0 || (!root && template)
 }
 
@@ -56,20 +62,20 @@ export interface SettingName {
   /** Newest name of the top-level setting. */
   readonly newest: string
   /** The name that the line has for it, and the field of `Config` that keeps it; missing where it has none. */
-  readonly own: string | undefined
+  readonly nameInSeries: string | undefined
   readonly field: string | undefined
   readonly nested: readonly string[]
 }
 
-export function parseName(line: ReleaseLine, name: string): SettingName {
-  const [top = '', ...nested] = name.split('.')
-  const newest = newestName(top)
-  const own = nameInLine(line, newest)
-  const field = own === undefined ? undefined : findProperty(line, topClass, own)?.name
-  return { name, newest, own, field, nested }
+export function parseSettingName(series: VersionSeries, name: string): SettingName {
+  const [topLevel = '', ...nested] = name.split('.')
+  const newest = getLatestSettingName(topLevel)
+  const nameInSeries = findSettingNameInSeries(series, newest)
+  const field = nameInSeries === undefined ? undefined : findConfigProperty(series, rootConfigClass, nameInSeries)?.name
+  return { name, newest, nameInSeries, field, nested }
 }
 
-export interface WrittenSetting {
+export interface SettingEntries {
   /** Entries that set the top-level setting, or something in it, by names that the line takes. */
   readonly entries: readonly YamlEntry[]
   /** The last of them that writes the very setting, or the block it is in. */
@@ -77,33 +83,37 @@ export interface WrittenSetting {
   /** The last entry that writes it by a name of other lines only. */
   readonly misnamed: YamlEntry | undefined
   /** A template writes it several times: which of them counts is not known. */
-  readonly inBranches: boolean
+  readonly isAmbiguous: boolean
 }
 
-export function writtenSetting(
-  { yaml, table, byField, misnamed }: FileInLine,
+export function findSettingEntries(
+  { yaml, table, byField, misnamed }: SettingIndex,
   { newest, field, nested }: SettingName,
-): WrittenSetting {
-  const entries = (field === undefined ? undefined : byField.get(field))?.map(at => table.placedAt(at)) ?? []
-  const other = misnamed.get(newest)
+): SettingEntries {
+  const entries = (field === undefined ? undefined : byField.get(field))?.map(index => table.getEntry(index)) ?? []
+  const misnamedIndex = misnamed.get(newest)
   return {
     entries,
-    entry: entries.findLast(({ key }) => writes(key.text, nested)),
-    misnamed: other === undefined ? undefined : table.placedAt(other),
-    inBranches: yaml.template && entries.filter(({ key }) => !key.text.includes('.')).length > 1,
+    entry: entries.findLast(({ key }) => keyCovers(key.text, nested)),
+    misnamed: misnamedIndex === undefined ? undefined : table.getEntry(misnamedIndex),
+    isAmbiguous: yaml.template && entries.filter(({ key }) => !key.text.includes('.')).length > 1,
   }
 }
 
 /** Whether a key of a setting's field writes the nested setting, or all of it. */
-function writes(key: string, nested: readonly string[]): boolean {
+function keyCovers(key: string, nested: readonly string[]): boolean {
   const dot = key.indexOf('.')
   return dot < 0 || key.slice(dot + 1) === nested.join('.')
 }
 
 /** The name to show: as the file writes it, else as the line calls it. */
-export function shownName(yaml: ParsedCassandraYaml | undefined, line: ReleaseLine, name: string): string {
-  const asked = parseName(line, name)
-  const key = yaml && writtenSetting(fileInLine(yaml, line), asked).entry?.key.text
+export function getSettingDisplayName(
+  yaml: ParsedCassandraYaml | undefined,
+  series: VersionSeries,
+  name: string,
+): string {
+  const settingName = parseSettingName(series, name)
+  const key = yaml && findSettingEntries(buildSettingIndex(yaml, series), settingName).entry?.key.text
   if (key?.includes('.')) return key
-  return [key ?? asked.own ?? asked.newest, ...asked.nested].join('.')
+  return [key ?? settingName.nameInSeries ?? settingName.newest, ...settingName.nested].join('.')
 }

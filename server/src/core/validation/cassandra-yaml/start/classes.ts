@@ -3,18 +3,26 @@
  * other settings.
  */
 
-import { classesOf, classSetting, takesBareName } from '../../../catalog/bundled-classes.ts'
-import { isBefore, isSince, linesBefore } from '../../../catalog/release.ts'
-import { catalogueOf } from '../../../catalog/settings-catalogue.ts'
+import { acceptsSimpleClassName, findClassSetting, listBundledClasses } from '../../../catalog/bundled-classes.ts'
+import { isBefore, isSince, listSeriesBefore } from '../../../catalog/release.ts'
+import { getSettingsCatalog } from '../../../catalog/settings-catalogue.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../../source/fact.ts'
-import { isBean, isMap, type LoadedValue, unknownValue } from '../load/loaded-value.ts'
-import { simpleClassName } from '../setting/as-written.ts'
-import { isForeignClass } from './addresses.ts'
-import { amountOf, flagOf, loadedValueOf, nameOf, placeOf, type StartConfig, textOf } from './start-config.ts'
-import { conflict, refusalOf, type StartRefusal } from './start-refusal.ts'
+import { isLoadedBean, isLoadedMap, type LoadedValue, unknownValue } from '../load/loaded-value.ts'
+import { toSimpleClassName } from '../setting/as-written.ts'
+import { isThirdPartyClass } from './addresses.ts'
+import {
+  getConfigAmount,
+  getConfigFlag,
+  getConfigKeyName,
+  getConfigSpan,
+  getConfigText,
+  getConfigValue,
+  type StartupConfig,
+} from './start-config.ts'
+import { createConflictError, createStartupError, type StartupError } from './start-refusal.ts'
 
 /** Settings whose class the start makes by its name, in the order in which it does. */
-const settingsWithClass = [
+const classSettings = [
   'partitioner',
   'endpoint_snitch',
   'initial_location_provider',
@@ -30,125 +38,130 @@ const settingsWithClass = [
 ] as const
 
 /** From 6.0 on these stand in for the snitch; beside a snitch they are not looked at. */
-const insteadOfSnitch: ReadonlySet<string> = new Set([
+const snitchReplacements: ReadonlySet<string> = new Set([
   'initial_location_provider',
   'node_proximity',
   'addresses_config',
 ])
 
 /** The class that a setting names: the text itself, or `class_name` of its block. */
-export function classNameOf(config: StartConfig, setting: string): Fact<string> {
-  const found = loadedValueOf(config, setting)
-  if (found.kind !== 'known' || typeof found.value === 'string') return found as Fact<string>
-  const name = isBean(found.value) ? found.value.fields.get('class_name')?.value : unknownValue
+export function getSettingClassName(config: StartupConfig, setting: string): Fact<string> {
+  const fact = getConfigValue(config, setting)
+  if (fact.kind !== 'known' || typeof fact.value === 'string') return fact as Fact<string>
+  const name = isLoadedBean(fact.value) ? fact.value.fields.get('class_name')?.value : unknownValue
   if (name === undefined || name === null) return absent
-  return typeof name === 'string' ? known(name, found.span) : unknown(`${setting} names no class`, found.span)
+  return typeof name === 'string' ? known(name, fact.span) : unknown(`${setting} names no class`, fact.span)
 }
 
-export function* classRefusals(config: StartConfig): Iterable<StartRefusal> {
-  for (const setting of settingsWithClass) {
-    if (insteadOfSnitch.has(setting) && loadedValueOf(config, 'endpoint_snitch').kind !== 'absent') continue
-    const name = knownValue(classNameOf(config, setting))
-    if (name === undefined || isForeignClass(name)) continue
-    const kind = classSetting(setting)!
-    const bundled = classesOf(config.line, kind)
-    const isBare = takesBareName(config.line, kind)
-    if (isBundled(bundled, name, kind.package, isBare)) continue
-    yield refusalOf(config, setting, {
+export function* validateClasses(config: StartupConfig): Iterable<StartupError> {
+  for (const setting of classSettings) {
+    if (snitchReplacements.has(setting) && getConfigValue(config, 'endpoint_snitch').kind !== 'absent') continue
+    const name = knownValue(getSettingClassName(config, setting))
+    if (name === undefined || isThirdPartyClass(name)) continue
+    const kind = findClassSetting(setting)!
+    const bundled = listBundledClasses(config.series, kind)
+    const allowsSimpleName = acceptsSimpleClassName(config.series, kind)
+    if (isBundled(bundled, name, kind.package, allowsSimpleName)) continue
+    yield createStartupError(config, setting, {
       kind: 'unknown-class',
       check: setting,
-      settings: [nameOf(config, setting)],
-      at: placeOf(config, `${setting}.class_name`, setting),
-      found: name,
-      wanted: { kind: 'names', names: bundled.map(simple => (isBare ? simple : kind.package + simple)) },
+      settings: [getConfigKeyName(config, setting)],
+      span: getConfigSpan(config, `${setting}.class_name`, setting),
+      actual: name,
+      expected: {
+        kind: 'names',
+        names: bundled.map(simpleName => (allowsSimpleName ? simpleName : kind.package + simpleName)),
+      },
     })
   }
-  if (isBefore(config.line, '4.0')) {
-    yield* backPressure(config)
-    yield* requestScheduler(config)
+  if (isBefore(config.series, '4.0')) {
+    yield* validateBackPressure(config)
+    yield* validateRequestScheduler(config)
   }
 }
 
-function isBundled(bundled: readonly string[], name: string, packageName: string, isBare: boolean): boolean {
+function isBundled(bundled: readonly string[], name: string, packageName: string, allowsSimpleName: boolean): boolean {
   if (name.startsWith(packageName)) return bundled.includes(name.slice(packageName.length))
-  return isBare && bundled.includes(name)
+  return allowsSimpleName && bundled.includes(name)
 }
 
-const ownBackPressure = 'org.apache.cassandra.net.RateBasedBackPressure'
+const bundledBackPressure = 'org.apache.cassandra.net.RateBasedBackPressure'
 
-function* backPressure(config: StartConfig): Iterable<StartRefusal> {
+function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
   const setting = 'back_pressure_strategy'
-  const value = knownValue(loadedValueOf(config, setting))
-  const name = classNameOf(config, setting)
-  if (name.kind === 'absent' && isBean(value))
-    yield refusalOf(config, setting, {
+  const value = knownValue(getConfigValue(config, setting))
+  const name = getSettingClassName(config, setting)
+  if (name.kind === 'absent' && isLoadedBean(value))
+    yield createStartupError(config, setting, {
       kind: 'missing',
       check: `${setting}.class_name`,
       settings: [`${setting}.class_name`],
     })
-  if (name.kind === 'known' && name.value !== ownBackPressure) {
-    if (!isForeignClass(name.value))
-      yield refusalOf(config, setting, {
+  if (name.kind === 'known' && name.value !== bundledBackPressure) {
+    if (!isThirdPartyClass(name.value))
+      yield createStartupError(config, setting, {
         kind: 'unknown-class',
         check: setting,
-        found: name.value,
-        wanted: { kind: 'names', names: [ownBackPressure] },
+        actual: name.value,
+        expected: { kind: 'names', names: [bundledBackPressure] },
       })
     return
   }
-  const timeout = knownValue(amountOf(config, 'write_request_timeout'))
+  const timeout = knownValue(getConfigAmount(config, 'write_request_timeout'))
   if (timeout !== undefined && timeout < 10)
-    yield refusalOf(config, 'write_request_timeout', {
+    yield createStartupError(config, 'write_request_timeout', {
       kind: 'out-of-range',
       check: 'write_request_timeout',
-      settings: [nameOf(config, 'write_request_timeout')],
-      found: String(timeout),
-      wanted: {
+      settings: [getConfigKeyName(config, 'write_request_timeout')],
+      actual: String(timeout),
+      expected: {
         kind: 'range',
-        range: { setting: 'write_request_timeout', lines: linesBefore('4.0'), least: 10, unit: 'ms' },
+        range: { setting: 'write_request_timeout', series: listSeriesBefore('4.0'), min: 10, unit: 'ms' },
       },
       nearest: '10',
     })
-  if (!isBean(value)) return
+  if (!isLoadedBean(value)) return
   const parameters = value.fields.get('parameters')?.value ?? null
-  if (holdsUnknown(parameters) || takesBackPressure(parameters)) return
-  const wanted = { kind: 'form', form: 'back-pressure' } as const
-  yield refusalOf(config, setting, { kind: 'bad-value', check: setting, wanted })
+  if (hasPlaceholder(parameters) || isValidBackPressure(parameters)) return
+  const expected = { kind: 'form', format: 'back-pressure' } as const
+  yield createStartupError(config, setting, { kind: 'bad-value', check: setting, expected })
 }
 
 /** A placeholder may fill in whatever is wanted. */
-function holdsUnknown(parameters: LoadedValue): boolean {
-  return parameters === unknownValue || (isMap(parameters) && [...parameters.entries.values()].includes(unknownValue))
+function hasPlaceholder(parameters: LoadedValue): boolean {
+  return (
+    parameters === unknownValue || (isLoadedMap(parameters) && [...parameters.entries.values()].includes(unknownValue))
+  )
 }
 
-function takesBackPressure(parameters: LoadedValue): boolean {
-  if (!isMap(parameters) || parameters.entries.size !== 3) return false
-  const textOfParameter = (key: string, otherwise: string) =>
-    parameters.entries.has(key) ? String(parameters.entries.get(key)) : otherwise
-  const ratio = Number(textOfParameter('high_ratio', 'NaN'))
-  const flow = textOfParameter('flow', '').trim().toUpperCase()
-  const hasFactor = /^\s*\+?[1-9]\d*\s*$/.test(textOfParameter('factor', ''))
+function isValidBackPressure(parameters: LoadedValue): boolean {
+  if (!isLoadedMap(parameters) || parameters.entries.size !== 3) return false
+  const getParameterText = (key: string, fallback: string) =>
+    parameters.entries.has(key) ? String(parameters.entries.get(key)) : fallback
+  const ratio = Number(getParameterText('high_ratio', 'NaN'))
+  const flow = getParameterText('flow', '').trim().toUpperCase()
+  const hasFactor = /^\s*\+?[1-9]\d*\s*$/.test(getParameterText('factor', ''))
   return ratio > 0 && ratio <= 1 && hasFactor && (flow === 'FAST' || flow === 'SLOW')
 }
 
-const ownSchedulers = [
+const bundledSchedulers = [
   'org.apache.cassandra.scheduler.NoScheduler',
   'org.apache.cassandra.scheduler.RoundRobinScheduler',
 ]
 
-function* requestScheduler(config: StartConfig): Iterable<StartRefusal> {
-  const name = knownValue(textOf(config, 'request_scheduler'))
-  if (name === undefined || isForeignClass(name) || ownSchedulers.includes(name)) return
-  yield refusalOf(config, 'request_scheduler', {
+function* validateRequestScheduler(config: StartupConfig): Iterable<StartupError> {
+  const name = knownValue(getConfigText(config, 'request_scheduler'))
+  if (name === undefined || isThirdPartyClass(name) || bundledSchedulers.includes(name)) return
+  yield createStartupError(config, 'request_scheduler', {
     kind: 'unknown-class',
     check: 'request_scheduler',
-    found: name,
-    wanted: { kind: 'names', names: ownSchedulers },
+    actual: name,
+    expected: { kind: 'names', names: bundledSchedulers },
   })
 }
 
 /** Authenticators that let everybody in, and authorizers that enforce nothing. */
-const permissive = new Set([
+const allowAllClasses = new Set([
   'AllowAllAuthenticator',
   'AllowAllAuthorizer',
   'AllowAllNetworkAuthorizer',
@@ -156,62 +169,67 @@ const permissive = new Set([
   'AllowAllInternodeAuthenticator',
 ])
 
-export function* authenticationRefusals(config: StartConfig): Iterable<StartRefusal> {
-  const authenticator = classNameOf(config, 'authenticator')
+export function* validateAuthentication(config: StartupConfig): Iterable<StartupError> {
+  const authenticator = getSettingClassName(config, 'authenticator')
   if (authenticator.kind === 'unknown') return
-  const name = simpleClassName(knownValue(authenticator) ?? 'AllowAllAuthenticator')
+  const name = toSimpleClassName(knownValue(authenticator) ?? 'AllowAllAuthenticator')
   if (name === 'AllowAllAuthenticator')
     for (const setting of ['authorizer', 'network_authorizer', 'cidr_authorizer']) {
-      const authorizer = knownValue(classNameOf(config, setting))
-      if (authorizer === undefined || isForeignClass(authorizer)) continue
-      const found = simpleClassName(authorizer)
-      if (permissive.has(found) || !bundledNames(config).has(found)) continue
-      yield conflict(config, 'authorizer-without-login', [setting, 'authenticator'], { found })
+      const authorizer = knownValue(getSettingClassName(config, setting))
+      if (authorizer === undefined || isThirdPartyClass(authorizer)) continue
+      const actual = toSimpleClassName(authorizer)
+      if (allowAllClasses.has(actual) || !listBundledAuthorizers(config).has(actual)) continue
+      yield createConflictError(config, 'authorizer-without-login', [setting, 'authenticator'], { actual })
     }
-  const roles = knownValue(classNameOf(config, 'role_manager'))
-  const wantsRoles = /^(?:Password|MutualTlsWithPasswordFallback)Authenticator$/.test(name)
-  if (wantsRoles && roles !== undefined && isForeignClass(roles))
-    yield conflict(config, 'password-without-role-manager', ['role_manager', 'authenticator'], { found: roles })
-  if (isBefore(config.line, '5.0')) return
-  yield* mutualTls(config, name)
-  const between = simpleClassName(knownValue(classNameOf(config, 'internode_authenticator')) ?? '')
-  if (between === 'MutualTlsInternodeAuthenticator') yield* missingValidator(config, 'internode_authenticator')
+  const roleManager = knownValue(getSettingClassName(config, 'role_manager'))
+  const needsRoleManager = /^(?:Password|MutualTlsWithPasswordFallback)Authenticator$/.test(name)
+  if (needsRoleManager && roleManager !== undefined && isThirdPartyClass(roleManager))
+    yield createConflictError(config, 'password-without-role-manager', ['role_manager', 'authenticator'], {
+      actual: roleManager,
+    })
+  if (isBefore(config.series, '5.0')) return
+  yield* validateMutualTls(config, name)
+  const internodeAuthenticator = toSimpleClassName(
+    knownValue(getSettingClassName(config, 'internode_authenticator')) ?? '',
+  )
+  if (internodeAuthenticator === 'MutualTlsInternodeAuthenticator')
+    yield* validateCertificateValidator(config, 'internode_authenticator')
 }
 
 /** Who checks certificates needs a class that reads identities from them. */
-function* missingValidator(config: StartConfig, setting: string): Iterable<StartRefusal> {
-  const value = knownValue(loadedValueOf(config, setting))
-  const parameters = isBean(value) ? value.fields.get('parameters')?.value : null
+function* validateCertificateValidator(config: StartupConfig, setting: string): Iterable<StartupError> {
+  const value = knownValue(getConfigValue(config, setting))
+  const parameters = isLoadedBean(value) ? value.fields.get('parameters')?.value : null
   if (parameters === unknownValue) return
-  const validator = isMap(parameters) ? parameters.entries.get('validator_class_name') : undefined
+  const validator = isLoadedMap(parameters) ? parameters.entries.get('validator_class_name') : undefined
   if (validator === undefined || validator === '')
-    yield refusalOf(config, setting, {
+    yield createStartupError(config, setting, {
       kind: 'missing',
       check: 'validator_class_name',
       settings: [`${setting}.parameters.validator_class_name`],
     })
 }
 
-function bundledNames(config: StartConfig): ReadonlySet<string> {
+function listBundledAuthorizers(config: StartupConfig): ReadonlySet<string> {
   return new Set(
     ['IAuthorizer', 'INetworkAuthorizer', 'ICIDRAuthorizer'].flatMap(
-      role => catalogueOf(config.line).bundled[role] ?? [],
+      interfaceName => getSettingsCatalog(config.series).bundled[interfaceName] ?? [],
     ),
   )
 }
 
-function* mutualTls(config: StartConfig, name: string): Iterable<StartRefusal> {
+function* validateMutualTls(config: StartupConfig, name: string): Iterable<StartupError> {
   if (!/^MutualTls(?:WithPasswordFallback)?Authenticator$/.test(name)) return
-  const [missing] = missingValidator(config, 'authenticator')
-  if (missing) {
-    yield missing
+  const [validatorError] = validateCertificateValidator(config, 'authenticator')
+  if (validatorError) {
+    yield validatorError
     return
   }
-  const enabled = flagOf(config, 'client_encryption_options.enabled')
-  const required = loadedValueOf(config, 'client_encryption_options.require_client_auth')
+  const enabled = getConfigFlag(config, 'client_encryption_options.enabled')
+  const required = getConfigValue(config, 'client_encryption_options.require_client_auth')
   if (enabled.kind === 'unknown' || required.kind === 'unknown') return
-  const word = String(knownValue(required)).toLowerCase()
-  const demands = word === 'true' || (isSince(config.line, '6.0') && word === 'optional')
-  if (knownValue(enabled) !== true || !demands)
-    yield conflict(config, 'mutual-tls-without-tls', ['authenticator', 'client_encryption_options'])
+  const clientAuth = String(knownValue(required)).toLowerCase()
+  const requestsCertificate = clientAuth === 'true' || (isSince(config.series, '6.0') && clientAuth === 'optional')
+  if (knownValue(enabled) !== true || !requestsCertificate)
+    yield createConflictError(config, 'mutual-tls-without-tls', ['authenticator', 'client_encryption_options'])
 }

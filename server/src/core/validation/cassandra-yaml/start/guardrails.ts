@@ -3,23 +3,31 @@
  * compares itself.
  */
 import { isBefore, isSince } from '../../../catalog/release.ts'
-import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
-import { catalogueOf } from '../../../catalog/settings-catalogue.ts'
+import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
+import { getSettingsCatalog } from '../../../catalog/settings-catalogue.ts'
 import { knownValue } from '../../../source/fact.ts'
-import { isMap, type LoadedValue, unknownValue } from '../load/loaded-value.ts'
-import { isForeignClass } from './addresses.ts'
-import { amountOf, fieldOf, hasSetting, isSet, nameOf, placeOf, type StartConfig } from './start-config.ts'
-import { conflict, refusalOf, type StartRefusal, type WantedForm } from './start-refusal.ts'
+import { isLoadedMap, type LoadedValue, unknownValue } from '../load/loaded-value.ts'
+import { isThirdPartyClass } from './addresses.ts'
+import {
+  findConfigField,
+  getConfigAmount,
+  getConfigKeyName,
+  getConfigSpan,
+  isSetInFile,
+  isSettingSupported,
+  type StartupConfig,
+} from './start-config.ts'
+import { createConflictError, createStartupError, type SettingFormat, type StartupError } from './start-refusal.ts'
 
 interface ThresholdPair {
   /** `tables` for `tables_warn_threshold` and `tables_fail_threshold`. */
   readonly name: string
-  readonly since: ReleaseLine
+  readonly since: VersionSeries
   /** number: −1 switches off, otherwise above 0. */
   readonly kind: 'count' | 'size' | 'percentage' | 'time' | 'minimum' | 'read-size'
 }
 
-const pairs: readonly ThresholdPair[] = [
+const thresholdPairs: readonly ThresholdPair[] = [
   { name: 'keyspaces', since: '4.1', kind: 'count' },
   { name: 'tables', since: '4.1', kind: 'count' },
   { name: 'columns_per_table', since: '4.1', kind: 'count' },
@@ -53,25 +61,26 @@ const pairs: readonly ThresholdPair[] = [
   { name: 'row_index_read_size', since: '4.1', kind: 'read-size' },
 ]
 
-export function* guardrailRefusals(config: StartConfig): Iterable<StartRefusal> {
-  if (isBefore(config.line, '4.1')) return
-  for (const pair of pairs) {
+export function* validateGuardrails(config: StartupConfig): Iterable<StartupError> {
+  if (isBefore(config.series, '4.1')) return
+  for (const pair of thresholdPairs) {
     const warn = `${pair.name}_warn_threshold`
     const fail = `${pair.name}_fail_threshold`
-    if (!isSince(config.line, pair.since) || (!hasSetting(config, warn) && !hasSetting(config, fail))) continue
-    yield* bound(config, warn, pair)
-    yield* bound(config, fail, pair)
-    yield* order(config, warn, fail, pair)
+    if (!isSince(config.series, pair.since) || (!isSettingSupported(config, warn) && !isSettingSupported(config, fail)))
+      continue
+    yield* validateThreshold(config, warn, pair)
+    yield* validateThreshold(config, fail, pair)
+    yield* validateThresholdOrder(config, warn, fail, pair)
   }
-  yield* replicationFactors(config)
-  yield* properties(config)
-  yield* diskSize(config)
-  yield* writeThresholds(config)
-  yield* driverVersions(config)
-  yield* classesOfPolicies(config)
+  yield* validateReplicationFactors(config)
+  yield* validatePropertyLists(config)
+  yield* validateMaxDiskSize(config)
+  yield* validateWriteThresholds(config)
+  yield* validateDriverVersions(config)
+  yield* validatePolicyClasses(config)
 }
 
-const forms: { readonly [K in ThresholdPair['kind']]: WantedForm | undefined } = {
+const formatByKind: { readonly [K in ThresholdPair['kind']]: SettingFormat | undefined } = {
   count: 'count-guardrail',
   minimum: 'count-guardrail',
   percentage: 'percentage-guardrail',
@@ -81,127 +90,147 @@ const forms: { readonly [K in ThresholdPair['kind']]: WantedForm | undefined } =
 }
 
 /** −1, or a positive number; sizes not 0. */
-function* bound(config: StartConfig, name: string, { kind }: ThresholdPair): Iterable<StartRefusal> {
-  const form = forms[kind]
-  const field = fieldOf(config, name)
-  const amount = knownValue(amountOf(config, name))
-  if (form === undefined || !field || amount === undefined) return
+function* validateThreshold(config: StartupConfig, name: string, { kind }: ThresholdPair): Iterable<StartupError> {
+  const format = formatByKind[kind]
+  const field = findConfigField(config, name)
+  const amount = knownValue(getConfigAmount(config, name))
+  if (format === undefined || !field || amount === undefined) return
   const isSize = kind === 'size'
   const tooLarge = kind === 'percentage' && amount > 100
   if ((amount > 0 && !tooLarge) || (amount === -1 && !isSize)) return
-  yield refusalOf(config, name, {
+  yield createStartupError(config, name, {
     kind: 'out-of-range',
     check: name,
-    settings: [nameOf(config, name)],
-    wanted: { kind: 'form', form },
-    ...(field.node?.kind === 'scalar' ? { found: field.node.text } : {}),
+    settings: [getConfigKeyName(config, name)],
+    expected: { kind: 'form', format },
+    ...(field.node?.kind === 'scalar' ? { actual: field.node.text } : {}),
     ...(isSize ? {} : { nearest: tooLarge ? '100' : '-1' }),
   })
 }
 
-function* order(config: StartConfig, warn: string, fail: string, { kind }: ThresholdPair): Iterable<StartRefusal> {
-  const low = knownValue(amountOf(config, warn))
-  const high = knownValue(amountOf(config, fail))
-  if (low === undefined || high === undefined) return
-  const countsOff = kind !== 'size' && kind !== 'read-size'
-  if (countsOff && (low === -1 || high === -1)) return
-  const wrong = kind === 'minimum' ? high > low : high < low
-  if (!wrong || (!isSet(config, warn) && !isSet(config, fail))) return
-  const [first, second] = isSet(config, fail) ? [fail, warn] : [warn, fail]
+function* validateThresholdOrder(
+  config: StartupConfig,
+  warn: string,
+  fail: string,
+  { kind }: ThresholdPair,
+): Iterable<StartupError> {
+  const warnValue = knownValue(getConfigAmount(config, warn))
+  const failValue = knownValue(getConfigAmount(config, fail))
+  if (warnValue === undefined || failValue === undefined) return
+  const canBeDisabled = kind !== 'size' && kind !== 'read-size'
+  if (canBeDisabled && (warnValue === -1 || failValue === -1)) return
+  const isMisordered = kind === 'minimum' ? failValue > warnValue : failValue < warnValue
+  if (!isMisordered || (!isSetInFile(config, warn) && !isSetInFile(config, fail))) return
+  const [first, second] = isSetInFile(config, fail) ? [fail, warn] : [warn, fail]
   yield {
     kind: 'conflict',
     check: kind === 'minimum' ? 'guardrail-minimum-order' : 'guardrail-order',
-    settings: [nameOf(config, fail), nameOf(config, warn)],
-    at: placeOf(config, first),
-    ...(isSet(config, second) ? { others: [{ name: nameOf(config, second), at: placeOf(config, second) }] } : {}),
-    found: String(high),
-    against: String(low),
+    settings: [getConfigKeyName(config, fail), getConfigKeyName(config, warn)],
+    span: getConfigSpan(config, first),
+    ...(isSetInFile(config, second)
+      ? { otherSettings: [{ name: getConfigKeyName(config, second), at: getConfigSpan(config, second) }] }
+      : {}),
+    actual: String(failValue),
+    conflictingValue: String(warnValue),
   }
 }
 
-function* replicationFactors(config: StartConfig): Iterable<StartRefusal> {
-  const standard = knownValue(amountOf(config, 'default_keyspace_rf'))
-  if (standard === undefined) return
-  const [minimum, maximum] = ['minimum_replication_factor_fail_threshold', 'maximum_replication_factor_fail_threshold']
-  const least = knownValue(amountOf(config, minimum))
-  if (least !== undefined && least > standard)
-    yield conflict(config, 'rf-below-minimum', [minimum, 'default_keyspace_rf'])
-  const most = knownValue(amountOf(config, maximum))
-  if (most !== undefined && most !== -1 && most < standard)
-    yield conflict(config, 'rf-above-maximum', [maximum, 'default_keyspace_rf'])
+function* validateReplicationFactors(config: StartupConfig): Iterable<StartupError> {
+  const defaultRf = knownValue(getConfigAmount(config, 'default_keyspace_rf'))
+  if (defaultRf === undefined) return
+  const [minSetting, maxSetting] = [
+    'minimum_replication_factor_fail_threshold',
+    'maximum_replication_factor_fail_threshold',
+  ]
+  const minRf = knownValue(getConfigAmount(config, minSetting))
+  if (minRf !== undefined && minRf > defaultRf)
+    yield createConflictError(config, 'rf-below-minimum', [minSetting, 'default_keyspace_rf'])
+  const maxRf = knownValue(getConfigAmount(config, maxSetting))
+  if (maxRf !== undefined && maxRf !== -1 && maxRf < defaultRf)
+    yield createConflictError(config, 'rf-above-maximum', [maxSetting, 'default_keyspace_rf'])
 }
 
 /** Without these a keyspace cannot be made. */
 const requiredKeyspaceOptions = ['replication']
 
-function* properties(config: StartConfig): Iterable<StartRefusal> {
-  for (const what of ['table', 'keyspace'] as const)
+function* validatePropertyLists(config: StartupConfig): Iterable<StartupError> {
+  for (const objectType of ['table', 'keyspace'] as const)
     for (const kind of ['warned', 'ignored', 'disallowed']) {
-      const name = `${what}_properties_${kind}`
-      const value = fieldOf(config, name)?.value
+      const name = `${objectType}_properties_${kind}`
+      const value = findConfigField(config, name)?.value
       if (!Array.isArray(value)) continue
-      const taken = propertiesOf(what, config.line)
-      const bad = (value as readonly unknown[]).filter(
-        item => typeof item === 'string' && !taken.includes(item.toLowerCase()),
+      const validNames = listValidProperties(objectType, config.series)
+      const invalid = (value as readonly unknown[]).filter(
+        item => typeof item === 'string' && !validNames.includes(item.toLowerCase()),
       )
-      if (bad.length === 0) continue
-      yield refusalOf(config, name, {
+      if (invalid.length === 0) continue
+      yield createStartupError(config, name, {
         kind: 'bad-value',
-        check: `${what}-properties`,
-        settings: [nameOf(config, name)],
-        found: bad.join(', '),
-        wanted: { kind: 'names', names: taken },
+        check: `${objectType}-properties`,
+        settings: [getConfigKeyName(config, name)],
+        actual: invalid.join(', '),
+        expected: { kind: 'names', names: validNames },
       })
     }
 }
 
-function propertiesOf(what: 'table' | 'keyspace', line: ReleaseLine): readonly string[] {
-  const { tableOptions = [], keyspaceOptions = [] } = catalogueOf(line).words
-  return what === 'table' ? tableOptions : keyspaceOptions.filter(one => !requiredKeyspaceOptions.includes(one))
+function listValidProperties(objectType: 'table' | 'keyspace', series: VersionSeries): readonly string[] {
+  const { tableOptions = [], keyspaceOptions = [] } = getSettingsCatalog(series).words
+  return objectType === 'table'
+    ? tableOptions
+    : keyspaceOptions.filter(option => !requiredKeyspaceOptions.includes(option))
 }
 
-function* diskSize(config: StartConfig): Iterable<StartRefusal> {
+function* validateMaxDiskSize(config: StartupConfig): Iterable<StartupError> {
   const name = 'data_disk_usage_max_disk_size'
-  if (!isSet(config, name) || knownValue(amountOf(config, name)) !== 0) return
-  yield refusalOf(config, name, {
+  if (!isSetInFile(config, name) || knownValue(getConfigAmount(config, name)) !== 0) return
+  yield createStartupError(config, name, {
     kind: 'out-of-range',
     check: name,
-    settings: [nameOf(config, name)],
-    wanted: { kind: 'form', form: 'size-guardrail' },
-    found: '0',
+    settings: [getConfigKeyName(config, name)],
+    expected: { kind: 'form', format: 'size-guardrail' },
+    actual: '0',
   })
 }
 
-function* writeThresholds(config: StartConfig): Iterable<StartRefusal> {
-  if (isBefore(config.line, '6.0')) return
-  const amount = (name: string): number | undefined => knownValue(amountOf(config, name))
+function* validateWriteThresholds(config: StartupConfig): Iterable<StartupError> {
+  if (isBefore(config.series, '6.0')) return
+  const getAmount = (name: string): number | undefined => knownValue(getConfigAmount(config, name))
   const check = 'write-threshold-below-tracked'
-  const tombstones = amount('write_tombstone_warn_threshold')
-  const tracked = amount('min_tracked_partition_tombstone_count')
-  if (tombstones !== undefined && tracked !== undefined && tombstones >= 0 && tombstones < tracked)
-    yield conflict(config, check, ['write_tombstone_warn_threshold', 'min_tracked_partition_tombstone_count'])
-  const size = amount('write_size_warn_threshold')
-  const least = amount('min_tracked_partition_size')
-  if (size !== undefined && least !== undefined && size < least)
-    yield conflict(config, check, ['write_size_warn_threshold', 'min_tracked_partition_size'])
+  const tombstones = getAmount('write_tombstone_warn_threshold')
+  const minTrackedTombstones = getAmount('min_tracked_partition_tombstone_count')
+  if (
+    tombstones !== undefined &&
+    minTrackedTombstones !== undefined &&
+    tombstones >= 0 &&
+    tombstones < minTrackedTombstones
+  )
+    yield createConflictError(config, check, [
+      'write_tombstone_warn_threshold',
+      'min_tracked_partition_tombstone_count',
+    ])
+  const size = getAmount('write_size_warn_threshold')
+  const minTrackedSize = getAmount('min_tracked_partition_size')
+  if (size !== undefined && minTrackedSize !== undefined && size < minTrackedSize)
+    yield createConflictError(config, check, ['write_size_warn_threshold', 'min_tracked_partition_size'])
 }
 
-const version = /^\d+\.\d+\.\d+(?:-[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?$/
+const semverPattern = /^\d+\.\d+\.\d+(?:-[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?$/
 
-function* driverVersions(config: StartConfig): Iterable<StartRefusal> {
+function* validateDriverVersions(config: StartupConfig): Iterable<StartupError> {
   for (const name of ['minimum_client_driver_versions_warned', 'minimum_client_driver_versions_disallowed']) {
-    const value = fieldOf(config, name)?.value
-    if (!isMap(value)) continue
-    const bad = [...value.entries].filter(
-      ([, text]) => text !== unknownValue && !version.test(String(text).trim().replace(/^[vV]/, '')),
+    const value = findConfigField(config, name)?.value
+    if (!isLoadedMap(value)) continue
+    const invalid = [...value.entries].filter(
+      ([, text]) => text !== unknownValue && !semverPattern.test(String(text).trim().replace(/^[vV]/, '')),
     )
-    if (bad.length === 0) continue
-    yield refusalOf(config, name, {
+    if (invalid.length === 0) continue
+    yield createStartupError(config, name, {
       kind: 'bad-value',
       check: 'driver-version',
-      settings: [nameOf(config, name)],
-      found: bad.map(([key]) => key).join(', '),
-      wanted: { kind: 'form', form: 'version' },
+      settings: [getConfigKeyName(config, name)],
+      actual: invalid.map(([key]) => key).join(', '),
+      expected: { kind: 'form', format: 'version' },
     })
   }
 }
@@ -213,30 +242,30 @@ const policyClasses = {
   generator_class_name: ['CassandraPasswordGenerator', 'UUIDRoleNameGenerator', 'NoOpGenerator'],
 } as const
 
-function* classesOfPolicies(config: StartConfig): Iterable<StartRefusal> {
-  if (isBefore(config.line, '6.0')) return
+function* validatePolicyClasses(config: StartupConfig): Iterable<StartupError> {
+  if (isBefore(config.series, '6.0')) return
   for (const policy of ['password_policy', 'role_name_policy'])
     for (const [key, names] of Object.entries(policyClasses)) {
-      const value = fieldOf(config, policy)?.value
-      const written = isMap(value) ? value.entries.get(key) : undefined
-      if (written === undefined || isTakenClass(written, names)) continue
-      const found = typeof written === 'object' ? undefined : String(written)
+      const value = findConfigField(config, policy)?.value
+      const classValue = isLoadedMap(value) ? value.entries.get(key) : undefined
+      if (classValue === undefined || isValidPolicyClass(classValue, names)) continue
+      const actual = typeof classValue === 'object' ? undefined : String(classValue)
       yield {
         kind: 'unknown-class',
         check: key,
         settings: [`${policy}.${key}`],
-        at: placeOf(config, `${policy}.${key}`, policy),
-        ...(found === undefined ? {} : { found }),
-        wanted: { kind: 'names', names },
+        span: getConfigSpan(config, `${policy}.${key}`, policy),
+        ...(actual === undefined ? {} : { actual }),
+        expected: { kind: 'names', names },
       }
     }
 }
 
 /** Whatever stands there, its text is taken for a name; an empty one for none. */
-function isTakenClass(written: LoadedValue, names: readonly string[]): boolean {
-  if (written === null || written === '' || written === unknownValue) return true
-  if (typeof written === 'object') return false
-  const found = String(written)
-  const simple = found.startsWith(policyPackage) ? found.slice(policyPackage.length) : found
-  return isForeignClass(simple) || names.includes(simple)
+function isValidPolicyClass(classValue: LoadedValue, names: readonly string[]): boolean {
+  if (classValue === null || classValue === '' || classValue === unknownValue) return true
+  if (typeof classValue === 'object') return false
+  const className = String(classValue)
+  const simpleName = className.startsWith(policyPackage) ? className.slice(policyPackage.length) : className
+  return isThirdPartyClass(simpleName) || names.includes(simpleName)
 }

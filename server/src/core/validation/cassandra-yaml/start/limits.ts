@@ -1,300 +1,326 @@
 /** Limits that settings set each other: functions, messages, threads, formats, thresholds of the newest release. */
-import { parseQuantity, quantityType } from '../../../catalog/quantity.ts'
+import { findQuantityType, parseQuantity } from '../../../catalog/quantity.ts'
 import { isBefore, isBetween, isSince } from '../../../catalog/release.ts'
-import { catalogueOf } from '../../../catalog/settings-catalogue.ts'
+import { getSettingsCatalog } from '../../../catalog/settings-catalogue.ts'
 import { knownValue } from '../../../source/fact.ts'
-import { isBean, isMap, unknownValue } from '../load/loaded-value.ts'
-import { isForeignClass } from './addresses.ts'
+import { isLoadedBean, isLoadedMap, unknownValue } from '../load/loaded-value.ts'
+import { isThirdPartyClass } from './addresses.ts'
 import {
-  amountOf,
-  fieldOf,
-  flagOf,
-  isSet,
-  loadedValueOf,
-  nameOf,
-  placeOf,
-  type StartConfig,
-  textOf,
+  findConfigField,
+  getConfigAmount,
+  getConfigFlag,
+  getConfigKeyName,
+  getConfigSpan,
+  getConfigText,
+  getConfigValue,
+  isSetInFile,
+  type StartupConfig,
 } from './start-config.ts'
-import { conflict, refusalOf, type StartRefusal } from './start-refusal.ts'
+import { createConflictError, createStartupError, type StartupError } from './start-refusal.ts'
 
-export function* limitRefusals(config: StartConfig): Iterable<StartRefusal> {
-  yield* functions(config)
-  yield* messageSizes(config)
-  yield* backoff(config)
-  yield* validations(config)
-  yield* flushWriters(config)
-  yield* snapshotLife(config)
-  yield* auditCategories(config)
-  yield* dynamicSnitch(config)
-  if (isBefore(config.line, '4.0')) yield* thriftThreads(config)
-  if (isSince(config.line, '5.0')) yield* later(config)
-  if (isSince(config.line, '6.0')) yield* newest(config)
+export function* validateLimits(config: StartupConfig): Iterable<StartupError> {
+  yield* validateUdfSettings(config)
+  yield* validateMessageSizes(config)
+  yield* validateBackoff(config)
+  yield* validateConcurrentValidations(config)
+  yield* validateFlushWriters(config)
+  yield* validateSnapshotTtl(config)
+  yield* validateAuditCategories(config)
+  yield* validateDynamicSnitch(config)
+  if (isBefore(config.series, '4.0')) yield* validateThriftThreads(config)
+  if (isSince(config.series, '5.0')) yield* validateLimitsSince50(config)
+  if (isSince(config.series, '6.0')) yield* validateLimitsSince60(config)
 }
 
-function numberOf(config: StartConfig, name: string): number | undefined {
-  return knownValue(amountOf(config, name))
+function getKnownAmount(config: StartupConfig, name: string): number | undefined {
+  return knownValue(getConfigAmount(config, name))
 }
 
-function* validations(config: StartConfig): Iterable<StartRefusal> {
-  const wanted = numberOf(config, 'concurrent_validations')
-  const most = mostValidations(config)
-  const allowed = config.surroundings.properties.get('cassandra.allow_unlimited_concurrent_validations') === 'true'
-  if (wanted !== undefined && most !== undefined && wanted >= 1 && wanted > most && !allowed)
-    yield conflict(config, 'validations-above-compactors', ['concurrent_validations', 'concurrent_compactors'], {
-      found: String(wanted),
-      against: String(most),
-    })
+function* validateConcurrentValidations(config: StartupConfig): Iterable<StartupError> {
+  const validations = getKnownAmount(config, 'concurrent_validations')
+  const max = getMaxValidations(config)
+  const isUnlimited = config.environment.properties.get('cassandra.allow_unlimited_concurrent_validations') === 'true'
+  if (validations !== undefined && max !== undefined && validations >= 1 && validations > max && !isUnlimited)
+    yield createConflictError(
+      config,
+      'validations-above-compactors',
+      ['concurrent_validations', 'concurrent_compactors'],
+      {
+        actual: String(validations),
+        conflictingValue: String(max),
+      },
+    )
 }
 
 /** Without a word it is at most 8 and at most the number of data directories, but at least 2. */
-function mostValidations(config: StartConfig): number | undefined {
-  const compactors = amountOf(config, 'concurrent_compactors')
-  const directories = loadedValueOf(config, 'data_file_directories')
+function getMaxValidations(config: StartupConfig): number | undefined {
+  const compactors = getConfigAmount(config, 'concurrent_compactors')
+  const directories = getConfigValue(config, 'data_file_directories')
   if (compactors.kind !== 'absent') return knownValue(compactors)
   if (directories.kind === 'unknown') return undefined
-  const listed = knownValue(directories)
-  return Math.min(8, Math.max(2, Array.isArray(listed) ? listed.length : 1))
+  const paths = knownValue(directories)
+  return Math.min(8, Math.max(2, Array.isArray(paths) ? paths.length : 1))
 }
 
-function* flushWriters(config: StartConfig): Iterable<StartRefusal> {
+function* validateFlushWriters(config: StartupConfig): Iterable<StartupError> {
   const name = 'memtable_flush_writers'
-  const writers = numberOf(config, name)
-  if (writers === undefined || writers <= 99 || loadedValueOf(config, 'memtable_cleanup_threshold').kind !== 'absent')
+  const writers = getKnownAmount(config, name)
+  if (writers === undefined || writers <= 99 || getConfigValue(config, 'memtable_cleanup_threshold').kind !== 'absent')
     return
-  yield refusalOf(config, name, {
+  yield createStartupError(config, name, {
     kind: 'out-of-range',
     check: name,
-    found: String(writers),
-    wanted: { kind: 'form', form: 'flush-writers' },
+    actual: String(writers),
+    expected: { kind: 'form', format: 'flush-writers' },
     nearest: '99',
   })
 }
 
-function* snapshotLife(config: StartConfig): Iterable<StartRefusal> {
+function* validateSnapshotTtl(config: StartupConfig): Iterable<StartupError> {
   const name = 'auto_snapshot_ttl'
-  const ttl = knownValue(textOf(config, name))
-  if (ttl === undefined || parseQuantity(ttl, quantityType('DurationSpec.IntSecondsBound')!).ok) return
-  const wanted = { kind: 'form', form: 'duration-from-seconds' } as const
-  yield refusalOf(config, name, { kind: 'bad-value', check: name, found: ttl, wanted })
+  const ttl = knownValue(getConfigText(config, name))
+  if (ttl === undefined || parseQuantity(ttl, findQuantityType('DurationSpec.IntSecondsBound')!).ok) return
+  const expected = { kind: 'form', format: 'duration-from-seconds' } as const
+  yield createStartupError(config, name, { kind: 'bad-value', check: name, actual: ttl, expected })
 }
 
-function* thriftThreads(config: StartConfig): Iterable<StartRefusal> {
-  const threads = amountOf(config, 'rpc_max_threads')
+function* validateThriftThreads(config: StartupConfig): Iterable<StartupError> {
+  const threads = getConfigAmount(config, 'rpc_max_threads')
   const isUnlimited = threads.kind === 'absent' || knownValue(threads) === 2147483647
-  if (knownValue(textOf(config, 'rpc_server_type')) === 'hsha' && isUnlimited)
-    yield conflict(config, 'hsha-without-limit', ['rpc_server_type', 'rpc_max_threads'])
+  if (knownValue(getConfigText(config, 'rpc_server_type')) === 'hsha' && isUnlimited)
+    yield createConflictError(config, 'hsha-without-limit', ['rpc_server_type', 'rpc_max_threads'])
 }
 
-function* functions(config: StartConfig): Iterable<StartRefusal> {
+function* validateUdfSettings(config: StartupConfig): Iterable<StartupError> {
   const timeouts = ['user_defined_functions_fail_timeout', 'user_defined_functions_warn_timeout'] as const
-  const [fail, warn] = [numberOf(config, timeouts[0]), numberOf(config, timeouts[1])]
-  const isCompared = isSince(config.line, '4.1') || ((fail ?? -1) >= 0 && (warn ?? -1) >= 0)
+  const [fail, warn] = [getKnownAmount(config, timeouts[0]), getKnownAmount(config, timeouts[1])]
+  const isCompared = isSince(config.series, '4.1') || ((fail ?? -1) >= 0 && (warn ?? -1) >= 0)
   if (fail !== undefined && warn !== undefined && fail < warn && isCompared)
-    yield conflict(config, 'function-timeouts', timeouts)
-  const flag = (name: string): boolean | undefined => knownValue(flagOf(config, name))
-  if (flag('allow_insecure_udfs') === false && flag('user_defined_functions_threads_enabled') === false)
-    yield conflict(config, 'function-threads-off', ['user_defined_functions_threads_enabled', 'allow_insecure_udfs'])
+    yield createConflictError(config, 'function-timeouts', timeouts)
+  const getFlag = (name: string): boolean | undefined => knownValue(getConfigFlag(config, name))
+  if (getFlag('allow_insecure_udfs') === false && getFlag('user_defined_functions_threads_enabled') === false)
+    yield createConflictError(config, 'function-threads-off', [
+      'user_defined_functions_threads_enabled',
+      'allow_insecure_udfs',
+    ])
   const scripted = 'scripted_user_defined_functions_enabled'
-  if (isSince(config.line, '5.0') && flag(scripted) === true)
-    yield refusalOf(config, scripted, {
+  if (isSince(config.series, '5.0') && getFlag(scripted) === true)
+    yield createStartupError(config, scripted, {
       kind: 'conflict',
       check: 'scripted-functions',
-      settings: [nameOf(config, scripted)],
+      settings: [getConfigKeyName(config, scripted)],
     })
 }
 
-const reserves = [
+const reserveSettings = [
   'internode_application_receive_queue_reserve_endpoint_capacity',
   'internode_application_receive_queue_reserve_global_capacity',
   'internode_application_send_queue_reserve_endpoint_capacity',
   'internode_application_send_queue_reserve_global_capacity',
 ]
 /** cassandra-env.sh never works out a larger heap. */
-const largestComputedHeap = 8192 * 1048576
+const maxComputedHeapBytes = 8192 * 1048576
 
-function* messageSizes(config: StartConfig): Iterable<StartRefusal> {
-  const internode = numberOf(config, 'internode_max_message_size')
-  const reserve = reserves.find(name => internode !== undefined && internode > (numberOf(config, name) ?? Infinity))
+function* validateMessageSizes(config: StartupConfig): Iterable<StartupError> {
+  const internode = getKnownAmount(config, 'internode_max_message_size')
+  const reserve = reserveSettings.find(
+    name => internode !== undefined && internode > (getKnownAmount(config, name) ?? Infinity),
+  )
   if (reserve !== undefined)
-    yield conflict(config, 'message-larger-than-reserve', ['internode_max_message_size', reserve])
-  const native = numberOf(config, 'native_transport_max_message_size')
-  const flight = requestsInFlight.find(limit => native !== undefined && native > roomInFlight(config, limit))
-  if (flight) yield conflict(config, 'message-larger-than-flight', ['native_transport_max_message_size', flight.name])
+    yield createConflictError(config, 'message-larger-than-reserve', ['internode_max_message_size', reserve])
+  const native = getKnownAmount(config, 'native_transport_max_message_size')
+  const exceeded = inFlightLimits.find(limit => native !== undefined && native > getInFlightLimit(config, limit))
+  if (exceeded)
+    yield createConflictError(config, 'message-larger-than-flight', [
+      'native_transport_max_message_size',
+      exceeded.name,
+    ])
 }
 
 /** How much of requests is let in at once; without a word a share of the heap. */
-const requestsInFlight = [
-  { name: 'native_transport_max_request_data_in_flight', share: 10 },
-  { name: 'native_transport_max_request_data_in_flight_per_ip', share: 40 },
+const inFlightLimits = [
+  { name: 'native_transport_max_request_data_in_flight', heapDivisor: 10 },
+  { name: 'native_transport_max_request_data_in_flight_per_ip', heapDivisor: 40 },
 ] as const
 
-function roomInFlight(config: StartConfig, { name, share }: (typeof requestsInFlight)[number]): number {
-  const room = amountOf(config, name)
-  if (room.kind === 'absent') return Math.floor((config.surroundings.maxHeapBytes ?? largestComputedHeap) / share)
-  return knownValue(room) ?? Infinity
+function getInFlightLimit(config: StartupConfig, { name, heapDivisor }: (typeof inFlightLimits)[number]): number {
+  const limit = getConfigAmount(config, name)
+  if (limit.kind === 'absent')
+    return Math.floor((config.environment.maxHeapBytes ?? maxComputedHeapBytes) / heapDivisor)
+  return knownValue(limit) ?? Infinity
 }
 
-function* backoff(config: StartConfig): Iterable<StartRefusal> {
+function* validateBackoff(config: StartupConfig): Iterable<StartupError> {
   const names = [
     'native_transport_min_backoff_on_queue_overload',
     'native_transport_max_backoff_on_queue_overload',
   ] as const
-  const [least, most] = [numberOf(config, names[0]), numberOf(config, names[1])]
-  if (least !== undefined && most !== undefined && least > 0 && Math.floor(least) >= Math.floor(most))
-    yield conflict(config, 'backoff-order', names)
+  const [min, max] = [getKnownAmount(config, names[0]), getKnownAmount(config, names[1])]
+  if (min !== undefined && max !== undefined && min > 0 && Math.floor(min) >= Math.floor(max))
+    yield createConflictError(config, 'backoff-order', names)
 }
 
 /** Its two tasks are repeated with these delays, and Java takes none of 0. */
-function* dynamicSnitch(config: StartConfig): Iterable<StartRefusal> {
-  if (knownValue(flagOf(config, 'dynamic_snitch')) === false) return
+function* validateDynamicSnitch(config: StartupConfig): Iterable<StartupError> {
+  if (knownValue(getConfigFlag(config, 'dynamic_snitch')) === false) return
   for (const name of ['dynamic_snitch_update_interval', 'dynamic_snitch_reset_interval'])
-    if (isSet(config, name) && numberOf(config, name) === 0)
-      yield conflict(config, 'dynamic-snitch-without-delay', [name, 'dynamic_snitch'])
+    if (isSetInFile(config, name) && getKnownAmount(config, name) === 0)
+      yield createConflictError(config, 'dynamic-snitch-without-delay', [name, 'dynamic_snitch'])
 }
 
 /** Kinds of statements that the audit log may be narrowed to. */
-function* auditCategories(config: StartConfig): Iterable<StartRefusal> {
-  const names = catalogueOf(config.line).words.auditCategories
+function* validateAuditCategories(config: StartupConfig): Iterable<StartupError> {
+  const names = getSettingsCatalog(config.series).words.auditCategories
   if (!names) return
   for (const name of ['audit_logging_options.included_categories', 'audit_logging_options.excluded_categories']) {
-    const text = isSet(config, name) ? knownValue(textOf(config, name)) : undefined
-    const bad = text
+    const text = isSetInFile(config, name) ? knownValue(getConfigText(config, name)) : undefined
+    const invalid = text
       ?.split(',')
-      .map(one => one.trim().toUpperCase())
-      .find(one => one !== '' && !names.includes(one))
-    if (bad !== undefined)
-      yield refusalOf(config, name, {
+      .map(category => category.trim().toUpperCase())
+      .find(category => category !== '' && !names.includes(category))
+    if (invalid !== undefined)
+      yield createStartupError(config, name, {
         kind: 'bad-value',
         check: 'audit-category',
-        found: bad,
-        wanted: { kind: 'names', names },
+        actual: invalid,
+        expected: { kind: 'names', names },
       })
   }
 }
 
 /** 5.0 and later. */
-function* later(config: StartConfig): Iterable<StartRefusal> {
-  yield* heapDumps(config)
-  yield* sstableFormats(config)
-  const provider = fieldOf(config, 'crypto_provider')?.value
-  if (isBean(provider) && (provider.fields.get('class_name')?.value ?? null) === null)
-    yield refusalOf(config, 'crypto_provider', {
+function* validateLimitsSince50(config: StartupConfig): Iterable<StartupError> {
+  yield* validateHeapDumpPath(config)
+  yield* validateSstableFormats(config)
+  const provider = findConfigField(config, 'crypto_provider')?.value
+  if (isLoadedBean(provider) && (provider.fields.get('class_name')?.value ?? null) === null)
+    yield createStartupError(config, 'crypto_provider', {
       kind: 'missing',
       check: 'crypto_provider.class_name',
       settings: ['crypto_provider.class_name'],
     })
-  yield* textOfCryptoProvider(config)
+  yield* validateCryptoParameter(config)
 }
 
 /** Cassandra's own providers take each parameter for a text: `true` wants its quotes. */
-function* textOfCryptoProvider(config: StartConfig): Iterable<StartRefusal> {
-  const provider = fieldOf(config, 'crypto_provider')?.value
-  if (!isBean(provider)) return
+function* validateCryptoParameter(config: StartupConfig): Iterable<StartupError> {
+  const provider = findConfigField(config, 'crypto_provider')?.value
+  if (!isLoadedBean(provider)) return
   const className = provider.fields.get('class_name')?.value
   const parameters = provider.fields.get('parameters')?.value
   const key = 'fail_on_missing_provider'
-  const value = isMap(parameters) ? parameters.entries.get(key) : undefined
-  if (typeof className !== 'string' || isForeignClass(className)) return
+  const value = isLoadedMap(parameters) ? parameters.entries.get(key) : undefined
+  if (typeof className !== 'string' || isThirdPartyClass(className)) return
   if (value === undefined || value === null || value === unknownValue || typeof value === 'string') return
-  yield refusalOf(config, 'crypto_provider', {
+  yield createStartupError(config, 'crypto_provider', {
     kind: 'bad-value',
     check: 'crypto-provider-text',
     settings: [`crypto_provider.parameters.${key}`],
-    wanted: { kind: 'words', words: ['"true"', '"false"'] },
+    expected: { kind: 'words', words: ['"true"', '"false"'] },
   })
 }
 
-function* heapDumps(config: StartConfig): Iterable<StartRefusal> {
-  const { allFlagsKnown, heapDumpPathGiven } = config.surroundings
-  const dumps = knownValue(flagOf(config, 'dump_heap_on_uncaught_exception')) === true
-  if (dumps && loadedValueOf(config, 'heap_dump_path').kind === 'absent' && allFlagsKnown && !heapDumpPathGiven)
-    yield conflict(config, 'heap-dump-without-path', ['dump_heap_on_uncaught_exception', 'heap_dump_path'])
+function* validateHeapDumpPath(config: StartupConfig): Iterable<StartupError> {
+  const { allFlagsKnown, hasHeapDumpPath } = config.environment
+  const dumpsHeap = knownValue(getConfigFlag(config, 'dump_heap_on_uncaught_exception')) === true
+  if (dumpsHeap && getConfigValue(config, 'heap_dump_path').kind === 'absent' && allFlagsKnown && !hasHeapDumpPath)
+    yield createConflictError(config, 'heap-dump-without-path', ['dump_heap_on_uncaught_exception', 'heap_dump_path'])
 }
 
-const formats = ['big', 'bti']
+const sstableFormats = ['big', 'bti']
 
-function* sstableFormats(config: StartConfig): Iterable<StartRefusal> {
-  const selected = knownValue(textOf(config, 'sstable.selected_format'))
-  if (selected !== undefined && selected.trim() !== '' && !formats.includes(selected))
-    yield refusalOfFormat(config, 'sstable.selected_format', selected)
+function* validateSstableFormats(config: StartupConfig): Iterable<StartupError> {
+  const selected = knownValue(getConfigText(config, 'sstable.selected_format'))
+  if (selected !== undefined && selected.trim() !== '' && !sstableFormats.includes(selected))
+    yield createFormatError(config, 'sstable.selected_format', selected)
   if (selected === 'bti' && isCompatibleWith4(config))
     yield {
-      ...conflict(config, 'bti-in-compatibility-mode', ['sstable.selected_format', 'storage_compatibility_mode']),
-      later: true,
+      ...createConflictError(config, 'bti-in-compatibility-mode', [
+        'sstable.selected_format',
+        'storage_compatibility_mode',
+      ]),
+      isLateCheck: true,
     }
-  const options = knownValue(loadedValueOf(config, 'sstable.format'))
-  const unknown = isMap(options) ? [...options.entries.keys()].filter(key => !formats.includes(key)) : []
-  if (unknown.length > 0) yield refusalOfFormat(config, 'sstable.format', unknown.join(', '))
+  const options = knownValue(getConfigValue(config, 'sstable.format'))
+  const unknownKeys = isLoadedMap(options)
+    ? [...options.entries.keys()].filter(key => !sstableFormats.includes(key))
+    : []
+  if (unknownKeys.length > 0) yield createFormatError(config, 'sstable.format', unknownKeys.join(', '))
 }
 
-function refusalOfFormat(config: StartConfig, name: string, found: string): StartRefusal {
-  return refusalOf(config, name, {
+function createFormatError(config: StartupConfig, name: string, actual: string): StartupError {
+  return createStartupError(config, name, {
     kind: 'bad-value',
     check: 'sstable-format',
-    at: placeOf(config, name, 'sstable'),
-    found,
-    wanted: { kind: 'words', words: formats },
-    later: true,
+    span: getConfigSpan(config, name, 'sstable'),
+    actual,
+    expected: { kind: 'words', words: sstableFormats },
+    isLateCheck: true,
   })
 }
 
 /** Left out it is CASSANDRA_4 in 5.0, none in 6.0. */
-function isCompatibleWith4(config: StartConfig): boolean {
-  const mode = textOf(config, 'storage_compatibility_mode')
-  return mode.kind === 'absent' ? isBetween(config.line, '5.0', '6.0') : knownValue(mode) === 'CASSANDRA_4'
+function isCompatibleWith4(config: StartupConfig): boolean {
+  const mode = getConfigText(config, 'storage_compatibility_mode')
+  return mode.kind === 'absent' ? isBetween(config.series, '5.0', '6.0') : knownValue(mode) === 'CASSANDRA_4'
 }
 
 const barrierLevels = ['ALL', 'EACH_QUORUM', 'LOCAL_QUORUM', 'QUORUM', 'ONE', 'NODE_LOCAL']
 
 /** 6.0. */
-function* newest(config: StartConfig): Iterable<StartRefusal> {
+function* validateLimitsSince60(config: StartupConfig): Iterable<StartupError> {
   for (const name of ['progress_barrier_min_consistency_level', 'progress_barrier_default_consistency_level']) {
-    const level = knownValue(textOf(config, name))
+    const level = knownValue(getConfigText(config, name))
     if (level !== undefined && !barrierLevels.includes(level))
-      yield refusalOf(config, name, {
+      yield createStartupError(config, name, {
         kind: 'bad-value',
         check: 'barrier-level',
-        found: level,
-        wanted: { kind: 'names', names: barrierLevels },
+        actual: level,
+        expected: { kind: 'names', names: barrierLevels },
       })
   }
   for (const name of ['repair.retries.max_attempts', 'repair.retries.merkle_tree_response.max_attempts']) {
-    const attempts = isSet(config, name) ? numberOf(config, name) : undefined
+    const attempts = isSetInFile(config, name) ? getKnownAmount(config, name) : undefined
     if (attempts !== undefined && attempts < 1)
-      yield refusalOf(config, name, {
+      yield createStartupError(config, name, {
         kind: 'out-of-range',
         check: 'repair-attempts',
-        found: String(attempts),
-        wanted: { kind: 'range', range: { setting: name, lines: [config.line], least: 1 } },
+        actual: String(attempts),
+        expected: { kind: 'range', range: { setting: name, series: [config.series], min: 1 } },
       })
   }
-  yield* collectorThresholds(config)
-  yield* startupChecks(config)
-  if (isSet(config, 'jmx_server_options') && config.surroundings.properties.has('com.sun.management.jmxremote.port'))
-    yield conflict(config, 'jmx-twice', ['jmx_server_options'])
+  yield* validateGcThresholds(config)
+  yield* validateStartupCheckNames(config)
+  if (
+    isSetInFile(config, 'jmx_server_options') &&
+    config.environment.properties.has('com.sun.management.jmxremote.port')
+  )
+    yield createConflictError(config, 'jmx-twice', ['jmx_server_options'])
 }
 
-function* collectorThresholds(config: StartConfig): Iterable<StartRefusal> {
-  const log = numberOf(config, 'gc_log_threshold')
-  const warn = numberOf(config, 'gc_warn_threshold')
+function* validateGcThresholds(config: StartupConfig): Iterable<StartupError> {
+  const log = getKnownAmount(config, 'gc_log_threshold')
+  const warn = getKnownAmount(config, 'gc_warn_threshold')
   if (log !== undefined && warn !== undefined && log > 0 && warn <= log)
-    yield conflict(config, 'gc-thresholds', ['gc_warn_threshold', 'gc_log_threshold'])
-  const phaseLog = numberOf(config, 'gc_concurrent_phase_log_threshold')
-  const phaseWarn = numberOf(config, 'gc_concurrent_phase_warn_threshold')
+    yield createConflictError(config, 'gc-thresholds', ['gc_warn_threshold', 'gc_log_threshold'])
+  const phaseLog = getKnownAmount(config, 'gc_concurrent_phase_log_threshold')
+  const phaseWarn = getKnownAmount(config, 'gc_concurrent_phase_warn_threshold')
   if (phaseLog !== undefined && phaseWarn !== undefined && phaseLog > 0 && phaseWarn !== 0 && phaseWarn <= phaseLog)
-    yield conflict(config, 'gc-thresholds', ['gc_concurrent_phase_warn_threshold', 'gc_concurrent_phase_log_threshold'])
+    yield createConflictError(config, 'gc-thresholds', [
+      'gc_concurrent_phase_warn_threshold',
+      'gc_concurrent_phase_log_threshold',
+    ])
 }
 
-function* startupChecks(config: StartConfig): Iterable<StartRefusal> {
-  const checks = fieldOf(config, 'startup_checks')?.value
-  const names = catalogueOf(config.line).words.startupChecks ?? []
-  const unknown = isMap(checks) ? [...checks.entries.keys()].filter(key => !names.includes(key)) : []
-  if (unknown.length > 0)
-    yield refusalOf(config, 'startup_checks', {
+function* validateStartupCheckNames(config: StartupConfig): Iterable<StartupError> {
+  const checks = findConfigField(config, 'startup_checks')?.value
+  const names = getSettingsCatalog(config.series).words.startupChecks ?? []
+  const unknownKeys = isLoadedMap(checks) ? [...checks.entries.keys()].filter(key => !names.includes(key)) : []
+  if (unknownKeys.length > 0)
+    yield createStartupError(config, 'startup_checks', {
       kind: 'bad-value',
       check: 'startup_checks',
-      found: unknown.join(', '),
-      wanted: { kind: 'names', names },
+      actual: unknownKeys.join(', '),
+      expected: { kind: 'names', names },
     })
 }

@@ -6,59 +6,63 @@
  */
 
 import { LruCache } from '../../../cache/lru-cache.ts'
-import { type ReleaseLine, releaseLines } from '../../../catalog/releases/release-lines.ts'
-import { newestName } from '../../../catalog/settings-catalogue.ts'
+import { allVersionSeries, type VersionSeries } from '../../../catalog/releases/release-lines.ts'
+import { getLatestSettingName } from '../../../catalog/settings-catalogue.ts'
 import { isDeepEqual } from '../../../collections/deep-equal.ts'
 import type { YamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
-import { mostEntriesKept } from '../../../syntax/yaml/yaml-tree.ts'
-import { type StartConfig, topOf } from './start-config.ts'
-import type { StartRefusal } from './start-refusal.ts'
+import { maxCachedEntries } from '../../../syntax/yaml/yaml-tree.ts'
+import { getTopLevelKey, type StartupConfig } from './start-config.ts'
+import type { StartupError } from './start-refusal.ts'
 
 /** It asks for settings through start-config.ts alone. */
-export type StartCheck = (config: StartConfig) => Iterable<StartRefusal>
+export type StartupCheck = (config: StartupConfig) => Iterable<StartupError>
 
 interface ValidationRun {
   readonly entries: readonly YamlEntry[]
   /** All beside the entries that an answer depends on, as plain data. */
-  readonly circumstances: unknown
+  readonly otherInputs: unknown
   /** With the newest names of the settings that each has looked at. */
-  readonly passed: ReadonlyMap<StartCheck, ReadonlySet<string>>
+  readonly passed: ReadonlyMap<StartupCheck, ReadonlySet<string>>
 }
 
-const lastRuns = new LruCache<ReleaseLine, ValidationRun>(releaseLines.length)
+const lastRuns = new LruCache<VersionSeries, ValidationRun>(allVersionSeries.length)
 
 /** What the checks refuse, in their order. */
-export function refusalsOfChecks(checks: readonly StartCheck[], config: StartConfig): readonly StartRefusal[] {
-  const { line, yaml, file, surroundings, refusedKeys } = config
-  const entries = file.table.unplaced
-  const circumstances = [
-    surroundings,
-    file.mayHoldMore,
+export function runStartupChecks(checks: readonly StartupCheck[], config: StartupConfig): readonly StartupError[] {
+  const { series, yaml, lookup, environment, rejectedKeys } = config
+  const entries = lookup.table.sharedEntries
+  const otherInputs = [
+    environment,
+    lookup.mayBeIncomplete,
     yaml.template,
     yaml.keysMayBeElsewhere,
-    yaml.keysElsewhere,
-    refusedKeys,
+    yaml.keysSetByImage,
+    rejectedKeys,
   ]
-  const last = lastRuns.get(line)
-  const before = isDeepEqual(last?.circumstances, circumstances) ? last : undefined
-  const differing = before ? differingSettings(before.entries, entries) : []
-  const passed = new Map<StartCheck, ReadonlySet<string>>()
-  const refusals: StartRefusal[] = []
+  const lastRun = lastRuns.get(series)
+  const previous = isDeepEqual(lastRun?.otherInputs, otherInputs) ? lastRun : undefined
+  const changed = previous ? findChangedSettings(previous.entries, entries) : []
+  const passed = new Map<StartupCheck, ReadonlySet<string>>()
+  const errors: StartupError[] = []
   for (const check of checks) {
-    const lookedAt = before?.passed.get(check)
-    if (lookedAt && !differing.some(name => lookedAt.has(name))) passed.set(check, lookedAt)
+    const dependencies = previous?.passed.get(check)
+    if (dependencies && !changed.some(name => dependencies.has(name))) passed.set(check, dependencies)
     else {
-      const [asked, count] = [new Set<string>(), refusals.length]
-      for (const refusal of check({ line, yaml, surroundings, file, refusedKeys, asked })) refusals.push(refusal)
-      if (refusals.length === count) passed.set(check, asked)
+      const [accessedSettings, errorCount] = [new Set<string>(), errors.length]
+      for (const error of check({ series, yaml, environment, lookup, rejectedKeys, accessedSettings }))
+        errors.push(error)
+      if (errors.length === errorCount) passed.set(check, accessedSettings)
     }
   }
-  if (entries.length <= mostEntriesKept) lastRuns.set(line, { entries, circumstances, passed })
-  return refusals
+  if (entries.length <= maxCachedEntries) lastRuns.set(series, { entries, otherInputs, passed })
+  return errors
 }
 
 /** By newest name. One that has only moved is among them: of two lines the later counts. */
-function differingSettings(before: readonly YamlEntry[], now: readonly YamlEntry[]): readonly string[] {
-  const differing = [...before.filter((one, at) => one !== now[at]), ...now.filter((one, at) => one !== before[at])]
-  return differing.map(({ key }) => newestName(topOf(key.text)))
+function findChangedSettings(previous: readonly YamlEntry[], current: readonly YamlEntry[]): readonly string[] {
+  const changed = [
+    ...previous.filter((entry, index) => entry !== current[index]),
+    ...current.filter((entry, index) => entry !== previous[index]),
+  ]
+  return changed.map(({ key }) => getLatestSettingName(getTopLevelKey(key.text)))
 }

@@ -3,10 +3,10 @@
  * rules' matter; what would be taken is said by start-words.ts.
  */
 import type { Span } from '../../../source/span.ts'
-import type { Range } from './setting-range.ts'
-import { isSet, nameOf, placeOf, type StartConfig } from './start-config.ts'
+import type { SettingRange } from './setting-range.ts'
+import { getConfigKeyName, getConfigSpan, isSetInFile, type StartupConfig } from './start-config.ts'
 
-export type StartRefusalKind =
+export type StartupErrorKind =
   /** A number beyond its bounds. */
   | 'out-of-range'
   /** Something that must be there is not. */
@@ -21,16 +21,16 @@ export type StartRefusalKind =
   | 'bad-token'
 
 /** What would be taken in place of a value. */
-export type WantedValue =
-  | { readonly kind: 'range'; readonly range: Range }
+export type ExpectedSettingValue =
+  | { readonly kind: 'range'; readonly range: SettingRange }
   /** One of many names. */
   | { readonly kind: 'names'; readonly names: readonly string[] }
   /** One of a few words. */
   | { readonly kind: 'words'; readonly words: readonly string[] }
   | { readonly kind: 'token-of'; readonly partitioner: string }
-  | { readonly kind: 'form'; readonly form: WantedForm }
+  | { readonly kind: 'form'; readonly format: SettingFormat }
 
-export type WantedForm =
+export type SettingFormat =
   | 'seed-list'
   | 'seed'
   | 'name-with-package'
@@ -42,51 +42,51 @@ export type WantedForm =
   | 'version'
   | 'duration-from-seconds'
 
-export interface StartRefusal {
-  readonly kind: StartRefusalKind
+export interface StartupError {
+  readonly kind: StartupErrorKind
   /** A stable word for the condition: `phi_convict_threshold`, `periodic-without-period` … */
   readonly check: string
   /** Settings concerned, by the names to show; the first one is the one to change. */
   readonly settings: readonly string[]
-  readonly at: Span
-  readonly others?: readonly { readonly name: string; readonly at: Span }[]
+  readonly span: Span
+  readonly otherSettings?: readonly { readonly name: string; readonly at: Span }[]
   /** As the file has it. */
-  readonly found?: string
-  readonly wanted?: WantedValue
+  readonly actual?: string
+  readonly expected?: ExpectedSettingValue
   /** What the other setting of a conflict is, as the file or the default has it. */
-  readonly against?: string
+  readonly conflictingValue?: string
   /** The nearest value that is taken. */
   readonly nearest?: string
   /** A step of the start that the recorded answers of the jars end before; measured on started nodes. */
-  readonly later?: true
+  readonly isLateCheck?: true
 }
 
 /** A refusal of one setting, at its place. */
-export function refusalOf(
-  config: StartConfig,
+export function createStartupError(
+  config: StartupConfig,
   name: string,
-  facts: Pick<StartRefusal, 'kind' | 'check'> & Partial<StartRefusal>,
-): StartRefusal {
-  return { settings: [name], at: placeOf(config, name), ...facts }
+  details: Pick<StartupError, 'kind' | 'check'> & Partial<StartupError>,
+): StartupError {
+  return { settings: [name], span: getConfigSpan(config, name), ...details }
 }
 
 /** A conflict of settings of which at least one is set: put at the first one that is. */
-export function conflict(
-  config: StartConfig,
+export function createConflictError(
+  config: StartupConfig,
   check: string,
   names: readonly string[],
-  more: Partial<StartRefusal> = {},
-): StartRefusal {
-  const set = names.filter(name => isSet(config, name))
-  const [first, ...others] = set.length > 0 ? set : names
+  details: Partial<StartupError> = {},
+): StartupError {
+  const setNames = names.filter(name => isSetInFile(config, name))
+  const [first, ...rest] = setNames.length > 0 ? setNames : names
   return {
     kind: 'conflict',
     check,
-    settings: names.map(name => nameOf(config, name)),
-    at: placeOf(config, first!, ...names),
-    ...(others.length > 0 && set.length > 0
-      ? { others: others.map(name => ({ name: nameOf(config, name), at: placeOf(config, name) })) }
+    settings: names.map(name => getConfigKeyName(config, name)),
+    span: getConfigSpan(config, first!, ...names),
+    ...(rest.length > 0 && setNames.length > 0
+      ? { otherSettings: rest.map(name => ({ name: getConfigKeyName(config, name), at: getConfigSpan(config, name) })) }
       : {}),
-    ...more,
+    ...details,
   }
 }

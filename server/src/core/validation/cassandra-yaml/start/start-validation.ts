@@ -3,50 +3,60 @@
  * once (Cassandra stops at its first).
  */
 
-import type { ReleaseLine } from '../../../catalog/releases/release-lines.ts'
+import type { VersionSeries } from '../../../catalog/releases/release-lines.ts'
 import type { ParsedCassandraYaml } from '../../../syntax/parsed-file.ts'
-import { type LoadFlags, usualFlags } from '../load/load-settings.ts'
-import { addressRefusals, seedRefusals } from './addresses.ts'
-import { authenticationRefusals, classRefusals } from './classes.ts'
-import { commitLogRefusals, directoryRefusals, missingRefusals, tokenRefusals } from './commit-log-and-tokens.ts'
-import { encryptionRefusals } from './encryption.ts'
-import { guardrailRefusals } from './guardrails.ts'
-import { limitRefusals } from './limits.ts'
-import { refusalsOfChecks, type StartCheck } from './passed-checks.ts'
-import { rangeRefusals } from './ranges.ts'
-import { type StartConfig, type StartSurroundings, startConfig, unknownSurroundings } from './start-config.ts'
-import type { StartRefusal } from './start-refusal.ts'
+import { defaultLoadFlags, type LoadFlags } from '../load/load-settings.ts'
+import { validateAddresses, validateSeedProvider } from './addresses.ts'
+import { validateAuthentication, validateClasses } from './classes.ts'
+import {
+  validateCommitLog,
+  validateDirectories,
+  validateRequiredSettings,
+  validateTokens,
+} from './commit-log-and-tokens.ts'
+import { validateEncryption } from './encryption.ts'
+import { validateGuardrails } from './guardrails.ts'
+import { validateLimits } from './limits.ts'
+import { runStartupChecks, type StartupCheck } from './passed-checks.ts'
+import { validateRanges } from './ranges.ts'
+import {
+  createStartupConfig,
+  type StartupConfig,
+  type StartupEnvironment,
+  unknownStartupEnvironment,
+} from './start-config.ts'
+import type { StartupError } from './start-refusal.ts'
 
-const checks: readonly StartCheck[] = [
-  missingRefusals,
-  rangeRefusals,
-  commitLogRefusals,
-  directoryRefusals,
-  limitRefusals,
-  classRefusals,
-  addressRefusals,
-  tokenRefusals,
-  seedRefusals,
-  encryptionRefusals,
-  guardrailRefusals,
-  authenticationRefusals,
+const startupChecks: readonly StartupCheck[] = [
+  validateRequiredSettings,
+  validateRanges,
+  validateCommitLog,
+  validateDirectories,
+  validateLimits,
+  validateClasses,
+  validateAddresses,
+  validateTokens,
+  validateSeedProvider,
+  validateEncryption,
+  validateGuardrails,
+  validateAuthentication,
 ]
 
 /** Every condition of the start-up validation that the configuration does not meet. */
-export function refusalsOfStart(config: StartConfig): readonly StartRefusal[] {
-  return refusalsOfChecks(checks, config)
+export function findStartupErrors(config: StartupConfig): readonly StartupError[] {
+  return runStartupChecks(startupChecks, config)
 }
 
 /**
  * Refusals of the start-up validation. An empty file is judged as the defaults; a file without a mapping at its top has
  * none.
  */
-export function validateStart(
+export function validateStartup(
   yaml: ParsedCassandraYaml,
-  line: ReleaseLine,
-  surroundings: StartSurroundings = unknownSurroundings,
-  flags: LoadFlags = usualFlags,
-): readonly StartRefusal[] {
+  series: VersionSeries,
+  environment: StartupEnvironment = unknownStartupEnvironment,
+  flags: LoadFlags = defaultLoadFlags,
+): readonly StartupError[] {
   if (yaml.problems.length > 0 && !yaml.root) return []
-  return refusalsOfStart(startConfig(yaml, line, surroundings, flags))
+  return findStartupErrors(createStartupConfig(yaml, series, environment, flags))
 }

@@ -1,24 +1,24 @@
 /** What would be taken in place of a refused value, as messages say it. The checks beside it give facts alone. */
-import { type Range, type RangeUnit, unitSizes } from './setting-range.ts'
-import type { WantedForm, WantedValue } from './start-refusal.ts'
+import { type RangeUnit, rangeUnitSizes, type SettingRange } from './setting-range.ts'
+import type { ExpectedSettingValue, SettingFormat } from './start-refusal.ts'
 
 /** `between 5 and 16`, `at least 2`, `auto or direct`: goes after `must be` or a colon. */
-export function wantedWords(wanted: WantedValue): string {
-  switch (wanted.kind) {
+export function describeExpectedSetting(expected: ExpectedSettingValue): string {
+  switch (expected.kind) {
     case 'range':
-      return rangeWords(wanted.range)
+      return describeSettingRange(expected.range)
     case 'names':
-      return wanted.names.join(', ')
+      return expected.names.join(', ')
     case 'words':
-      return oneOf(wanted.words)
+      return formatAlternatives(expected.words)
     case 'token-of':
-      return wanted.partitioner
+      return expected.partitioner
     case 'form':
-      return forms[wanted.form]
+      return formatDescriptions[expected.format]
   }
 }
 
-const forms: { readonly [F in WantedForm]: string } = {
+const formatDescriptions: { readonly [F in SettingFormat]: string } = {
   'seed-list': 'one text, its addresses separated by commas',
   seed: 'host or host:port with a port up to 65535',
   'name-with-package': 'the full name',
@@ -31,34 +31,34 @@ const forms: { readonly [F in WantedForm]: string } = {
   'duration-from-seconds': 'a duration such as 30d, not below seconds',
 }
 
-function oneOf(words: readonly string[]): string {
-  return `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`
+function formatAlternatives(values: readonly string[]): string {
+  return `${values.slice(0, -1).join(', ')} or ${values.at(-1)}`
 }
 
 /** Bounds that are checked in one way and better said in another. */
-const ownWords: { readonly [setting: string]: string } = {
+const customRangeDescriptions: { readonly [setting: string]: string } = {
   memtable_flush_writers: 'at least 1',
   storage_port: 'between 1 and 65535',
   native_transport_max_negotiable_protocol_version: '3, 4 or 5',
 }
 
 /** What a range takes: bounds in its unit, the last byte below a round number said as that number. */
-export function rangeWords({ setting, least, most, above, below, also, unit }: Range): string {
-  if (Object.hasOwn(ownWords, setting)) return ownWords[setting]!
-  if (also !== undefined && least !== undefined) return `${also} or at least ${measured(least, unit)}`
-  if (least !== undefined && most !== undefined) return `between ${least} and ${measured(most, unit)}`
+export function describeSettingRange({ setting, min, max, above, below, alsoValid, unit }: SettingRange): string {
+  if (Object.hasOwn(customRangeDescriptions, setting)) return customRangeDescriptions[setting]!
+  if (alsoValid !== undefined && min !== undefined) return `${alsoValid} or at least ${formatInUnit(min, unit)}`
+  if (min !== undefined && max !== undefined) return `between ${min} and ${formatInUnit(max, unit)}`
   if (above !== undefined && below !== undefined)
-    return `between ${above + 1} and ${measured(below - sizeOf(unit), unit)}`
-  if (least !== undefined) return least > 0 ? `at least ${measured(least, unit)}` : `${least} or more`
+    return `between ${above + 1} and ${formatInUnit(below - getUnitSize(unit), unit)}`
+  if (min !== undefined) return min > 0 ? `at least ${formatInUnit(min, unit)}` : `${min} or more`
   if (above !== undefined) return `more than ${above}`
-  if (below !== undefined) return `less than ${measured(below, unit)}`
-  return `${most! % sizeOf(unit) === 0 ? 'at most' : 'less than'} ${measured(most!, unit)}`
+  if (below !== undefined) return `less than ${formatInUnit(below, unit)}`
+  return `${max! % getUnitSize(unit) === 0 ? 'at most' : 'less than'} ${formatInUnit(max!, unit)}`
 }
 
-function measured(amount: number, unit: RangeUnit | undefined): string {
-  return unit === undefined ? String(amount) : `${Math.ceil(amount / unitSizes[unit])} ${unit}`
+function formatInUnit(amount: number, unit: RangeUnit | undefined): string {
+  return unit === undefined ? String(amount) : `${Math.ceil(amount / rangeUnitSizes[unit])} ${unit}`
 }
 
-function sizeOf(unit: RangeUnit | undefined): number {
-  return unit === undefined ? 1 : unitSizes[unit]
+function getUnitSize(unit: RangeUnit | undefined): number {
+  return unit === undefined ? 1 : rangeUnitSizes[unit]
 }

@@ -1,96 +1,109 @@
 /** The grammar of types: CQL's own, collections, tuples, user types and Java classes in quotes. */
-import { grammarHas } from '../../../catalog/cql-grammar-changes.ts'
+import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
 import { marshalTypes } from '../../../catalog/cql-marshal-types.ts'
-import { cqlWordClass, reservedTypeNames } from '../../../catalog/cql-words.ts'
+import { classifyCqlWord, reservedTypeNames } from '../../../catalog/cql-words.ts'
 import { isSymbol, peek } from '../../../syntax/cql/cursor.ts'
-import { consumed, expectName, expectSymbol, fail, type GrammarCursor, nested, refuse } from './expectations.ts'
+import {
+  consumeToken,
+  expectName,
+  expectSymbol,
+  failSyntax,
+  failWithoutResult,
+  type GrammarCursor,
+  parseNested,
+} from './expectations.ts'
 
-const collections: Readonly<Record<string, number>> = { map: 2, list: 1, set: 1 }
+const collectionArity: Readonly<Record<string, number>> = { map: 2, list: 1, set: 1 }
 
 /** A column's type. */
-export function comparatorType(cursor: GrammarCursor): boolean {
-  return typeOf(cursor) !== undefined
+export function parseColumnType(cursor: GrammarCursor): boolean {
+  return parseType(cursor) !== undefined
 }
 
-type TypeShape = 'plain' | 'freezable'
+type TypeCategory = 'plain' | 'freezable'
 
-export function nativeType(cursor: GrammarCursor): boolean {
+export function parseNativeType(cursor: GrammarCursor): boolean {
   const token = peek(cursor)
-  if (token?.kind === 'word' && cqlWordClass(token.text, cursor.line) === 'native-type') return consumed(cursor)
-  return fail(cursor, 'a type of CQL')
+  if (token?.kind === 'word' && classifyCqlWord(token.text, cursor.series) === 'native-type')
+    return consumeToken(cursor)
+  return failSyntax(cursor, 'a type of CQL')
 }
 
-function typeOf(cursor: GrammarCursor): TypeShape | undefined {
-  return nested<TypeShape | undefined>(cursor, () => typeHere(cursor), undefined)
+function parseType(cursor: GrammarCursor): TypeCategory | undefined {
+  return parseNested<TypeCategory | undefined>(cursor, () => parseTypeBody(cursor), undefined)
 }
 
-function typeHere(cursor: GrammarCursor): TypeShape | undefined {
+function parseTypeBody(cursor: GrammarCursor): TypeCategory | undefined {
   const token = peek(cursor)
   if (token?.kind === 'string') {
-    if (!isMarshalType(token.text)) return refuse(cursor, 'a type of CQL; a type in quotes is the name of a Java class')
-    cursor.at++
+    if (!isMarshalType(token.text))
+      return failWithoutResult(cursor, 'a type of CQL; a type in quotes is the name of a Java class')
+    cursor.index++
     return 'plain'
   }
-  if (token?.kind === 'quoted-name') return userType(cursor)
-  if (token?.kind !== 'word') return refuse(cursor, 'a type')
-  const opens = isSymbol(peek(cursor, 1), '<')
-  if (opens && Object.hasOwn(collections, token.text))
-    return parameters(cursor, collections[token.text]!, collections[token.text]!)
-  if (opens && token.text === 'tuple') return parameters(cursor, 1, 1000)
-  if (opens && token.text === 'frozen') return frozen(cursor)
-  if (opens && token.text === 'vector' && grammarHas('vector-type', cursor.line)) return vector(cursor)
-  if (cqlWordClass(token.text, cursor.line) === 'native-type' && !isSymbol(peek(cursor, 1), '.')) {
-    cursor.at++
+  if (token?.kind === 'quoted-name') return parseUserType(cursor)
+  if (token?.kind !== 'word') return failWithoutResult(cursor, 'a type')
+  const hasParameters = isSymbol(peek(cursor, 1), '<')
+  if (hasParameters && Object.hasOwn(collectionArity, token.text))
+    return parseTypeParameters(cursor, collectionArity[token.text]!, collectionArity[token.text]!)
+  if (hasParameters && token.text === 'tuple') return parseTypeParameters(cursor, 1, 1000)
+  if (hasParameters && token.text === 'frozen') return parseFrozen(cursor)
+  if (hasParameters && token.text === 'vector' && hasCqlConstruct('vector-type', cursor.series))
+    return parseVector(cursor)
+  if (classifyCqlWord(token.text, cursor.series) === 'native-type' && !isSymbol(peek(cursor, 1), '.')) {
+    cursor.index++
     return 'plain'
   }
-  return userType(cursor)
+  return parseUserType(cursor)
 }
 
-function parameters(cursor: GrammarCursor, least: number, most: number): TypeShape | undefined {
-  cursor.at += 2
+function parseTypeParameters(cursor: GrammarCursor, min: number, max: number): TypeCategory | undefined {
+  cursor.index += 2
   for (let count = 1; ; count++) {
-    if (typeOf(cursor) === undefined) return undefined
-    if (count < most && (count < least || isSymbol(peek(cursor), ','))) {
+    if (parseType(cursor) === undefined) return undefined
+    if (count < max && (count < min || isSymbol(peek(cursor), ','))) {
       if (!expectSymbol(cursor, ',')) return undefined
     } else return expectSymbol(cursor, '>') ? 'freezable' : undefined
   }
 }
 
-function frozen(cursor: GrammarCursor): TypeShape | undefined {
-  cursor.at += 2
-  const inner = peek(cursor)
-  const shape = typeOf(cursor)
-  if (shape === undefined || !expectSymbol(cursor, '>')) return undefined
-  return shape === 'freezable' ? shape : refuse(cursor, 'a collection, a tuple or a user type in `frozen<>`', inner)
+function parseFrozen(cursor: GrammarCursor): TypeCategory | undefined {
+  cursor.index += 2
+  const innerToken = peek(cursor)
+  const category = parseType(cursor)
+  if (category === undefined || !expectSymbol(cursor, '>')) return undefined
+  return category === 'freezable'
+    ? category
+    : failWithoutResult(cursor, 'a collection, a tuple or a user type in `frozen<>`', innerToken)
 }
 
-function vector(cursor: GrammarCursor): TypeShape | undefined {
-  cursor.at += 2
-  if (typeOf(cursor) === undefined || !expectSymbol(cursor, ',')) return undefined
+function parseVector(cursor: GrammarCursor): TypeCategory | undefined {
+  cursor.index += 2
+  if (parseType(cursor) === undefined || !expectSymbol(cursor, ',')) return undefined
   const size = peek(cursor)
   if (size?.kind !== 'integer' || Math.abs(Number(size.text)) > 2_147_483_647)
-    return refuse(cursor, 'the number of dimensions')
-  cursor.at++
+    return failWithoutResult(cursor, 'the number of dimensions')
+  cursor.index++
   return expectSymbol(cursor, '>') ? 'freezable' : undefined
 }
 
 /** `type` or `keyspace.type`; keywords that are types of CQL, and a few names, are none. */
-function userType(cursor: GrammarCursor): TypeShape | undefined {
+function parseUserType(cursor: GrammarCursor): TypeCategory | undefined {
   if (isSymbol(peek(cursor, 1), '.')) {
     if (!expectName(cursor, 'a keyspace')) return undefined
-    cursor.at++
+    cursor.index++
   }
   const token = peek(cursor)
   if (token?.kind === 'quoted-name') {
-    cursor.at++
+    cursor.index++
     return 'freezable'
   }
-  if (token?.kind !== 'word') return refuse(cursor, 'a type')
-  const wordClass = cqlWordClass(token.text, cursor.line)
-  if (wordClass !== 'identifier' && wordClass !== 'unreserved') return refuse(cursor, 'a type')
+  if (token?.kind !== 'word') return failWithoutResult(cursor, 'a type')
+  const wordClass = classifyCqlWord(token.text, cursor.series)
+  if (wordClass !== 'identifier' && wordClass !== 'unreserved') return failWithoutResult(cursor, 'a type')
   if (wordClass === 'identifier' && reservedTypeNames.has(cursor.text.slice(token.start, token.end)))
-    return refuse(cursor, 'another type; this name is reserved')
-  cursor.at++
+    return failWithoutResult(cursor, 'another type; this name is reserved')
+  cursor.index++
   return 'freezable'
 }
 
@@ -104,10 +117,10 @@ const marshalPackage = `${cassandraPackage}db.marshal.`
 function isMarshalType(text: string): boolean {
   const className = /^\s*([-+\w.&]*)/.exec(text)![1]!
   if (className === '') return true
-  const isNamed = className.includes('.') || marshalTypes.has(className)
-  const own = (text.match(/[-+\w.&]+/g) ?? []).filter(name => name.startsWith(cassandraPackage))
-  return isNamed && own.every(name => marshalTypes.has(withoutMarshalPackage(name)))
+  const isResolvable = className.includes('.') || marshalTypes.has(className)
+  const cassandraClasses = (text.match(/[-+\w.&]+/g) ?? []).filter(name => name.startsWith(cassandraPackage))
+  return isResolvable && cassandraClasses.every(name => marshalTypes.has(stripMarshalPackage(name)))
 }
 
-const withoutMarshalPackage = (name: string): string =>
+const stripMarshalPackage = (name: string): string =>
   name.startsWith(marshalPackage) ? name.slice(marshalPackage.length) : name

@@ -1,131 +1,140 @@
 /** The grammar of columns, their masks and their constraints. */
-import { comparedConstraints, grammarHas, loneConstraints } from '../../../catalog/cql-grammar-changes.ts'
-import { isSymbol, isWord, peek, takeSymbol, takeTwoWords, takeWord } from '../../../syntax/cql/cursor.ts'
+import { comparisonConstraints, hasCqlConstruct, unaryConstraints } from '../../../catalog/cql-grammar-changes.ts'
+import { consumeSymbol, consumeWord, consumeWordPair, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
-import { comparatorType } from './column-types.ts'
+import { parseColumnType } from './column-types.ts'
 import {
-  andSeparated,
-  commaSeparated,
-  consumed,
+  consumeToken,
   expectColumn,
   expectName,
   expectSymbol,
   expectWord,
-  fail,
+  failSyntax,
   type GrammarCursor,
+  parseAndList,
+  parseCommaList,
 } from './expectations.ts'
-import { functionCall, isConstant, value } from './terms.ts'
+import { isConstantToken, parseFunctionCall, parseTermValue } from './terms.ts'
 
 /** What a CREATE TABLE has named so far. */
-export interface ColumnRegister {
+export interface TableDeclarations {
   readonly columns: Set<string>
-  readonly orders: Set<string>
+  readonly orderedColumns: Set<string>
   hasPrimaryKey: boolean
 }
 
 /** After the opening parenthesis: columns and PRIMARY KEY, to the closing one. Stray commas are taken. */
-export function columnDefinitions(cursor: GrammarCursor, register: ColumnRegister): boolean {
-  if (!columnDefinition(cursor, register)) return false
-  while (takeSymbol(cursor, ',')) {
+export function parseColumnDefinitions(cursor: GrammarCursor, declarations: TableDeclarations): boolean {
+  if (!parseColumnDefinition(cursor, declarations)) return false
+  while (consumeSymbol(cursor, ',')) {
     const next = peek(cursor)
     if (isSymbol(next, ',') || isSymbol(next, ')')) continue
-    if (!columnDefinition(cursor, register)) return false
+    if (!parseColumnDefinition(cursor, declarations)) return false
   }
-  return takeSymbol(cursor, ')') || fail(cursor, `\`,\` or \`)\` after the column${remark(cursor)}`)
+  return (
+    consumeSymbol(cursor, ')') || failSyntax(cursor, `\`,\` or \`)\` after the column${explainUnexpectedToken(cursor)}`)
+  )
 }
 
 /** Why the next word is none of this release's grammar, where that is known. */
-function remark(cursor: GrammarCursor): string {
+function explainUnexpectedToken(cursor: GrammarCursor): string {
   const next = peek(cursor)
-  const before = cursor.tokens[cursor.at - 1]
+  const previous = cursor.tokens[cursor.index - 1]
   if (isWord(next, 'default')) return '; CQL has no default values'
   if (isWord(next, 'masked')) return '; masked columns came with Cassandra 5.0'
   if (isWord(next, 'check') || (isWord(next, 'not') && isWord(peek(cursor, 1), 'null')))
-    return grammarHas('check-constraint', cursor.line) ? '' : '; constraints came with Cassandra 6.0'
-  return isSymbol(next, '<') && isWord(before, 'vector') ? '; vectors came with Cassandra 5.0' : ''
+    return hasCqlConstruct('check-constraint', cursor.series) ? '' : '; constraints came with Cassandra 6.0'
+  return isSymbol(next, '<') && isWord(previous, 'vector') ? '; vectors came with Cassandra 5.0' : ''
 }
 
-function columnDefinition(cursor: GrammarCursor, register: ColumnRegister): boolean {
+function parseColumnDefinition(cursor: GrammarCursor, declarations: TableDeclarations): boolean {
   const first = peek(cursor)
-  if (takeWord(cursor, 'primary'))
-    return expectWord(cursor, 'key') && primaryKey(cursor) && onePrimaryKey(cursor, register, first)
-  if (!columnWithType(cursor, grammarHas('not-null-column', cursor.line))) return false
-  const key = peek(cursor)
-  if (takeWord(cursor, 'primary')) {
-    if (!expectWord(cursor, 'key') || !onePrimaryKey(cursor, register, key)) return false
+  if (consumeWord(cursor, 'primary'))
+    return expectWord(cursor, 'key') && parsePrimaryKey(cursor) && declarePrimaryKey(cursor, declarations, first)
+  if (!parseTypedColumn(cursor, hasCqlConstruct('not-null-column', cursor.series))) return false
+  const keyToken = peek(cursor)
+  if (consumeWord(cursor, 'primary')) {
+    if (!expectWord(cursor, 'key') || !declarePrimaryKey(cursor, declarations, keyToken)) return false
   }
-  if (grammarHas('refuses-repeated-columns', cursor.line)) {
-    if (register.columns.has(first!.text)) return fail(cursor, `column \`${first!.text}\` once`, first)
-    register.columns.add(first!.text)
+  if (hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
+    if (declarations.columns.has(first!.text)) return failSyntax(cursor, `column \`${first!.text}\` once`, first)
+    declarations.columns.add(first!.text)
   }
   return true
 }
 
 /** A column as CREATE TABLE and ALTER TABLE ADD have it: name, type, STATIC, mask and constraints. */
-export function columnWithType(cursor: GrammarCursor, takesNotNull = false): boolean {
+export function parseTypedColumn(cursor: GrammarCursor, allowsNotNull = false): boolean {
   const column = peek(cursor)
-  if (!expectColumn(cursor) || !comparatorType(cursor)) return false
-  takeWord(cursor, 'static')
-  if (takesNotNull) takeTwoWords(cursor, 'not', 'null')
-  if (grammarHas('masked-column', cursor.line) && isWord(peek(cursor), 'masked') && !columnMask(cursor)) return false
-  if (!grammarHas('check-constraint', cursor.line) || !isWord(peek(cursor), 'check')) return true
-  return columnConstraints(cursor, column!.text)
+  if (!expectColumn(cursor) || !parseColumnType(cursor)) return false
+  consumeWord(cursor, 'static')
+  if (allowsNotNull) consumeWordPair(cursor, 'not', 'null')
+  if (hasCqlConstruct('masked-column', cursor.series) && isWord(peek(cursor), 'masked') && !parseColumnMask(cursor))
+    return false
+  if (!hasCqlConstruct('check-constraint', cursor.series) || !isWord(peek(cursor), 'check')) return true
+  return parseColumnConstraints(cursor, column!.text)
 }
 
-function onePrimaryKey(cursor: GrammarCursor, register: ColumnRegister, at: CqlToken | undefined): boolean {
-  if (register.hasPrimaryKey && grammarHas('refuses-repeated-columns', cursor.line))
-    return fail(cursor, 'one PRIMARY KEY', at)
-  register.hasPrimaryKey = true
+function declarePrimaryKey(
+  cursor: GrammarCursor,
+  declarations: TableDeclarations,
+  token: CqlToken | undefined,
+): boolean {
+  if (declarations.hasPrimaryKey && hasCqlConstruct('refuses-repeated-columns', cursor.series))
+    return failSyntax(cursor, 'one PRIMARY KEY', token)
+  declarations.hasPrimaryKey = true
   return true
 }
 
 /** `(a, b)` or `((a, b), c)`. */
-function primaryKey(cursor: GrammarCursor): boolean {
+function parsePrimaryKey(cursor: GrammarCursor): boolean {
   if (!expectSymbol(cursor, '(')) return false
-  const partitionKey = takeSymbol(cursor, '(') ? commaSeparated(cursor, ')', expectColumn) : expectColumn(cursor)
-  if (!partitionKey) return false
-  return takeSymbol(cursor, ',') ? commaSeparated(cursor, ')', expectColumn) : expectSymbol(cursor, ')')
+  const hasPartitionKey = consumeSymbol(cursor, '(') ? parseCommaList(cursor, ')', expectColumn) : expectColumn(cursor)
+  if (!hasPartitionKey) return false
+  return consumeSymbol(cursor, ',') ? parseCommaList(cursor, ')', expectColumn) : expectSymbol(cursor, ')')
 }
 
 /** `MASKED WITH DEFAULT`, `MASKED WITH function(…)`. */
-export function columnMask(cursor: GrammarCursor): boolean {
-  cursor.at++
+export function parseColumnMask(cursor: GrammarCursor): boolean {
+  cursor.index++
   if (!expectWord(cursor, 'with')) return false
   if (isWord(peek(cursor), 'default') && !isSymbol(peek(cursor, 1), '(') && !isSymbol(peek(cursor, 1), '.'))
-    return consumed(cursor)
-  return functionCall(cursor, 'a masking function, or `DEFAULT`')
+    return consumeToken(cursor)
+  return parseFunctionCall(cursor, 'a masking function, or `DEFAULT`')
 }
 
-const relations: ReadonlySet<string> = new Set(['=', '<', '<=', '>', '>=', '!='])
+const comparisonOperators: ReadonlySet<string> = new Set(['=', '<', '<=', '>', '>=', '!='])
 
 /** `CHECK constraint AND …` on the column of that name. */
-export function columnConstraints(cursor: GrammarCursor, column: string): boolean {
-  cursor.at++
-  return andSeparated(cursor, () => columnConstraint(cursor, column))
+export function parseColumnConstraints(cursor: GrammarCursor, column: string): boolean {
+  cursor.index++
+  return parseAndList(cursor, () => parseColumnConstraint(cursor, column))
 }
 
-function columnConstraint(cursor: GrammarCursor, column: string): boolean {
-  if (takeTwoWords(cursor, 'not', 'null')) return true
+function parseColumnConstraint(cursor: GrammarCursor, column: string): boolean {
+  if (consumeWordPair(cursor, 'not', 'null')) return true
   const subject = peek(cursor)
   if (!expectName(cursor, 'a constraint')) return false
-  const known = subject!.kind === 'word' ? subject!.text : ''
-  const called = isSymbol(peek(cursor), '(')
-  if (called && !constraintArguments(cursor)) return false
+  const name = subject!.kind === 'word' ? subject!.text : ''
+  const isCall = isSymbol(peek(cursor), '(')
+  if (isCall && !parseConstraintArguments(cursor)) return false
   const operator = peek(cursor)
-  const compares = operator?.kind === 'symbol' && relations.has(operator.text)
-  if (!compares)
-    return loneConstraints.has(known) || fail(cursor, 'a constraint that can stand alone: NOT NULL or JSON', subject)
-  if (called ? !comparedConstraints.has(known) : subject!.text !== column)
-    return fail(cursor, called ? 'LENGTH, OCTET_LENGTH or REGEXP' : `the column itself, \`${column}\``, subject)
-  cursor.at++
-  return value(cursor)
+  const isComparison = operator?.kind === 'symbol' && comparisonOperators.has(operator.text)
+  if (!isComparison)
+    return (
+      unaryConstraints.has(name) || failSyntax(cursor, 'a constraint that can stand alone: NOT NULL or JSON', subject)
+    )
+  if (isCall ? !comparisonConstraints.has(name) : subject!.text !== column)
+    return failSyntax(cursor, isCall ? 'LENGTH, OCTET_LENGTH or REGEXP' : `the column itself, \`${column}\``, subject)
+  cursor.index++
+  return parseTermValue(cursor)
 }
 
-function constraintArguments(cursor: GrammarCursor): boolean {
-  cursor.at++
-  return takeSymbol(cursor, ')') || commaSeparated(cursor, ')', constant)
+function parseConstraintArguments(cursor: GrammarCursor): boolean {
+  cursor.index++
+  return consumeSymbol(cursor, ')') || parseCommaList(cursor, ')', parseConstant)
 }
 
-function constant(cursor: GrammarCursor): boolean {
-  return isConstant(peek(cursor)) ? consumed(cursor) : fail(cursor, 'a constant')
+function parseConstant(cursor: GrammarCursor): boolean {
+  return isConstantToken(peek(cursor)) ? consumeToken(cursor) : failSyntax(cursor, 'a constant')
 }

@@ -1,83 +1,91 @@
 /** The grammar of `WITH name = value AND …`. */
-import { isSymbol, isWord, peek, takeSymbol } from '../../../syntax/cql/cursor.ts'
+import { consumeSymbol, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import {
-  andSeparated,
-  consumed,
+  type CqlSyntaxError,
+  consumeToken,
   expectSymbol,
-  fail,
+  failSyntax,
   type GrammarCursor,
-  isName,
-  type SyntaxProblemAt,
+  isCqlName,
+  parseAndList,
 } from './expectations.ts'
-import { isConstant, isKeyword, term } from './terms.ts'
+import { isConstantToken, isUnreservedKeyword, parseTerm } from './terms.ts'
 
-export function properties(cursor: GrammarCursor): boolean {
+export function parseProperties(cursor: GrammarCursor): boolean {
   const seen = new Set<string>()
-  return andSeparated(cursor, () => property(cursor, seen))
+  return parseAndList(cursor, () => parseProperty(cursor, seen))
 }
 
 /** `name = constant`, `name = keyword` or `name = {map}`; a name may stand once. */
-export function property(cursor: GrammarCursor, seen: Set<string>): boolean {
+export function parseProperty(cursor: GrammarCursor, seen: Set<string>): boolean {
   const name = peek(cursor)
-  if (!name || !isName(cursor, name))
-    return fail(cursor, name?.kind === 'string' ? 'the name of a property, without quotes' : 'the name of a property')
-  cursor.at++
-  if (!expectSymbol(cursor, '=') || !propertyValue(cursor)) return false
-  if (seen.has(name.text)) return fail(cursor, `\`${name.text}\` once`, name, 'duplicate-property')
+  if (!name || !isCqlName(cursor, name))
+    return failSyntax(
+      cursor,
+      name?.kind === 'string' ? 'the name of a property, without quotes' : 'the name of a property',
+    )
+  cursor.index++
+  if (!expectSymbol(cursor, '=') || !parsePropertyValue(cursor)) return false
+  if (seen.has(name.text)) return failSyntax(cursor, `\`${name.text}\` once`, name, 'duplicate-property')
   seen.add(name.text)
   return true
 }
 
-function propertyValue(cursor: GrammarCursor): boolean {
+function parsePropertyValue(cursor: GrammarCursor): boolean {
   const token = peek(cursor)
-  if (isSymbol(token, '{')) return propertyMap(cursor)
-  if (isConstant(token) || (token?.kind === 'word' && isKeyword(cursor, token.text))) return consumed(cursor)
-  return fail(cursor, 'a quoted text, a number, a boolean or a map')
+  if (isSymbol(token, '{')) return parsePropertyMap(cursor)
+  if (isConstantToken(token) || (token?.kind === 'word' && isUnreservedKeyword(cursor, token.text)))
+    return consumeToken(cursor)
+  return failSyntax(cursor, 'a quoted text, a number, a boolean or a map')
 }
 
 /** What a map of properties has shown so far. */
-interface PropertyMap {
+interface PropertyMapState {
   readonly keys: Set<string>
   /** The first key or value that the grammar takes and the parser's own check refuses, when the map is closed. */
-  refusal: { readonly expected: string; readonly at: CqlToken; readonly reason: SyntaxProblemAt['reason'] } | undefined
+  deferredError:
+    | { readonly expected: string; readonly token: CqlToken; readonly reason: CqlSyntaxError['reason'] }
+    | undefined
 }
 
 /** `{'key': value, …}`: any terms to the grammar, constants to the parser's own check, each key once. */
-function propertyMap(cursor: GrammarCursor): boolean {
-  cursor.at++
-  if (takeSymbol(cursor, '}')) return true
-  const map: PropertyMap = { keys: new Set(), refusal: undefined }
+function parsePropertyMap(cursor: GrammarCursor): boolean {
+  cursor.index++
+  if (consumeSymbol(cursor, '}')) return true
+  const map: PropertyMapState = { keys: new Set(), deferredError: undefined }
   do {
-    if (!propertyMapEntry(cursor, map)) return false
-  } while (takeSymbol(cursor, ','))
-  if (!takeSymbol(cursor, '}')) return fail(cursor, '`,` or `}`')
-  const { refusal } = map
-  return refusal === undefined || fail(cursor, refusal.expected, refusal.at, refusal.reason)
+    if (!parsePropertyMapEntry(cursor, map)) return false
+  } while (consumeSymbol(cursor, ','))
+  if (!consumeSymbol(cursor, '}')) return failSyntax(cursor, '`,` or `}`')
+  const { deferredError } = map
+  return (
+    deferredError === undefined || failSyntax(cursor, deferredError.expected, deferredError.token, deferredError.reason)
+  )
 }
 
-function propertyMapEntry(cursor: GrammarCursor, map: PropertyMap): boolean {
+function parsePropertyMapEntry(cursor: GrammarCursor, map: PropertyMapState): boolean {
   const key = peek(cursor)
-  const keyAt = cursor.at
-  if (!term(cursor) || !key) return refuseKey(cursor, keyAt, key)
-  const isPlainKey = isConstant(key) && cursor.at === keyAt + 1
-  if (!takeSymbol(cursor, ':')) return fail(cursor, '`:` between key and value')
+  const keyIndex = cursor.index
+  if (!parseTerm(cursor) || !key) return rejectKey(cursor, keyIndex, key)
+  const isConstantKey = isConstantToken(key) && cursor.index === keyIndex + 1
+  if (!consumeSymbol(cursor, ':')) return failSyntax(cursor, '`:` between key and value')
   const value = peek(cursor)
-  const valueAt = cursor.at
-  if (!term(cursor) || !value) return refuseValue(cursor, valueAt, value)
-  const isPlainValue = isConstant(value) && cursor.at === valueAt + 1
-  if (!isPlainKey) map.refusal ??= { expected: 'a constant as key', at: key, reason: 'grammar' }
-  else if (!isPlainValue) map.refusal ??= { expected: 'a constant as value', at: value, reason: 'grammar' }
+  const valueIndex = cursor.index
+  if (!parseTerm(cursor) || !value) return rejectValue(cursor, valueIndex, value)
+  const isConstantValue = isConstantToken(value) && cursor.index === valueIndex + 1
+  if (!isConstantKey) map.deferredError ??= { expected: 'a constant as key', token: key, reason: 'grammar' }
+  else if (!isConstantValue) map.deferredError ??= { expected: 'a constant as value', token: value, reason: 'grammar' }
   else {
-    const text = keyText(cursor, key)
-    if (map.keys.has(text)) map.refusal ??= { expected: `\`${text}\` once`, at: key, reason: 'duplicate-key' }
+    const text = getKeyText(cursor, key)
+    if (map.keys.has(text)) map.deferredError ??= { expected: `\`${text}\` once`, token: key, reason: 'duplicate-key' }
     map.keys.add(text)
   }
   return true
 }
 
 /** A constant as the server's property reader sees it; NaN and Infinity in their own spelling. */
-function keyText(cursor: GrammarCursor, token: CqlToken): string {
+function getKeyText(cursor: GrammarCursor, token: CqlToken): string {
   if (token.kind === 'string') return token.text
   if (isWord(token, 'nan') || (token.kind === 'negative-constant' && /nan/i.test(token.text))) return 'NaN'
   if (isWord(token, 'infinity')) return 'Infinity'
@@ -86,23 +94,23 @@ function keyText(cursor: GrammarCursor, token: CqlToken): string {
 }
 
 /** A word or quoted name as written, without its quotes. */
-function unquoted(cursor: GrammarCursor, token: CqlToken): string {
+function getUnquotedText(cursor: GrammarCursor, token: CqlToken): string {
   return cursor.text.slice(token.start, token.end).replace(/^"|"$/g, '')
 }
 
-function refuseKey(cursor: GrammarCursor, at: number, key: CqlToken | undefined): false {
-  cursor.problem = undefined
-  if (isSymbol(key, '}')) return fail(cursor, 'no comma before `}`', cursor.tokens[at - 1])
+function rejectKey(cursor: GrammarCursor, index: number, key: CqlToken | undefined): false {
+  cursor.error = undefined
+  if (isSymbol(key, '}')) return failSyntax(cursor, 'no comma before `}`', cursor.tokens[index - 1])
   if (key?.kind === 'quoted-name' || key?.kind === 'word')
-    return fail(cursor, `the key in single quotes, '${unquoted(cursor, key)}'`, key)
-  cursor.at = at
-  return fail(cursor, 'a key in single quotes')
+    return failSyntax(cursor, `the key in single quotes, '${getUnquotedText(cursor, key)}'`, key)
+  cursor.index = index
+  return failSyntax(cursor, 'a key in single quotes')
 }
 
-function refuseValue(cursor: GrammarCursor, at: number, value: CqlToken | undefined): false {
-  cursor.problem = undefined
+function rejectValue(cursor: GrammarCursor, index: number, value: CqlToken | undefined): false {
+  cursor.error = undefined
   if (value?.kind === 'quoted-name' || value?.kind === 'word')
-    return fail(cursor, `the value in single quotes, '${unquoted(cursor, value)}'`, value)
-  cursor.at = at
-  return fail(cursor, 'a value: a text in single quotes or a number')
+    return failSyntax(cursor, `the value in single quotes, '${getUnquotedText(cursor, value)}'`, value)
+  cursor.index = index
+  return failSyntax(cursor, 'a value: a text in single quotes or a number')
 }

@@ -1,18 +1,18 @@
 /** The grammar of terms, as far as the parser takes them in properties, masks and constraints. */
-import { grammarHas } from '../../../catalog/cql-grammar-changes.ts'
-import { cqlWordClass } from '../../../catalog/cql-words.ts'
-import { isSymbol, isWord, peek, takeSymbol } from '../../../syntax/cql/cursor.ts'
+import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
+import { classifyCqlWord } from '../../../catalog/cql-words.ts'
+import { consumeSymbol, isSymbol, isWord, peek } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken, CqlTokenKind } from '../../../syntax/cql/lexer.ts'
-import { comparatorType, nativeType } from './column-types.ts'
+import { parseColumnType, parseNativeType } from './column-types.ts'
 import {
-  commaSeparated,
-  consumed,
+  consumeToken,
   expectSymbol,
-  fail,
+  failSyntax,
+  failWithoutResult,
   type GrammarCursor,
-  isName,
-  nested,
-  refuse,
+  isCqlName,
+  parseCommaList,
+  parseNested,
 } from './expectations.ts'
 
 const constantKinds: ReadonlySet<CqlTokenKind> = new Set([
@@ -25,68 +25,76 @@ const constantKinds: ReadonlySet<CqlTokenKind> = new Set([
   'hex',
 ])
 
-const constantWords: ReadonlySet<string> = new Set(['true', 'false', 'nan', 'infinity'])
+const constantKeywords: ReadonlySet<string> = new Set(['true', 'false', 'nan', 'infinity'])
 
-export function isConstant(token: CqlToken | undefined): boolean {
+export function isConstantToken(token: CqlToken | undefined): boolean {
   return (
-    token !== undefined && (constantKinds.has(token.kind) || (token.kind === 'word' && constantWords.has(token.text)))
+    token !== undefined &&
+    (constantKinds.has(token.kind) || (token.kind === 'word' && constantKeywords.has(token.text)))
   )
 }
 
 /** Whether a word is a keyword of this release that is not reserved. */
-export function isKeyword(cursor: GrammarCursor, text: string): boolean {
-  const wordClass = cqlWordClass(text, cursor.line)
+export function isUnreservedKeyword(cursor: GrammarCursor, text: string): boolean {
+  const wordClass = classifyCqlWord(text, cursor.series)
   return wordClass === 'unreserved' || wordClass === 'unreserved-no-type' || wordClass === 'native-type'
 }
 
 /** Any term of the grammar: constants, collections, tuples, function calls, casts, arithmetic. */
-export function term(cursor: GrammarCursor): boolean {
-  if (!termGroup(cursor)) return false
-  const arithmetic = grammarHas('term-arithmetic', cursor.line)
-  while (arithmetic && ['+', '-', '*', '/', '%'].some(operator => takeSymbol(cursor, operator)))
-    if (!termGroup(cursor)) return false
+export function parseTerm(cursor: GrammarCursor): boolean {
+  if (!parseTermGroup(cursor)) return false
+  const hasArithmetic = hasCqlConstruct('term-arithmetic', cursor.series)
+  while (hasArithmetic && ['+', '-', '*', '/', '%'].some(operator => consumeSymbol(cursor, operator)))
+    if (!parseTermGroup(cursor)) return false
   return true
 }
 
-function termGroup(cursor: GrammarCursor): boolean {
-  if (grammarHas('term-arithmetic', cursor.line)) takeSymbol(cursor, '-')
-  return simpleTerm(cursor)
+function parseTermGroup(cursor: GrammarCursor): boolean {
+  if (hasCqlConstruct('term-arithmetic', cursor.series)) consumeSymbol(cursor, '-')
+  return parseSimpleTerm(cursor)
 }
 
-function simpleTerm(cursor: GrammarCursor): boolean {
-  return nested(cursor, () => simpleTermHere(cursor), false)
+function parseSimpleTerm(cursor: GrammarCursor): boolean {
+  return parseNested(cursor, () => parseSimpleTermBody(cursor), false)
 }
 
-function simpleTermHere(cursor: GrammarCursor): boolean {
-  if (isSymbol(peek(cursor), '(')) return tupleOrHint(cursor)
-  if (grammarHas('term-arithmetic', cursor.line) && isWord(peek(cursor), 'cast') && isSymbol(peek(cursor, 1), '(')) {
-    cursor.at += 2
-    if (!simpleTerm(cursor) || !isWord(peek(cursor), 'as')) return fail(cursor, '`AS`')
-    cursor.at++
-    return nativeType(cursor) && expectSymbol(cursor, ')')
+function parseSimpleTermBody(cursor: GrammarCursor): boolean {
+  if (isSymbol(peek(cursor), '(')) return parseTupleOrTypeHint(cursor)
+  if (
+    hasCqlConstruct('term-arithmetic', cursor.series) &&
+    isWord(peek(cursor), 'cast') &&
+    isSymbol(peek(cursor, 1), '(')
+  ) {
+    cursor.index += 2
+    if (!parseSimpleTerm(cursor) || !isWord(peek(cursor), 'as')) return failSyntax(cursor, '`AS`')
+    cursor.index++
+    return parseNativeType(cursor) && expectSymbol(cursor, ')')
   }
-  return startsValue(cursor) ? value(cursor) : functionCall(cursor, 'a value')
+  return startsValue(cursor) ? parseTermValue(cursor) : parseFunctionCall(cursor, 'a value')
 }
 
 function startsValue(cursor: GrammarCursor): boolean {
   const token = peek(cursor)
   return (
-    isConstant(token) || isWord(token, 'null') || ['?', ':', '[', '{', '('].some(opening => isSymbol(token, opening))
+    isConstantToken(token) ||
+    isWord(token, 'null') ||
+    ['?', ':', '[', '{', '('].some(opening => isSymbol(token, opening))
   )
 }
 
 /** A constant, a collection, a user type, a tuple, NULL or a bind variable. */
-export function value(cursor: GrammarCursor): boolean {
+export function parseTermValue(cursor: GrammarCursor): boolean {
   const token = peek(cursor)
-  if (isConstant(token) || isWord(token, 'null') || isSymbol(token, '?')) return consumed(cursor)
-  if (takeSymbol(cursor, ':')) return isName(cursor, peek(cursor)) ? consumed(cursor) : fail(cursor, 'a name')
-  if (isSymbol(token, '[')) return list(cursor, ']')
-  if (isSymbol(token, '{')) return braces(cursor)
-  if (isSymbol(token, '(')) return tuple(cursor)
-  return fail(cursor, 'a value')
+  if (isConstantToken(token) || isWord(token, 'null') || isSymbol(token, '?')) return consumeToken(cursor)
+  if (consumeSymbol(cursor, ':'))
+    return isCqlName(cursor, peek(cursor)) ? consumeToken(cursor) : failSyntax(cursor, 'a name')
+  if (isSymbol(token, '[')) return parseTermList(cursor, ']')
+  if (isSymbol(token, '{')) return parseBraceLiteral(cursor)
+  if (isSymbol(token, '(')) return parseTuple(cursor)
+  return failSyntax(cursor, 'a value')
 }
 
-const noFunctions: ReadonlySet<string> = new Set([
+const nonFunctionKeywords: ReadonlySet<string> = new Set([
   'ttl',
   'writetime',
   'maxwritetime',
@@ -97,71 +105,73 @@ const noFunctions: ReadonlySet<string> = new Set([
 ])
 
 /** `function(…)` or `keyspace.function(…)`. */
-export function functionCall(cursor: GrammarCursor, expected: string): boolean {
-  const start = cursor.at
-  if (isName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), '.')) cursor.at += 2
-  const called = peek(cursor)
+export function parseFunctionCall(cursor: GrammarCursor, expected: string): boolean {
+  const start = cursor.index
+  if (isCqlName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), '.')) cursor.index += 2
+  const callee = peek(cursor)
   const callable =
-    called?.kind === 'quoted-name' || (called?.kind === 'word' && (isName(cursor, called) || called.text === 'token'))
-  const excluded = called?.kind === 'word' && noFunctions.has(called.text) && isKeyword(cursor, called.text)
+    callee?.kind === 'quoted-name' ||
+    (callee?.kind === 'word' && (isCqlName(cursor, callee) || callee.text === 'token'))
+  const excluded =
+    callee?.kind === 'word' && nonFunctionKeywords.has(callee.text) && isUnreservedKeyword(cursor, callee.text)
   if (!callable || excluded || !isSymbol(peek(cursor, 1), '(')) {
-    cursor.at = start
-    return fail(cursor, expected)
+    cursor.index = start
+    return failSyntax(cursor, expected)
   }
-  cursor.at++
-  return list(cursor, ')')
+  cursor.index++
+  return parseTermList(cursor, ')')
 }
 
 /** From the opening bracket: terms between commas, possibly none, and the closing one. */
-function list(cursor: GrammarCursor, close: string): boolean {
-  cursor.at++
-  return takeSymbol(cursor, close) || commaSeparated(cursor, close, term)
+function parseTermList(cursor: GrammarCursor, close: string): boolean {
+  cursor.index++
+  return consumeSymbol(cursor, close) || parseCommaList(cursor, close, parseTerm)
 }
 
 type BraceKind = 'map' | 'set' | 'type'
 
 /** A map, a set or a value of a user type: the first part settles which. */
-function braces(cursor: GrammarCursor): boolean {
-  cursor.at++
-  if (takeSymbol(cursor, '}')) return true
+function parseBraceLiteral(cursor: GrammarCursor): boolean {
+  cursor.index++
+  if (consumeSymbol(cursor, '}')) return true
   let kind: BraceKind | undefined
-  return commaSeparated(cursor, '}', () => {
-    kind = bracePart(cursor, kind)
+  return parseCommaList(cursor, '}', () => {
+    kind = parseBraceElement(cursor, kind)
     return kind !== undefined
   })
 }
 
 /** One part of what `kind` says, or of any kind; answers of which, undefined when it is refused. */
-function bracePart(cursor: GrammarCursor, kind: BraceKind | undefined): BraceKind | undefined {
-  if ((kind ?? 'type') === 'type' && isName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), ':')) {
-    cursor.at += 2
-    return term(cursor) ? 'type' : undefined
+function parseBraceElement(cursor: GrammarCursor, kind: BraceKind | undefined): BraceKind | undefined {
+  if ((kind ?? 'type') === 'type' && isCqlName(cursor, peek(cursor)) && isSymbol(peek(cursor, 1), ':')) {
+    cursor.index += 2
+    return parseTerm(cursor) ? 'type' : undefined
   }
-  if (kind === 'type' || !term(cursor)) return refuse(cursor, 'a value')
-  const found = isSymbol(peek(cursor), ':') ? 'map' : 'set'
-  if (kind !== undefined && found !== kind) return refuse(cursor, '`,` or `}`')
-  return takeSymbol(cursor, ':') && !term(cursor) ? undefined : found
+  if (kind === 'type' || !parseTerm(cursor)) return failWithoutResult(cursor, 'a value')
+  const elementKind = isSymbol(peek(cursor), ':') ? 'map' : 'set'
+  if (kind !== undefined && elementKind !== kind) return failWithoutResult(cursor, '`,` or `}`')
+  return consumeSymbol(cursor, ':') && !parseTerm(cursor) ? undefined : elementKind
 }
 
-function tupleOrHint(cursor: GrammarCursor): boolean {
-  const start = cursor.at
-  cursor.at++
-  if (comparatorType(cursor) && isSymbol(peek(cursor), ')')) {
+function parseTupleOrTypeHint(cursor: GrammarCursor): boolean {
+  const start = cursor.index
+  cursor.index++
+  if (parseColumnType(cursor) && isSymbol(peek(cursor), ')')) {
     const afterHint = peek(cursor, 1)
     const isTuple =
       afterHint === undefined ||
       (afterHint.kind === 'symbol' && !['(', '{', '[', '?', ':', '-'].includes(afterHint.text))
     if (!isTuple) {
-      cursor.at++
-      return simpleTerm(cursor)
+      cursor.index++
+      return parseSimpleTerm(cursor)
     }
   }
-  cursor.at = start
-  cursor.problem = undefined
-  return tuple(cursor)
+  cursor.index = start
+  cursor.error = undefined
+  return parseTuple(cursor)
 }
 
-function tuple(cursor: GrammarCursor): boolean {
-  cursor.at++
-  return commaSeparated(cursor, ')', term)
+function parseTuple(cursor: GrammarCursor): boolean {
+  cursor.index++
+  return parseCommaList(cursor, ')', parseTerm)
 }
